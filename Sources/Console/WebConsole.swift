@@ -4,7 +4,8 @@ package import HummingbirdCore
 import Messages
 import Units
 
-/// The web console: takes the requests outside `/api/`, lets visitors in, and hands them to a page.
+/// The web console. It receives all requests outside `/api/`, authenticates the user, and
+/// dispatches to a page.
 package final class WebConsole: Pages {
   private static let policy = """
     default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; \
@@ -29,7 +30,7 @@ package final class WebConsole: Pages {
       if request.method == .post { response.headers[.connection] = "close" }
     }
     response.headers[.contentSecurityPolicy] = WebConsole.policy
-    // Under `no-referrer`, browsers send forms with `Origin: null`, which the gateway refuses.
+    // With `no-referrer`, browsers submit forms with `Origin: null`, which the gateway rejects.
     response.headers[.named("Referrer-Policy")] = "same-origin"
     return response
   }
@@ -37,7 +38,7 @@ package final class WebConsole: Pages {
   package func refusal(_ problem: HTTPProblem) -> Response {
     let page = Page(
       problem.failure, problem.status,
-      more: "<p>Nothing was done. Open the console at its own address, and do it there.</p>")
+      more: "<p>Nothing was changed. Open the console at its configured URL and try again.</p>")
     var response = Body(page.plainDocument.bytes).response(status: page.status, to: HTTPFields())
     response.headers[.contentSecurityPolicy] =
       "default-src 'none'; img-src data:; frame-ancestors 'none'"
@@ -49,10 +50,13 @@ package final class WebConsole: Pages {
     let isPost = request.method == .post
     guard isPost || request.head.isRead else { throw WebConsole.notAllowed(request) }
     guard Link.base.removed(from: request.head.path ?? "/") != nil else {
-      // A redirect would go round in a circle behind a proxy that takes the path off.
+      // A redirect would loop forever behind a proxy that strips the path.
       throw Failure(
         .notFound, .notFound,
-        "the console is at \(Link.overview.text), and a proxy has to pass that path on")
+        """
+        the console is at \(Link.overview.text): configure the proxy to forward that path \
+        unchanged
+        """)
     }
     if !isPost, let asset = Assets.response(to: here, request.headers) { return asset }
     let route = Routes.find(here.segments)
@@ -89,14 +93,16 @@ package final class WebConsole: Pages {
       return try await views.show(visit, request.headers) {
         switch route?.handler {
         case .page(let render): return try await render(visit)
-        case .form(let make): return try await make(visit).page()
-        default: throw Failure(.notFound, .notFound, "there is no page at this address")
+        case .form(let make):
+          try visit.requireForForm(Routes.role(forFormAt: here.segments))
+          return try await make(visit).page()
+        default: throw Failure(.notFound, .notFound, "there is no page at this URL")
         }
       }
     }
   }
 
-  /// The visit with its visitor; nil if that one has to sign in.
+  /// Returns the context with the user's identity, or nil if the user must sign in.
   private func admit(_ visit: RequestContext, onlyReads: Bool = false) async throws
     -> RequestContext?
   {
@@ -117,7 +123,8 @@ package final class WebConsole: Pages {
       guard var visit = try await self.admit(visit, onlyReads: true) else {
         throw WebConsole.signedOut
       }
-      // The result is shared under the rights that this node knew, so it must not show more.
+      // The result is shared under the permissions that this node knew locally, so it must not show
+      // more than those allow.
       guard visit.rights == known.rights else {
         throw Failure(.unavailable, .notReady, "your roles have just changed")
       }
@@ -134,7 +141,8 @@ package final class WebConsole: Pages {
     visit.purpose = visit.input.value(Form.previewName) == nil ? .submit : .preview
     var session: AccessToken?
     var problem: Failure?
-    // The form went through the sign-in page. It is shown again, and not carried out unseen.
+    // The form came back through the sign-in page. It is shown again for review instead of being
+    // submitted.
     if let typed = visit.input.value(SignIn.tokenName) {
       visit.input.set(SignIn.tokenName, nil)
       visit.purpose = .preview
@@ -174,7 +182,8 @@ package final class WebConsole: Pages {
     let next = SignIn.next(visit.input)
     let action = Link.signIn.with("next", next == .overview ? "" : next.text)
     guard isPost else {
-      // Somebody who is signed in gets the page too: its address may hold a ticket for another principal.
+      // A signed-in user also gets the page, because its URL may contain a ticket for another
+      // principal.
       let isOpen = try await admit(visit)?.identity.accessEnabled == false
       return isOpen ? .redirect(to: next) : WebConsole.bare(SignIn.page(action: action), headers)
     }
@@ -195,7 +204,8 @@ package final class WebConsole: Pages {
     do {
       if visit.node.token != nil { try await visit.perform(Methods.AccessService.signOut, Empty()) }
     } catch let problem as HTTPProblem where problem.failure.code != .unauthenticated {
-      let more: HTML = "<p>This browser has forgotten its token, but the token is not revoked.</p>"
+      let more: HTML =
+        "<p>You are signed out in this browser, but the session token could not be revoked.</p>"
       response = WebConsole.bare(Page(problem.failure, problem.status, more: more), HTTPFields())
     } catch is HTTPProblem {
       // The session had ended already.
@@ -208,17 +218,19 @@ package final class WebConsole: Pages {
   private static func fields(of request: Request, _ here: Link, _ access: NodeAccess) async throws
     -> Parameters
   {
-    // Forms are read before their sender is known. The largest has a manifest or a payload of 1 MiB.
+    // Forms are read before the sender is authenticated. The largest form has a manifest or a
+    // payload of 1 MiB.
     let maximum = [.signIn, ModuleSwitch.address].contains(here.withoutQuery) ? 8 << 10 : 3 << 20
     let type = request.headers[.contentType]?.lowercased() ?? ""
     guard type.hasPrefix("application/x-www-form-urlencoded") else {
       throw HTTPProblem(
-        .unsupportedMediaType, .field("Content-Type", .fieldInvalid, "this address takes a form"))
+        .unsupportedMediaType,
+        .field("Content-Type", .fieldInvalid, "this URL accepts only form submissions"))
     }
     return try await access.withBody(of: request, maximum: maximum) { body in
       let posted = try Parameters(RequestTarget.parameters(body[...]))
       var input = here.query
-      // A box that is not ticked is not sent, and must not get its value from the address.
+      // Browsers do not send an unchecked checkbox, and it must not take its value from the URL.
       for pair in here.query.pairs where posted.value(FormValues.fingerprintName(pair.name)) != nil
       {
         input.set(pair.name, nil)
@@ -238,12 +250,12 @@ package final class WebConsole: Pages {
 
   private static let signedOut = HTTPProblem(
     .unauthorized,
-    Failure(.unauthenticated, .permissionDenied, "your session has ended: sign in again"))
+    Failure(.unauthenticated, .permissionDenied, "your session has expired: sign in again"))
 
   private static func notAllowed(_ request: Request) -> HTTPProblem {
     HTTPProblem(
       .methodNotAllowed,
       Failure(
-        .unimplemented, .unimplemented, "this address does not take \(request.method.rawValue)"))
+        .unimplemented, .unimplemented, "this URL does not support \(request.method.rawValue)"))
   }
 }

@@ -1,3 +1,4 @@
+import Messages
 import Testing
 import Units
 
@@ -6,8 +7,18 @@ import Units
 struct ChartTests {
   @Test func anAxisEndsAtARoundValue() {
     #expect(ChartScale(count: 88).ticks.map(\.text) == ["0", "50", "100"])
-    #expect(ChartScale(duration: .seconds(170)).ticks.map(\.text) == ["0", "1 m", "2 m", "3 m"])
+    #expect(
+      ChartScale(duration: .seconds(170)).ticks.map(\.text) == ["0", "1 min", "2 min", "3 min"])
     #expect(ChartScale(duration: .zero).ticks.map(\.text) == ["0", "1 ms"])
+  }
+
+  @Test(arguments: [(1, 0, true), (2, 0, false), (1, 1, false)] as [(UInt64, UInt64, Bool)])
+  func aJobThatSucceedsOnceADayNeedsNoOutcomeChart(
+    completed: UInt64, failed: UInt64, isUniform: Bool
+  ) {
+    var day = ListJobDaysResponse.Day()
+    (day.completed, day.failed) = (completed, failed)
+    #expect(OutcomeChart.isUniform([day]) == isUniform)
   }
 
   @Test func theHighestBarFillsHalfOfItsAxisOrMore() {

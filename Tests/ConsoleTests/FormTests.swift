@@ -58,6 +58,22 @@ import Units
     #expect(Field(name, "").covers(path) == isCovered)
   }
 
+  @Test(
+    arguments: [
+      ("0.5", 500), (".25", 250), ("2", 2_000), ("2.0", 2_000), ("0.001", 1), ("0", nil),
+      ("0.0005", nil),
+      ("1,5", nil), ("-1", nil), (".", nil), ("1.2.3", nil), ("101", nil), ("99999999999", nil),
+    ] as [(String, UInt32?)])
+  func aDecimalIsReadInThousandths(_ text: String, _ expected: UInt32?) {
+    let values = FormTests.posted(shown: FormTests.fields(""), typed: ["a": text])
+    #expect((try? values.thousandths("a", in: 1...100_000)) == expected)
+  }
+
+  @Test func thousandthsAreShownAsADecimal() {
+    let numbers: [UInt32] = [0, 1, 500, 2_000, 1_250]
+    #expect(numbers.map(FormValues.text(ofThousandths:)) == ["", "0.001", "0.5", "2.0", "1.25"])
+  }
+
   static let schema = ##"""
     {"required": ["a/b"],
      "$defs": {"size": {"type": "integer", "default": 4}, "x": {"$ref": "#/$defs/x"}},

@@ -25,6 +25,23 @@ import Units
     }
   }
 
+  /// A piece without a newline is directly followed by the next piece of the same line.
+  @Test(arguments: [
+    (["10%\r50%\r100%\n"], ["100%"]), (["10%\r", "50%\r", "100%\n", "done\n"], ["100%", "done"]),
+    (["\r10%", "\r100%", " done\n"], ["100%", " done"]), (["a\r\n", "b\r\n"], ["a", "b"]),
+    (["100%\r", "\n"], ["100%", ""]),
+  ])
+  func aProgressBarShowsOnlyItsLastState(_ pieces: [String], _ expected: [String]) {
+    var offset: UInt64 = 0
+    let lines = pieces.map { piece in
+      defer { offset += UInt64(piece.utf8.count) }
+      return LogLine(
+        offset: offset, text: String(decoding: piece.utf8.prefix { $0 != 10 }, as: UTF8.self))
+    }
+    let shown = LogText.blocks(lines).string.split(separator: "</time>").dropFirst()
+    #expect(shown.map { String($0.prefix { $0 != "\n" }) } == expected)
+  }
+
   @Test func theClockHasMilliseconds() {
     #expect(LogText.clock(Instant(stamp: "2027-03-28T20:01:09.010999Z")) == "20:01:09.010")
   }

@@ -1,4 +1,14 @@
+import Units
+
 @testable import Console
+@testable import Control
+
+extension EveryField {
+  /// Like `sample`, but with a decimal number for the fields that the API stores in thousandths.
+  static func formSample(for leaf: MessageType.Leaf) -> (text: String, json: JSON) {
+    leaf.path.hasSuffix("_permille") ? ("7.0", .number("7000")) : sample(for: leaf)
+  }
+}
 
 extension FormValues {
   /// What a browser sends after somebody has typed into some of the fields.

@@ -16,7 +16,7 @@ import Units
     var update = try await JobUpdate.asyncParse(["j"])
     var allWords: [String] = []
     for leaf in EveryField.leaves(of: Job.self) where leaf.path != "name" {
-      let (text, json) = EveryField.sample(for: leaf)
+      let (text, json) = EveryField.formSample(for: leaf)
       let stored = Job(
         name: "j", enabled: leaf.path != "enabled", masking: MaskingPolicy(defaults: false))
       let values = posted(stored, [leaf.path: text])
@@ -46,7 +46,7 @@ import Units
 
   @Test func everyFieldIsExported() throws {
     for leaf in EveryField.leaves(of: Job.self) where !["name", "schedule"].contains(leaf.path) {
-      let text = leaf.field.kind == .duration ? "1m500ms" : EveryField.sample(for: leaf).text
+      let text = leaf.field.kind == .duration ? "1m500ms" : EveryField.formSample(for: leaf).text
       let stored = Job(name: "j", handler: "h")
       let job = try JobEditor.read(posted(stored, [leaf.path: text]), into: stored)
       let file = try FileObject(file: "j.json", text: Bytes(PortableJob(job, []).file().utf8))

@@ -18,7 +18,7 @@ import Units
   ) async throws {
     let rows = Resource.rows(for: nil)
     for leaf in EveryField.leaves(of: Resource.self) where !excluded.contains(leaf.path) {
-      let (text, json) = EveryField.sample(for: leaf)
+      let (text, json) = EveryField.formSample(for: leaf)
       let values = FormValues(posting: [leaf.path: text], to: rows.map { $0.field(stored) })
       try #require(values.changed == [leaf.path], "the form lacks \(leaf.path)")
       let edited = try rows.read(values, into: stored)

@@ -1,5 +1,5 @@
-// The cron builder. It follows the expression, and writes it only when somebody uses a control. What an
-// expression means is for the node to say.
+// The cron builder. Its controls mirror the expression, and change it only when the user operates one.
+// The node, not this script, determines what an expression means.
 
 import { element } from "./dom.js";
 import { allDays, dayNames, read, write } from "./presets.js";
@@ -65,7 +65,7 @@ class Builder {
     this.days.forEach((box, place) => (box.checked = days.includes(place + 1)));
   }
 
-  // Six fields begin with the seconds, which have no box.
+  // An expression with six fields begins with the seconds, which have no input of their own.
   get fields() {
     const fields = this.expression.value.trim().split(/\s+/);
     return fields.length === 6 ? [fields.slice(0, 1), fields.slice(1)] : [[], fields];
@@ -91,7 +91,7 @@ class Builder {
       const fields = this.boxes.map(({ value }) => value.replace(/\s/g, "") || "*");
       this.custom = this.expression.value = [...this.fields[0], ...fields].join(" ");
     } else if (this.preset === "custom") {
-      // The arrow keys pass other presets, which must not cost an expression that none of them can show.
+      // Arrow keys step through the other presets, which must not discard a custom expression.
       this.expression.value = this.custom ?? (this.expression.value || "0 2 * * *");
       this.fillBoxes();
     } else {
@@ -104,7 +104,7 @@ class Builder {
     this.expression.value = write({ preset: this.preset, every, minute, time, day, days });
   }
 
-  // Daily is weekly on all days.
+  // The Daily preset is the Weekly preset with all days selected.
   settleDays(control) {
     if (this.days.includes(control)) this.preset = this.chosenDays.length === 7 ? "daily" : "weekly";
     else if (this.preset === "daily") this.chosenDays = allDays;
@@ -115,7 +115,7 @@ class Builder {
     const { preset, chosenDays, expression } = this;
     if (preset === "weekly") this.weekly = chosenDays;
     for (const [part, shownBy] of this.parts) {
-      // An interval has no five fields, and a box would replace it.
+      // An interval does not have five fields, and editing one of the inputs would replace it.
       const isMacro = preset === "custom" && expression.value.trim().startsWith("@");
       part.hidden = isMacro || !shownBy.includes(preset);
       for (const input of part.querySelectorAll("input")) input.disabled = part.hidden;
@@ -123,10 +123,10 @@ class Builder {
     const problem = preset === "weekly" && !chosenDays.length ? "Choose at least one day." : "";
     const isLate = preset === "monthly" && this.day.value > 28;
     this.days[0].setCustomValidity(problem);
-    this.hint.textContent = isLate ? "Shorter months are left out. “Last” runs in each." : problem;
+    this.hint.textContent = isLate ? "Shorter months are skipped. “Last” runs every month." : problem;
     if (this.once) {
       const field = this.once.closest(".field");
-      // The time is not sent beside an expression, and comes back with its preset.
+      // The time must not be sent together with an expression. It is restored when Once is selected again.
       if (field.hidden !== (preset !== "none")) {
         field.hidden = !field.hidden;
         [this.once.value, this.onceValue] = [this.onceValue ?? "", this.once.value];
@@ -146,7 +146,7 @@ export function buildCron(expression) {
   builder.root.addEventListener("input", ({ target }) => builder.use(target));
   expression.addEventListener("input", () => builder.follow());
   expression.closest(".field").before(builder.root);
-  // The preview is still that of UTC, and the form listens only after this.
+  // The preview still uses UTC. The event is deferred, because the form adds its listener later.
   if (builder.zone?.value === storedZone) return;
   queueMicrotask(() => builder.zone.dispatchEvent(new Event("input", { bubbles: true })));
 }

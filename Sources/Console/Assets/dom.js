@@ -1,6 +1,6 @@
-// Markup from the node becomes elements here, and nowhere else.
+// DOM helpers. This is the only place where markup from the node is parsed.
 
-// Each string that gets here was written by the node's HTML type, which escapes what users typed.
+// Every string that reaches this policy comes from the node's HTML type, which escapes what users typed.
 const policy = window.trustedTypes?.createPolicy("carillon", { createHTML: (markup) => markup });
 
 export function parse(markup) {
@@ -23,8 +23,8 @@ export function announce(text) {
 
 export const keyOf = (node) => node.dataset?.key ?? (node.id || undefined);
 
-// Makes `old` equal to `fresh` by changing only what differs, so that focus and selection survive.
-// `intercept` may take an element over by returning true.
+// Updates `old` to match `fresh` by changing only what differs, so that focus and selection survive.
+// `intercept` can handle an element itself by returning true.
 export function patch(old, fresh, intercept) {
   if (old.nodeType !== Node.ELEMENT_NODE) {
     if (old.nodeValue !== fresh.nodeValue) old.nodeValue = fresh.nodeValue;
@@ -32,7 +32,7 @@ export function patch(old, fresh, intercept) {
   }
   if (old.hasAttribute("data-keep") || intercept?.(old, fresh) || old.isEqualNode(fresh)) return;
   for (const { name } of [...old.attributes]) {
-    // Whether a fold is open is the reader's choice.
+    // The user decides whether a collapsible section is open.
     if (name !== "open" && !fresh.hasAttribute(name)) old.removeAttribute(name);
   }
   for (const { name, value } of fresh.attributes) {
@@ -56,7 +56,7 @@ export function patchChildren(old, fresh, intercept) {
     let match = keyed.get(key);
     keyed.delete(key);
     if (key === undefined && next && keyOf(next) === undefined) match = next;
-    // An element that moves loses its focus and scroll position, so what stands before it goes instead.
+    // Moving an element resets its focus and scroll position, so remove the nodes before it instead.
     while (match && next && next !== match && keyOf(next) === undefined) {
       const passed = next;
       next = next.nextSibling;

@@ -1,4 +1,4 @@
-// Puts new events on top of the list. While somebody points at it or works in it, they wait.
+// Adds new events to the top of the list. They are held back while the list is hovered or focused.
 
 import { element, parse } from "./dom.js";
 import { follow } from "./stream.js";
@@ -17,7 +17,7 @@ let held = 0;
 function trim(rows) {
   while (rows.childElementCount > maxRows) {
     rows.lastElementChild.remove();
-    // The next page would no longer continue this one.
+    // Rows were dropped, so the next page no longer follows on from this one.
     if (rows === body) document.getElementById("pager").replaceChildren();
   }
 }
@@ -31,7 +31,7 @@ function show() {
     held = 0;
   }
   label.textContent = isLost ? "Reconnecting… " : held ? `${held} new ` : isPaused ? "" : "● Live ";
-  pause.textContent = isPaused ? "Go on" : "Pause";
+  pause.textContent = isPaused ? "Resume" : "Pause";
 }
 
 pause.onclick = () => {

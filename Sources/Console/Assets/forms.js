@@ -1,4 +1,4 @@
-// What a form gains with scripts: a preview while typing, times in the page's zone, uploads.
+// Enhances forms with a live preview, times in the page's zone, and uploads.
 
 import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
@@ -20,7 +20,7 @@ async function preview() {
     const fresh = localize(parse(await response.text())).getElementById("derived");
     if (fresh && number === latest) patch(document.getElementById("derived"), fresh);
   } catch {
-    // Sending the form says what is wrong.
+    // The preview is optional. Submitting the form reports the error.
   }
 }
 
@@ -37,7 +37,7 @@ async function upload(input) {
   try {
     if (file) answer = await (await fetch(input.dataset.upload, { method: "POST", body: file })).json();
   } catch {
-    answer = { error: "the node did not take it; it must have at most 64 MiB, and you must be signed in" };
+    answer = { error: "upload failed: check that you are signed in and the file is at most 64 MiB" };
   }
   if (file !== input.files[0]) return;
   output.className = answer.error ? "wrong" : "";

@@ -1,4 +1,4 @@
-// The switches for zone and module, and the navigation on a narrow screen.
+// The switches for the time zone, theme and module, and the compact header on a phone.
 
 import { element } from "./dom.js";
 import { browserZone, chooseZone, zone } from "./time.js";
@@ -14,10 +14,33 @@ function offerZones(select) {
   select.addEventListener("change", () => chooseZone(select.value));
 }
 
+function offerThemes(select) {
+  const root = document.documentElement;
+  select.value = root.dataset.theme ?? "system";
+  select.addEventListener("change", () => {
+    root.dataset.theme = select.value;
+    try {
+      localStorage.setItem("theme", select.value);
+    } catch {
+      // Without storage, the choice applies only to this page.
+    }
+  });
+}
+
+// Shows or hides the search and the switches, which are collapsed on a phone.
+export function expandHeader(isOpen) {
+  document.querySelector("header").toggleAttribute("data-open", isOpen);
+  document.getElementById("header-toggle").ariaExpanded = isOpen;
+}
+
 export function startHeader() {
+  const toggle = document.getElementById("header-toggle");
+  toggle.addEventListener("click", () => expandHeader(toggle.ariaExpanded !== "true"));
+  offerThemes(document.getElementById("page-theme"));
   offerZones(document.getElementById("page-zone"));
   const current = document.querySelector(".bar nav [aria-current]");
-  current?.parentNode.scrollTo(current.offsetLeft - (innerWidth - current.offsetWidth) / 2, 0);
+  const nav = current?.parentNode;
+  nav?.scrollTo(current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2, 0);
   const menu = document.getElementById("module-switch");
   if (!menu) return;
   addEventListener("click", ({ target }) => (menu.open &&= menu.contains(target)));

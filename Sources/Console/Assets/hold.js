@@ -1,5 +1,5 @@
-// Keeps still what somebody may be about to press. A change is tried on an invisible copy of the page,
-// and waits if it would move such an element, take it away, or give it another target.
+// Prevents a refresh from moving an element that the user may be about to click. Each update is tried on
+// an invisible copy of the page, and is postponed if it would move, remove or retarget such an element.
 
 import { element } from "./dom.js";
 
@@ -32,14 +32,14 @@ function around(target) {
 }
 
 function pointedAt() {
-  // A finger is not seen before it lands, so it may be above any button of a row.
+  // A touch screen has no hover, so a finger may be above any visible row button.
   if (isTouch) return all(`main td :is(${buttons})`).filter(isInView);
   const target = all(":hover").at(-1);
-  // Where the previous page has left the pointer is mostly chance.
+  // Until the pointer moves, its position is left over from the previous page.
   return hasMoved || target?.closest("td.actions") ? around(target) : [];
 }
 
-// A wider state shifts a row sideways, which matters only to a pointer.
+// A wider state badge shifts a row sideways, which matters only for the pointer.
 function describe(part, page, isPointedAt) {
   if (!part.isConnected) return "";
   const [box, origin] = [part.getBoundingClientRect(), page.getBoundingClientRect()];
@@ -48,7 +48,7 @@ function describe(part, page, isPointedAt) {
   return [left, Math.round(box.top - origin.top), target].join();
 }
 
-// The lines of a log are many, and no refresh changes them.
+// Log lines are not copied, because there are many and a refresh never changes them.
 function copyOf(node, twins) {
   const copy = node.cloneNode();
   twins.set(node, copy);
@@ -56,12 +56,12 @@ function copyOf(node, twins) {
   return copy;
 }
 
-// Why `change`, which takes the root of a page, has to wait; undefined if it need not.
+// Returns why `change` must be postponed, or undefined if it can be applied. `change` takes a page's root.
 export function reasonToHold(change) {
   const aims = [
-    ["while rows are ticked", all("td.tick :checked")],
-    [isTouch ? "so that no button moves" : "while you point at it", pointedAt(), true],
-    ["while it has the focus", focused?.matches(":focus-visible") ? around(focused) : []],
+    ["while rows are selected", all("td.tick :checked")],
+    [isTouch ? "to keep buttons in place" : "while you hover", pointedAt(), true],
+    ["while an item has focus", focused?.matches(":focus-visible") ? around(focused) : []],
   ].filter(([, parts]) => parts.length);
   if (!aims.length) return undefined;
   const twins = new Map();

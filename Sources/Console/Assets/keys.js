@@ -1,6 +1,7 @@
-// Keys, and the settings that this browser keeps.
+// Keyboard shortcuts, and the preferences that this browser stores.
 
 import { base } from "./base.js";
+import { expandHeader } from "./header.js";
 
 const root = document.documentElement;
 const places = {
@@ -20,7 +21,10 @@ function onKey(event) {
   const isTyping = event.target.matches("input:not([type=checkbox]), textarea, select");
   if (isTyping || event.ctrlKey || event.metaKey || event.altKey || "nokeys" in root.dataset) return;
   const actions = {
-    "/": () => document.getElementById("search").focus(),
+    "/": () => {
+      expandHeader(true);
+      document.getElementById("search").focus();
+    },
     "?": () => document.getElementById("keys").togglePopover(),
     f: () => document.querySelector(".filter input:not([type=hidden])")?.focus(),
     j: () => step(1),
@@ -44,7 +48,7 @@ export function listenToKeys() {
       box.checked = localStorage.getItem(name) === "true";
       box.addEventListener("change", () => localStorage.setItem(name, box.checked));
     } catch {
-      // Without storage, a setting lasts as long as the page.
+      // Without storage, a preference applies only to this page.
     }
     apply();
   }

@@ -1,4 +1,4 @@
-// The page fetches itself again and patches what has changed.
+// Refreshes the page by fetching it again and patching what has changed.
 
 import { base } from "./base.js";
 import { announce, element, keyOf, parse, patch, sleep } from "./dom.js";
@@ -10,15 +10,15 @@ const main = document.querySelector("main");
 const connection = document.getElementById("connection");
 const held = document.getElementById("held");
 const module = document.getElementById("module-switch")?.dataset.module ?? "";
-// A page whose content stands still, such as a form, takes only the lines above it from this one.
+// A page with static content, such as a form, refreshes only its status line, from this URL.
 const stripOnly = `${base}/search`;
-// The newest content, while it is held back.
+// The latest content, while updates are paused.
 let waiting;
 let tag;
 
 const titlesOf = (table) => [...table.querySelectorAll("thead th")].map((head) => head.textContent);
 
-// In a long list, rows stay put while somebody reads. Those that come and go wait behind a button.
+// In a long list, rows stay in place while the user reads. A button applies added and removed rows.
 function holdRows(old, fresh) {
   if (old.dataset.changes !== "held") return false;
   const rows = new Map([...old.querySelector("tbody").rows].map((row) => [keyOf(row), row]));
@@ -26,7 +26,7 @@ function holdRows(old, fresh) {
   const staying = freshRows.filter((row) => rows.has(keyOf(row)));
   const [arrived, gone] = [freshRows.length - staying.length, rows.size - staying.length];
   if (arrived + gone === 0) return false;
-  // Empty columns are left out, so the two tables may have different ones.
+  // Empty columns are omitted, so the two tables may have different columns.
   const places = titlesOf(old).map((title) => titlesOf(fresh).indexOf(title));
   for (const row of staying) {
     for (const cell of rows.get(keyOf(row)).cells) {
@@ -39,7 +39,7 @@ function holdRows(old, fresh) {
     button.dataset.key = "arrivals";
   }
   const more = arrived === freshRows.length && arrived >= 50 ? "+" : "";
-  button.textContent = arrived ? `${arrived}${more} new` : `${gone} gone`;
+  button.textContent = arrived ? `${arrived}${more} new` : `${gone} removed`;
   button.onclick = () => {
     patch(old, localize(fresh));
     countTicks();
@@ -66,13 +66,13 @@ function apply() {
 }
 
 function offer() {
-  // The note's own button must not vanish under the pointer either.
+  // The Update button must not disappear from under the pointer either.
   if (!waiting || (!held.hidden && held.matches(":hover"))) return;
   const reason = reasonToHold((page) => change(page, localize(waiting).cloneNode(true)));
   if (!reason) return apply();
-  // What stops all work is said at once.
+  // A condition that stops all work is announced immediately.
   const alarm = waiting.querySelector("#strip .callout b")?.textContent ?? "";
-  const text = `The page is held ${reason}. ${alarm}`;
+  const text = `Updates are paused ${reason}. ${alarm}`;
   if (held.hidden) announce(text);
   held.firstChild.textContent = text;
   held.hidden = false;
@@ -88,11 +88,11 @@ function reportLoss() {
   const links = [...document.querySelectorAll("#strip data")]
     .filter((node) => /^https?:\/\//.test(node.value))
     .flatMap((node) => [" ", element("a", { href: node.value + here }, node.textContent)]);
-  const others = links.length ? [" The same page at", ...links] : [];
-  report("lost", "This node does not answer, so the page is as it last was.", ...others);
+  const others = links.length ? [" Open this page on", ...links] : [];
+  report("lost", "This node is not responding, so the page may be out of date.", ...others);
 }
 
-// Returns whether the node answered.
+// Returns whether the node responded.
 async function refresh() {
   const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
   const headers = { "Carillon-Refresh": "1", "Carillon-Module": module };
@@ -103,7 +103,7 @@ async function refresh() {
     const next = encodeURIComponent(location.pathname + location.search);
     const link = element("a", { href: `${base}/sign-in?next=${next}` }, "Sign in again");
     const isForm = main.querySelector("[data-form]");
-    report("out", "Your session has ended. ", isForm ? "Send the form to sign in again." : link);
+    report("out", "Your session has expired. ", isForm ? "Submit the form to sign in again." : link);
   } else if (response.ok || response.status === 304) {
     if (response.ok) waiting = parse(await response.text());
     offer();
@@ -112,7 +112,7 @@ async function refresh() {
     return true;
   } else {
     const why = parse(await response.text()).querySelector(".callout p")?.textContent;
-    report(`${response.status}`, `The page is as it last was: ${why ?? response.statusText}`);
+    report(`${response.status}`, `The page could not be refreshed: ${why ?? response.statusText}`);
   }
   return false;
 }
@@ -129,7 +129,7 @@ export async function keepCurrent() {
   }
   for (let failures = 0; ; ) {
     const seconds = Number(main.dataset.refresh) || 5;
-    // Each trial of a held change lays the page out again.
+    // Refresh less often while updates are paused, because each trial lays the page out again.
     await sleep(1000 * Math.max(seconds, waiting ? 3 : 0, Math.min(failures, 10)));
     if (document.hidden || "still" in document.documentElement.dataset) continue;
     try {

@@ -1,4 +1,4 @@
-// Completes the log of an execution's page: earlier lines above, new ones below.
+// Loads the rest of the log on an execution's page: earlier lines above, and new lines below.
 
 import { element, parse } from "./dom.js";
 import { follow } from "./stream.js";
@@ -9,7 +9,7 @@ const lines = document.getElementById("lines");
 const state = document.getElementById("log-state");
 const blockLines = 500;
 const lineHeight = 18;
-// A log of 16 MiB has fewer lines unless they are very short. The download has them all.
+// A log of 16 MiB exceeds this only if its lines are very short. The download has all lines.
 const maxLines = 400000;
 const start = new Date(log.dataset.time || Date.now());
 let offset = offsetAt(start);
@@ -31,7 +31,7 @@ function shiftTimes(root, by = offset) {
   return root;
 }
 
-// A block out of view is not laid out, and takes about the room that its lines would.
+// A block that is out of view is not laid out, so it gets an estimated height.
 function sized(block) {
   block.style.containIntrinsicBlockSize = `auto ${block.childElementCount * lineHeight}px`;
   return block;
@@ -40,21 +40,36 @@ function sized(block) {
 function showState() {
   const words = { live: "● Following", lost: "Reconnecting…", end: "" };
   const isFull = count >= maxLines && connection !== "end";
-  let text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  let text = isFull ? "The log is too long to follow. Reload or download it." : words[connection] ?? "";
   if (connection === "end" && arrived.length) text = "Loading the last lines…";
   if (state.textContent !== text) state.textContent = text;
 }
 
-// Of a burst only the end comes into view. A browser would lay out the rest too, since it is near, so
-// that is held back until the log has moved on or rests.
+// Only the end of a burst is visible, but the browser would also lay out the lines near it. Their layout
+// is therefore delayed until the log has scrolled further or stopped.
 function pass(burst) {
   const block = element("pre", { className: "passed" }, ...burst);
   lines.append(sized(block));
   setTimeout(() => block.removeAttribute("class"), 400);
 }
 
+// Removes the earlier states of a progress bar, by the rule of `isOverwritten` in LogText.swift.
+function removeOverwritten(fresh) {
+  const last = lines.lastElementChild?.lastElementChild;
+  for (const piece of [last, ...fresh.querySelectorAll("[data-next]")]) {
+    const next = piece === last ? fresh.firstElementChild : piece.nextElementSibling;
+    if (!next?.id || next.id !== piece?.dataset.next) continue;
+    const hasText = next.textContent.slice(next.firstChild.textContent.length).trim();
+    const isRedrawn = "returned" in piece.dataset || "next" in next.dataset;
+    if (!hasText || !isRedrawn || next.matches(".stderr") !== piece.matches(".stderr")) continue;
+    piece.remove();
+    if (piece === last) count -= 1;
+  }
+}
+
 function append(markup) {
   const fresh = shiftTimes(parse(markup));
+  removeOverwritten(fresh);
   count += fresh.childElementCount;
   for (const line of fresh.lastElementChild.id.startsWith(attempt) ? [] : [...fresh.children]) {
     if (!line.id || line.id.startsWith(attempt)) continue;
@@ -73,7 +88,7 @@ function append(markup) {
   sized(block);
 }
 
-// Some milliseconds in each frame, so that a burst does not freeze the page.
+// Appends for only a few milliseconds in each frame, so that a burst does not freeze the page.
 async function drain() {
   while (arrived.length) {
     await nextFrame();
@@ -99,7 +114,7 @@ function mark(line) {
 // The browser's search and selection work over the whole log only if all of it is in the page.
 async function loadEarlier(link) {
   let address = link.dataset.more;
-  // A log that is followed needs room to grow.
+  // A live log needs capacity for new lines.
   while (address && count < (log.dataset.follow ? maxLines / 2 : maxLines)) {
     const response = await fetch(address);
     if (!response.ok || response.redirected) return;
@@ -117,7 +132,7 @@ async function loadEarlier(link) {
   if (!address) link.remove();
 }
 
-// A line's address names its attempt, which need not be the one that the page shows.
+// A link to a line includes its attempt, which may differ from the one that the page shows.
 const wanted = location.hash.match(/^#a(\d+):/)?.[1];
 if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.has("attempt")) {
   location.replace(`?attempt=${wanted}${location.hash}`);
@@ -147,5 +162,5 @@ if (log.dataset.follow) {
   });
 }
 const earlier = document.getElementById("earlier");
-// If that fails, the link stays and leads to the rest.
+// If loading fails, the link remains, so the user can still open the earlier lines.
 if (earlier) loadEarlier(earlier).catch(() => {});

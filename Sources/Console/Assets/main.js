@@ -1,4 +1,4 @@
-// Starts what the page has use for. Every page can be read without any of it.
+// Starts the scripts that the page needs. Every page is also readable without JavaScript.
 
 import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
@@ -6,11 +6,11 @@ import { keepCurrent } from "./live.js";
 import { listenToTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
-// `clusterctl console` puts a ticket after the `#`, which browsers send to no server and no log.
+// `clusterctl console` puts a ticket after the `#`, so it never reaches a server or a log.
 function signIn(form) {
   const ticket = new URLSearchParams(location.hash.slice(1)).get("ticket");
   if (!ticket) {
-    // So that a link to a line of a log still leads there.
+    // Keep the fragment, so that a link to a log line still works after signing in.
     form.action += location.hash;
     return;
   }
@@ -22,12 +22,12 @@ function signIn(form) {
 async function copyLink({ target }) {
   if (!target.matches("[data-copy-link]")) return;
   await navigator.clipboard.writeText(location.href);
-  document.getElementById("notice").textContent = "The link is copied.";
+  document.getElementById("notice").textContent = "Link copied.";
 }
 
-// A button in a row leads back to this page, which should be where it was.
+// Restores the scroll position when a row's action returns to this page.
 function keepPlace() {
-  // The way back may lead through a form that asks first.
+  // The action may go through a confirmation form, which must not discard the position.
   if (document.querySelector("[data-form]")) return;
   const address = location.pathname + location.search;
   const remember = ({ target }) => {
@@ -43,12 +43,21 @@ function keepPlace() {
   document.querySelector(`tr[data-key="${CSS.escape(place.key)}"] a`)?.focus({ preventScroll: true });
 }
 
+// Scrolls a graph that is wider than the screen to its failed step, or else to a running step.
+function revealStep(graph) {
+  const step = graph.querySelector(".step.failed") ?? graph.querySelector(".step.running");
+  if (!step) return;
+  const [box, frame] = [step.getBoundingClientRect(), graph.getBoundingClientRect()];
+  graph.scrollBy(box.left - frame.left - (frame.width - box.width) / 2, 0);
+}
+
 localize(document);
+document.querySelectorAll(".flow").forEach(revealStep);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 try {
   keepPlace();
 } catch {
-  // Without storage, the page begins at its top.
+  // Without storage, the page opens at the top.
 }
 if (document.getElementById("strip")) {
   startHeader();

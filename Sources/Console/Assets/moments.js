@@ -1,11 +1,11 @@
-// Time pickers in the page's zone. Each sends the offset of its own date, which need not be today's.
+// Time pickers in the page's zone. Each sends the UTC offset of its own date, which may differ from today's.
 
 import { offsetAt, zone } from "./time.js";
 
 const [minute, day] = [60e3, 86400e3];
 const placed = new WeakSet();
 
-// A time that the clocks repeat is its first one, and one that they skip comes after the gap.
+// Around a clock change, a repeated time means its first occurrence, and a skipped time moves forward.
 function offsetOf(wall) {
   const around = [wall - day, wall + day].map((time) => offsetAt(new Date(time)));
   return around.find((offset) => offsetAt(new Date(wall - offset * minute)) === offset) ?? around[0];
@@ -33,7 +33,7 @@ function place(input) {
   placed.add(input);
 }
 
-// Returns whether any of them has a time.
+// Returns whether any picker has a value.
 export function placeMoments(root) {
   const inputs = [...root.querySelectorAll("[type=datetime-local]")];
   inputs.filter((input) => !placed.has(input)).forEach(place);

@@ -1,9 +1,9 @@
-// A button below a field for each value that it offers.
+// Shows the suggestions for a field as buttons below it.
 
 import { element } from "./dom.js";
 
 const maxShown = 8;
-// With more, a field for one value has only the browser's own list.
+// With more suggestions, a single-value field uses only the browser's own drop-down list.
 const maxButtons = 100;
 
 export function showOffers(list) {

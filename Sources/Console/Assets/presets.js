@@ -10,7 +10,7 @@ const macros = new Map([
   ["@monthly", "0 0 1 * *"],
 ]);
 const isWithin = (text, min, max) => /^\d\d?$/.test(text) && text >= min && text <= max;
-// A step begins anew each hour, so only these keep their distance.
+// A cron step restarts every hour, so only divisors of 60 give equal intervals.
 const dividesHour = (minutes) => minutes < 60 && 60 % minutes === 0;
 
 function dayNumber(text) {
@@ -19,7 +19,7 @@ function dayNumber(text) {
   return place < 0 ? NaN : (place + 1) % 7;
 }
 
-// Monday is 1 and Sunday 7. Undefined for anything but days and ascending ranges.
+// Monday is 1 and Sunday is 7. Returns undefined for anything but days and ascending ranges.
 function readDays(field) {
   const days = new Set();
   for (const term of field.split(",")) {
@@ -38,7 +38,7 @@ function writeDays(days) {
   return isRange ? `${names[0]}-${names.at(-1)}` : names.join(",");
 }
 
-// Whatever no preset says exactly is "custom".
+// An expression that no preset matches exactly is "custom".
 export function read(text) {
   const custom = { preset: "custom" };
   if (!text) return { preset: "none" };

@@ -9,7 +9,7 @@ const { job, time, filter } = form.elements;
 
 placeMoments(form);
 
-// The address has only what was chosen.
+// Keep unused controls out of the URL.
 form.addEventListener("formdata", ({ formData }) => {
   const [, day, clock = "00:00"] = filter.value.match(/(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d))?/) ?? [];
   const wall = day ? Date.parse(`${day}T${clock}Z`) : NaN;
@@ -29,7 +29,7 @@ async function suggest() {
     if (job.value !== query.get("q")) return;
     job.list.replaceChildren(...names.filter(Boolean).map((value) => element("option", { value })));
   } catch {
-    // A name can be typed without suggestions.
+    // Suggestions are optional, because the user can still type a name.
   }
 }
 job.addEventListener("focus", suggest);

@@ -1,9 +1,9 @@
-// Follows a stream of the node from a position, without gap or repeat; LiveStream.swift is the other end.
+// Follows a stream from a position, without gaps or duplicates. LiveStream.swift is the server side.
 
 import { sleep } from "./dom.js";
 
-// A browser has six connections to a node for all its tabs. Only so many pages keep one. The others ask
-// for a moment's worth each second.
+// A browser allows six connections to a node across all tabs. Only three pages keep one open, and the
+// others poll briefly every second.
 const slots = ["stream-1", "stream-2", "stream-3"];
 const hiddenTime = 5000;
 
@@ -20,7 +20,7 @@ function whenVisible() {
   return new Promise((wake) => document.addEventListener("visibilitychange", wake, { once: true }));
 }
 
-// Resolves with why it has ended: `end`, `pause`, `refused` or `error`.
+// Resolves with the reason why the stream ended: `end`, `pause`, `refused` or `error`.
 function open(address, onOpen, onMessage) {
   return new Promise((resolve) => {
     const source = new EventSource(address);
@@ -44,7 +44,8 @@ function open(address, onOpen, onMessage) {
   });
 }
 
-// `receive` gets markup. While `isWanted` says no, nothing is read. `onState` hears `live`, `lost`, `end`.
+// Calls `receive` with markup, and `onState` with `live`, `lost` or `end`. Reading pauses while `isWanted`
+// returns false.
 export async function follow(holder, { receive, onState, isWanted = () => true }) {
   const address = new URL(holder.dataset.follow, location);
   let position = holder.dataset.position;

@@ -1,4 +1,4 @@
-// Ticked rows: the box that ticks all, a range with Shift, and the count beside the actions.
+// Row selection: the select-all checkbox, ranges with Shift, and the count beside the actions.
 
 const boxesOf = (table) => [...table.querySelectorAll("td.tick input")];
 let last;
@@ -11,7 +11,7 @@ export function countTicks() {
     const head = table.querySelector("th.tick input");
     head.checked = count > 0 && count === boxes.length;
     head.indeterminate = count > 0 && count < boxes.length;
-    if (output.value !== `${count} ticked`) output.value = `${count} ticked`;
+    if (output.value !== `${count} selected`) output.value = `${count} selected`;
   }
 }
 

@@ -1,4 +1,4 @@
-// The node writes times in UTC. Here they become those of the page's zone, which this browser remembers.
+// Converts the node's UTC times to the page's time zone, which this browser remembers.
 
 const formats = new Map();
 export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -23,13 +23,13 @@ export function chooseZone(name) {
     if (name === browserZone) localStorage.removeItem("zone");
     else localStorage.setItem("zone", name);
   } catch {
-    // Without storage, the choice lasts as long as the page.
+    // Without storage, the choice applies only to this page.
   }
   localize(document);
   document.dispatchEvent(new Event("zonechange"));
 }
 
-// By how many minutes the page's zone is ahead of UTC at that time.
+// Returns the UTC offset of the page's zone at that time, in minutes.
 export function offsetAt(date) {
   const format = new Intl.DateTimeFormat("en", { timeZone: chosen, timeZoneName: "longOffset" });
   const [, sign, hours, minutes] = format.format(date).match(/GMT(.)(\d+):(\d+)/) ?? [0, "+", 0, 0];
@@ -48,7 +48,8 @@ function partsOf(date, timeZone) {
 }
 
 // `02:30` today, `Sat 02:30` within three days, where no weekday repeats, and `24 Dec 02:30` beyond.
-// Another zone than the page's is named. The format `exact` has seconds; `clock` and `day` are one part.
+// A zone other than the page's is named. The format `exact` adds seconds; `clock` and `day` show only
+// the time or the date.
 export function timeText(date, timeZone = chosen, now = new Date(), format = "") {
   const [at, today] = [partsOf(date, timeZone), partsOf(now, timeZone)];
   const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
@@ -66,7 +67,7 @@ export function localize(root) {
     try {
       time.textContent = timeText(new Date(time.dateTime), time.dataset.zone, now, time.dataset.format);
     } catch {
-      // The browser does not know the zone, and UTC is not wrong.
+      // The browser does not know the zone, so the time stays in UTC.
     }
   }
   return root;

@@ -1,9 +1,9 @@
 import Units
 
-/// Columns between two axes. Shapes are placed in percent and labels are HTML, so it fits any width
-/// without stretching its text.
+/// A column chart with two axes. Shapes are positioned in percent and labels are HTML, so the chart
+/// fits any width without stretching its text.
 struct Chart {
-  /// Each has a label at its start. The number of columns is a multiple of it.
+  /// The number of labels on the x axis. The number of columns must be a multiple of it.
   private static let segments = 6
   private static let height: Int64 = 120
 
@@ -13,7 +13,7 @@ struct Chart {
 
   init(columns: Int, _ scale: ChartScale) { (count, self.scale) = (columns, scale) }
 
-  /// A column that tells `title` to whoever points at it.
+  /// Adds a column with `title` as its tooltip.
   mutating func add(_ index: Int, _ parts: HTML, title: String, target: Link?) {
     let content: HTML = """
       <title>\(title)</title><rect class="slot" x="\(percent(index * 10))" width="\(percent(10))" \
@@ -23,7 +23,8 @@ struct Chart {
       target.map { #"<a href="\#($0)" tabindex="-1">\#(content)</a>"# } ?? "<g>\(content)</g>"
   }
 
-  /// Bars on top of each other. One failure among thousands still shows.
+  /// Returns stacked bars. Each has a minimum height, so that one failure among thousands is
+  /// visible.
   func stack(_ index: Int, _ parts: [(look: String, value: Int64)]) -> HTML {
     var (sum, bottom, bars) = (Int64(0), Chart.height, HTML())
     for part in parts {
@@ -42,7 +43,7 @@ struct Chart {
     #"<text class="\#(look)" x="\#(middle(index))" y="\#(level(value) - 4)">\#(text)</text>"#
   }
 
-  /// A dot on a line from `low` to `high`.
+  /// Returns a dot at `mean` on a line from `low` to `high`.
   func spread(_ index: Int, low: Int64, mean: Int64, high: Int64) -> HTML {
     let x = middle(index)
     return """
@@ -51,7 +52,8 @@ struct Chart {
       """
   }
 
-  /// - Parameter keys: the legend. Screen readers and keyboards get only this, so it has the figures.
+  /// - Parameter keys: the legend. It includes the totals, because screen readers and keyboards
+  ///   cannot reach the plot.
   func html(keys: [HTML], label: (_ index: Int) -> HTML) -> HTML {
     let lines = scale.ticks.dropFirst().map { tick -> HTML in
       #"<line x2="100%" y1="\#(level(tick.value))" y2="\#(level(tick.value))"/>"#
@@ -77,7 +79,7 @@ struct Chart {
 
   private func middle(_ index: Int) -> String { percent(index * 10 + 5) }
 
-  /// Of the width, for so many tenths of a column.
+  /// Converts tenths of a column to a percentage of the chart's width.
   private func percent(_ tenths: Int) -> String {
     let parts = tenths * 1_000 / count
     return "\(parts / 100).\(parts / 10 % 10)\(parts % 10)%"
@@ -91,9 +93,9 @@ struct ChartScale {
 
   init(count: Int64) { self.init(count, unit: 1, "") }
 
-  /// Its values are milliseconds.
+  /// Creates an axis whose values are milliseconds.
   init(duration: TimeSpan) {
-    let units: [(size: Int64, name: String)] = [(3_600_000, " h"), (60_000, " m"), (1_000, " s")]
+    let units: [(size: Int64, name: String)] = [(3_600_000, " h"), (60_000, " min"), (1_000, " s")]
     let unit = units.first { duration.milliseconds > $0.size * 3 / 2 } ?? (1, " ms")
     self.init(duration.milliseconds, unit: unit.0, unit.1)
   }

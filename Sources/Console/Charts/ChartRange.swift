@@ -1,8 +1,8 @@
 import Units
 
-/// The time that a chart covers, in equal steps. The last step contains the present.
+/// The period that a chart covers, in equal steps. The last step contains the current time.
 struct ChartRange {
-  /// The parameter `range`.
+  /// The values of the query parameter `range`.
   enum Kind: String, CaseIterable {
     case hour, day, month, months
 
@@ -41,13 +41,14 @@ struct ChartRange {
 
   func start(of index: Int) -> Instant { first + step * Int64(index) }
 
-  /// Nil before the range. The leader's clock may be ahead, so later times are in the last step.
+  /// Returns nil for a time before the range. Later times count toward the last step, because the
+  /// leader's clock may be ahead.
   func index(of time: Instant?) -> Int? {
     guard let time, time >= first else { return nil }
     return min(count - 1, Int((time - first).microseconds / step.microseconds))
   }
 
-  /// The filter for executions that ended in a step.
+  /// Returns the filter for the executions that ended during a step.
   func term(_ index: Int) -> String {
     FilterText.all([
       FilterText.term("end_time", start(of: index).stamp, ">="),

@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// How long a job takes: run by run, and day by day.
+/// Charts of a job's duration, by run and by day.
 enum DurationCharts {
   private static let maxRuns = 12
 
-  /// - Parameter stored: executions that retention has not removed. Only these are linked.
+  /// - Parameter stored: the executions that retention has not removed. Only these get a link.
   static func runs(_ runs: [JobSummary.Run], stored: [String]) -> HTML {
     let runs = Array(runs.suffix(maxRuns))
     guard !runs.isEmpty else { return "" }
@@ -14,6 +14,7 @@ enum DurationCharts {
     let signs: [RunOutcome: String] = [.failed: "×", .cancelled: "–"]
     for (index, run) in runs.enumerated() {
       let (outcome, value) = (RunOutcome(run.state), run.duration?.milliseconds ?? 0)
+      let state = DisplayName.of(run.state.word)
       var bar = chart.stack(index, [(outcome.look, value)])
       if let sign = signs[outcome] {
         bar += chart.sign(index, sign, look: outcome.look, above: value)
@@ -21,7 +22,7 @@ enum DurationCharts {
       chart.add(
         index, bar,
         title:
-          "\(run.state.word), \(run.duration?.brief ?? "never started"), \(run.endTime?.utc ?? "")",
+          "\(state), \(run.duration?.brief ?? "never started"), \(run.endTime?.utc ?? "")",
         target: stored.contains(run.execution) ? .execution(run.execution) : nil)
     }
     let keys = RunOutcome.allCases.reversed().map { outcome -> HTML in
@@ -32,8 +33,8 @@ enum DurationCharts {
     let ends = runs.compactMap(\.endTime)
     let spansDays = (ends.last ?? .epoch) - (ends.first ?? .epoch) > .hours(6 * 24)
     return .section(
-      "Last runs",
-      chart.html(keys: keys + [longest.map { .muted("Longest \($0.brief)") } ?? ""]) {
+      "Recent runs",
+      chart.html(keys: keys + [longest.map { .muted("Longest: \($0.brief)") } ?? ""]) {
         let end = runs.dropFirst($0).first?.endTime
         guard spansDays, let stamp = end?.stamp else { return .time(end) }
         return #"<time datetime="\#(stamp)" data-format="day">\#(String(stamp.prefix(10)))</time>"#
@@ -64,8 +65,8 @@ enum DurationCharts {
         target: .executions(where: scope, RunOutcome.completed.term, range.term(index)))
     }
     let keys = [
-      Chart.key("mean", "mean of completed runs"),
-      days.contains { $0.completed > 1 } ? Chart.key("spread", "shortest to longest") : "",
+      Chart.key("mean", "average of completed runs"),
+      days.contains { $0.completed > 1 } ? Chart.key("spread", "min to max") : "",
       .muted(shortest == longest ? .duration(longest) : "\(shortest.brief) to \(longest.brief)"),
     ]
     return .section("Duration per day", chart.html(keys: keys, label: range.label))

@@ -2,7 +2,8 @@
 enum GraphPicture {
   typealias Cell = GraphLayout.Cell
 
-  /// Of a box and of the grid, in pixels. Five columns fit a page of 1,280.
+  /// The sizes of a box and of the grid, in pixels. Five columns fit a page that is 1,280 pixels
+  /// wide.
   private static let width = 204
   private static let height = 40
   private static let columnStep = 244
@@ -22,7 +23,7 @@ enum GraphPicture {
       """
   }
 
-  /// The attribute of the element around a box.
+  /// Returns the attribute that positions the element around a box.
   static func position(_ cell: Cell) -> HTML {
     #"transform="translate(\#(corner(cell).x) \#(corner(cell).y))""#
   }
@@ -41,7 +42,7 @@ enum GraphPicture {
     let (startX, startY) = (from.x + width, from.y + height / 2)
     let (endX, endY) = (to.x, to.y + height / 2)
     let bend = (columnStep - width) / 2
-    // An arrow that passes other columns runs between two rows, where no box is.
+    // An arrow that skips a column runs between two rows, so that it crosses no box.
     let way =
       to.x - from.x == columnStep
       ? "C\(startX + bend) \(startY) \(endX - bend - 6) \(endY) \(endX - 6) \(endY)"

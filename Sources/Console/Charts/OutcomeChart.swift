@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// How many executions ended when, as bars that link to them.
+/// A chart of finished executions over time. Each bar links to its executions.
 struct OutcomeChart {
   private let range: ChartRange
   private var bars: [[RunOutcome: Int64]]
@@ -12,14 +12,16 @@ struct OutcomeChart {
   }
 
   /// - Parameter scope: the filter for the executions that `days` counts.
-  /// - Parameter job: whose minutes are read: empty for the cluster's, nil if the scope has none.
+  /// - Parameter job: the job whose per-minute counts are read. It is empty for the whole cluster,
+  ///   and nil if the scope has no such counts.
   static func section(
     _ days: ListJobDaysResponse, scope: String, minutesOf job: String?, _ visit: RequestContext
   )
     async throws -> HTML
   {
     let kinds = ChartRange.Kind.allCases.filter { $0.isDaily || job != nil }
-    // A history of a day or two would be one bar among thirty.
+    // A history of one or two days would show as a single bar among thirty, so it gets a shorter
+    // range.
     let usual: ChartRange.Kind =
       job == nil || days.days.contains { visit.now - ($0.startTime ?? visit.now) > .hours(48) }
       ? .month : days.days.count > 1 ? .day : .hour
@@ -28,7 +30,8 @@ struct OutcomeChart {
     var remark = HTML()
     if kind.isDaily {
       for day in days.days { chart.add(day.startTime, day.completed, day.failed, day.cancelled) }
-      remark = .line("Days in UTC", days.note.map { "only the first \($0.scanned.of("job"))" })
+      remark = .line(
+        "Days are in UTC", days.note.map { "includes only the first \($0.scanned.of("job"))" })
     } else {
       let outcomes: ListOutcomesResponse? = try await visit.readIfServed(
         Methods.ExecutionService.listOutcomes,
@@ -41,7 +44,14 @@ struct OutcomeChart {
     }
     let ranges = HTML.tabs(
       "Range", kinds.map { (.text($0.title), visit.here.with("range", $0.rawValue), $0 == kind) })
-    return .section("Ended per \(chart.range.stepName)", aside: ranges, chart.html(scope, remark))
+    return .section(
+      "Finished per \(chart.range.stepName)", aside: ranges, chart.html(scope, remark))
+  }
+
+  /// Returns whether the chart would add nothing to a job's recent runs. That is the case for a job that
+  /// succeeds at most once a day, whose bars would all be equal.
+  static func isUniform(_ days: [ListJobDaysResponse.Day]) -> Bool {
+    days.allSatisfy { $0.completed <= 1 && $0.failed == 0 && $0.cancelled == 0 }
   }
 
   private mutating func add(
@@ -58,7 +68,9 @@ struct OutcomeChart {
 
   private func html(_ scope: String, _ remark: HTML) -> HTML {
     let highest = bars.map { $0.values.reduce(0, +) }.max() ?? 0
-    guard highest > 0 else { return #"<p class="empty">Nothing has ended in this time.</p>"# }
+    guard highest > 0 else {
+      return #"<p class="empty">No executions finished in this period.</p>"#
+    }
     var chart = Chart(columns: range.count, ChartScale(count: max(3, highest)))
     for (index, bar) in bars.enumerated() where !bar.isEmpty {
       let parts = RunOutcome.allCases.compactMap { outcome in bar[outcome].map { (outcome, $0) } }

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// A job's last runs, small enough for a row. A bar's height is its duration. A failure has a cross
-/// below its bar and a cancellation a dash, so that colour is not the only sign.
+/// A small chart of a job's recent runs, for a table row. A bar's height shows the duration. A
+/// cross marks a failure and a dash marks a cancellation, so that colour is not the only indicator.
 enum RunBars {
   private static let maxBars = 12
   private static let maxHeight: Int64 = 18
@@ -30,14 +30,14 @@ enum RunBars {
       sums.append("\(own.count) \(outcome.rawValue)")
     }
     let text =
-      "\(sums.joined(separator: ", ")); newest \(RunOutcome(newest.state).rawValue)"
+      "\(sums.joined(separator: ", ")); latest \(RunOutcome(newest.state).rawValue)"
       + (longest.map { "; longest \($0.brief)" } ?? "")
     return
       #"<svg class="runs" viewBox="0 0 96 25" role="img"><title>\#(text)</title>\#(shapes)</svg>"#
   }
 }
 
-/// How an execution ended, as charts tell it apart. Stacks have this order, from the bottom.
+/// The outcomes that charts distinguish. Bars are stacked in this order, from the bottom.
 enum RunOutcome: String, CaseIterable {
   case failed, cancelled, completed
 

@@ -1,6 +1,6 @@
 import Units
 
-/// The `clusterctl` line that does the same as a form, quoted for a POSIX shell.
+/// The `clusterctl` command that is equivalent to a form, quoted for a POSIX shell.
 struct CLICommand: Sendable {
   private static let maxBytes = 4 << 10
 
@@ -13,30 +13,31 @@ struct CLICommand: Sendable {
     self.arguments = arguments
   }
 
-  /// The noun comes from a table, never from a user.
+  /// `noun` is not quoted, so it must never come from a user.
   init(noun: String, _ verb: StaticString, _ arguments: [String]) {
     words = ["clusterctl", "\(noun) \(verb)"]
     self.arguments = arguments
   }
 
-  /// Left out if the value is empty.
+  /// Adds an option, unless its value is empty.
   func option(_ name: StaticString, _ value: String) -> CLICommand {
     value.isEmpty ? self : option(named: name.description, value)
   }
 
-  /// Also with an empty value. The name comes from a table, never from a user.
+  /// Adds an option, even if its value is empty. `name` is not quoted, so it must never come from a
+  /// user.
   func option(named name: String, _ value: String) -> CLICommand {
-    // Apart from its option, a value with a leading dash would be read as another option.
+    // As a separate word, a value with a leading dash would be parsed as another option.
     let word = CLICommand.quoted(value.prefix(bytes: CLICommand.maxBytes + 4))
     return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + word)
   }
 
   func options(_ name: StaticString, _ values: [String]) -> CLICommand {
-    // With more, the line is too long to be shown anyway.
+    // With more values than this, the command is too long to be shown anyway.
     values.prefix(CLICommand.maxBytes / 6).reduce(self) { $0.option(name, $1) }
   }
 
-  /// An option for each field that was changed, also to nothing.
+  /// Adds an option for each field that was changed or cleared.
   func options(changedIn values: FormValues, _ names: KeyValuePairs<String, StaticString>)
     -> CLICommand
   {
@@ -71,7 +72,7 @@ struct CLICommand: Sendable {
   var html: HTML {
     let text = text
     guard text.utf8.count <= CLICommand.maxBytes else { return "" }
-    return #"<p class="hint">The same in a terminal</p><pre class="command">\#(text)</pre>"#
+    return #"<p class="hint">Equivalent command</p><pre class="command">\#(text)</pre>"#
   }
 
   private func adding(_ word: String) -> CLICommand {

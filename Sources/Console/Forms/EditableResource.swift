@@ -1,24 +1,26 @@
 import Messages
 import Units
 
-/// A record with a name and a version. Conforming gives it `ResourceForms` and the page of its list.
+/// A resource with a name and a version. A conforming type gets `ResourceForms` and a list page.
 protocol EditableResource: WireMessage {
   var name: String { get set }
   var version: UInt64 { get }
   var labels: [Label] { get }
-  /// What a deletion does, in a sentence or two.
+  /// One or two sentences that explain the effect of deleting the resource.
   var deletion: HTML { get }
-  /// What to know before an edit.
+  /// The note that appears at the top of the edit form.
   var editing: HTML { get }
 
-  /// Also the words that select its commands in `clusterctl`.
+  /// The words that select the resource's commands in `clusterctl`.
   static var noun: String { get }
+  /// The name of the resource type on pages. It defaults to `noun`.
+  static var displayNoun: String { get }
   static var home: Link { get }
   static var nameHint: String { get }
-  /// - Parameter stored: nil for a new record.
+  /// - Parameter stored: the resource that is being edited, or nil for a new one.
   static func rows(for stored: Self?) -> [FormRow<Self>]
 
-  /// The one that the address names.
+  /// Reads the resource that the URL names.
   static func find(_ visit: RequestContext) async throws -> Self
   func create(_ visit: RequestContext) async throws
   func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws
@@ -26,6 +28,8 @@ protocol EditableResource: WireMessage {
 }
 
 extension EditableResource {
+  static var displayNoun: String { noun }
+
   var link: Link { Self.home / name }
 
   func editButtons(_ visit: RequestContext) -> [HTML] {
@@ -38,13 +42,13 @@ extension EditableResource {
     _ title: String, tabs: HTML, _ listing: Listing, _ table: Table, next: String, example: String,
     ifEmpty hint: HTML, _ visit: RequestContext
   ) -> Page {
-    let new = visit.over(name: nil).button("New \(noun)…", home / "-" / "new", isMain: true)
+    let new = visit.over(name: nil).button("New \(displayNoun)…", home / "-" / "new", isMain: true)
     return Page(
       title, refresh: 2,
       [
         .heading(.text(title), actions: [new]), tabs,
-        listing.box(example: "A part of the name, or \(example)"),
-        table.html(ifEmpty: listing.nothing(noun, otherwise: hint)), listing.pager(next),
+        listing.box(example: "Search by name, or filter: \(example)"),
+        table.html(ifEmpty: listing.nothing(displayNoun, otherwise: hint)), listing.pager(next),
       ])
   }
 }

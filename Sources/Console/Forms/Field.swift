@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// A field of a form. Its name is its path in the API's request, so that a refusal finds it.
+/// A form field. Its name is its path in the API request, so that a validation error can be matched
+/// to it.
 struct Field: Sendable {
   enum Kind: Sendable {
     case text
     case password
-    /// Like a password, but no answer ever has what was typed.
+    /// Like a password, but the typed value is never sent back to the browser.
     case secret
     case number
     case lines(Int)
@@ -14,9 +15,10 @@ struct Field: Sendable {
     case choice([(value: String, label: String)])
     /// A date with a time of day, in the page's zone.
     case moment
-    /// An expression, with a builder.
+    /// A cron expression with its builder.
     case cron
-    /// The file goes to this address as soon as it is chosen, and the answer fills other fields.
+    /// A file that is uploaded to this URL as soon as it is chosen. The response fills in other
+    /// fields.
     case file(Link)
     case hidden
   }
@@ -24,21 +26,21 @@ struct Field: Sendable {
   let name: String
   let label: String
   let kind: Kind
-  /// What it has before anybody types.
+  /// The value before the user edits the field.
   var initial: String
   var hint: String
   var isRequired = false
-  /// Whether it counts as it was shown, also if its initial value has moved on since.
+  /// Whether the field keeps the value that was shown, even if its initial value has changed since.
   var isPinned = false
-  /// The title of the fold that it is in; empty for none.
+  /// The title of the collapsible section that contains the field, or empty if there is none.
   var group = ""
-  /// Whether its fold is open from the start.
+  /// Whether the field's section starts expanded.
   var opensGroup = false
   var placeholder = ""
   var offers = Suggestions()
   /// The name of a list of suggestions that `forms.js` knows.
   var suggests = ""
-  /// Set if `initial` leaves out passwords.
+  /// Set if passwords were removed from `initial`.
   var hiddenText: HiddenText?
 
   init(
@@ -56,7 +58,7 @@ struct Field: Sendable {
     Field(name, "", .hidden, value)
   }
 
-  static let note = Field("note", "Why", hint: "Whoever finds it stopped reads this.")
+  static let note = Field("note", "Reason", hint: "Shown to anyone who sees that this was stopped.")
 
   var required: Field { with { $0.isRequired = true } }
 
@@ -74,14 +76,14 @@ struct Field: Sendable {
     return field
   }
 
-  /// Whether a violation of the API is about this field or something in it.
+  /// Returns whether the path of an API violation refers to this field or to a value inside it.
   func covers(_ path: String) -> Bool {
     let rest = path.hasPrefix(name) ? path[...] : path.drop { $0 != "." }.dropFirst()
     guard rest.hasPrefix(name) else { return false }
     return rest.dropFirst(name.count).first.map("/.[".contains) ?? true
   }
 
-  /// - Parameter remark: an error, or what else the person has to see before sending.
+  /// - Parameter remark: an error or another message that the user must see before submitting.
   func html(_ id: String, value: String, offset: String, remark: HTML, isWrong: Bool) -> HTML {
     var attributes: HTML = #"id="\#(id)" name="\#(value: name)" aria-describedby="\#(id)-about""#
     attributes += "\(if: isRequired, " required")\(if: isWrong, #" aria-invalid="true""#)"
@@ -103,11 +105,12 @@ struct Field: Sendable {
     case .cron: control = "<input \(attributes) \(plain) data-cron>"
     case .file(let target):
       control = """
-        <input type="file" id="\(id)" aria-describedby="\(id)-about" data-upload="\(target)">\
-        <output></output><noscript>Uploading needs JavaScript, or the command below.</noscript>
+        <input type="file" id="\(id)" aria-describedby="\(id)-about" \
+        data-upload="\(target)"><output></output><noscript>Uploading requires JavaScript. You \
+        can use the command below instead.</noscript>
         """
     case .lines(let rows):
-      // A parser drops one line end at the beginning.
+      // HTML parsers drop a line break at the start of a textarea.
       control = """
         <textarea \(attributes) rows="\(rows)" spellcheck="false">\n\(value: value)</textarea>
         """

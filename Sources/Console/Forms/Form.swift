@@ -4,10 +4,10 @@ import HTTPTypes
 import Messages
 import Units
 
-/// An action as a page: what it does, its fields, the command that does the same, and its button.
+/// The page for an action: a description, the fields, the equivalent command and a submit button.
 struct Form: Sendable {
   enum Outcome: Sendable {
-    /// With a sentence for the next page.
+    /// The action succeeded. The string is the confirmation for the next page.
     case done(String, at: Link)
     case show(Page)
   }
@@ -16,30 +16,32 @@ struct Form: Sendable {
   static let versionName = "_version"
   static let previewName = "_preview"
   static let backName = "_back"
-  /// Lists the password fields, for the page that has only the input.
+  /// The hidden field that lists the password fields, for the fallback page, which has only the
+  /// posted input.
   private static let passwordsName = "_passwords"
-  /// Lists the secret fields, which no page sends back.
+  /// The hidden field that lists the secret fields, whose values are never sent back.
   private static let secretsName = "_secrets"
 
   let title: String
   let values: FormValues
   private let here: Link
   private let origin: Link
-  /// What the action does, in a sentence or two.
+  /// One or two sentences that explain the action.
   var about = HTML()
-  /// What follows from the input, such as the next due times. It is renewed while somebody types.
+  /// A preview of the input's effect, such as the next scheduled runs. It is updated while the user
+  /// types.
   var preview: HTML?
   var command: CLICommand?
-  /// Of the record as it is.
+  /// The current version of the resource.
   var version: UInt64 = 0
-  /// Whether it cannot be undone.
+  /// Whether the action cannot be undone.
   var destroys = false
-  /// The refusal that `preview` shows.
+  /// The message of the error that `preview` already shows.
   private var foreseen: String?
   private var button = ""
   private var action: (@Sendable (FormValues) async throws -> Outcome)?
 
-  /// - Parameter back: where Cancel leads, unless the visitor came with another page.
+  /// - Parameter back: the target of the Back link, unless the request names another page.
   init(_ title: String, _ fields: [Field] = [], _ visit: RequestContext, back: Link) {
     self.title = title
     values = FormValues(fields: fields, input: visit.input, isPosted: visit.purpose != .view)
@@ -49,7 +51,7 @@ struct Form: Sendable {
 
   subscript(name: String) -> String { values[name] }
 
-  /// The page with the button that was pressed.
+  /// The page from which the user opened the form.
   private var caller: Link? { values.input.value(Form.backName).flatMap { try? Link(target: $0) } }
 
   func submits(
@@ -60,7 +62,7 @@ struct Form: Sendable {
     return form
   }
 
-  /// For an action after which the visitor goes back.
+  /// Sets an action after which the user returns to the previous page.
   func submits(
     _ button: String, done notice: String,
     _ action: @escaping @Sendable (FormValues) async throws -> Void
@@ -71,7 +73,7 @@ struct Form: Sendable {
     }
   }
 
-  /// Sets `preview` from a dry run, or from its refusal.
+  /// Sets `preview` to the result of a dry run, or to its error.
   mutating func tryOut(_ visit: RequestContext, _ dryRun: (FormValues) async throws -> HTML)
     async throws
   {
@@ -80,12 +82,13 @@ struct Form: Sendable {
       preview = try await dryRun(values)
     } catch {
       let failure = try HTTPProblem(any: error).failure
-      preview = #"<div class="problem">\#(HTML.failure(failure, in: values.filter))</div>"#
+      preview =
+        #"<div class="problem">\#(HTML.failure(failure, in: values.filter, fields: values.fields))</div>"#
       foreseen = failure.message
     }
   }
 
-  /// Answers a POST. Whatever goes wrong, the answer has what was typed.
+  /// Handles a POST. After any error, the response still contains the user's input.
   static func handle(
     _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext
   ) async throws
@@ -104,7 +107,7 @@ struct Form: Sendable {
       } catch {
         problem = try HTTPProblem(any: error)
       }
-      // It may have taken effect. Only the very same form is recognized as a repeat.
+      // The action may have taken effect, and only an identical form is recognized as a retry.
       if let problem, [.unavailable, .deadlineExceeded].contains(problem.failure.code) {
         return .show(kept(visit, after: problem))
       }
@@ -166,15 +169,22 @@ struct Form: Sendable {
     var groups: [(title: String, content: HTML, isOpen: Bool)] = []
     for (index, field) in values.fields.enumerated() {
       let violations = failure?.violations.filter { field.covers($0.field) } ?? []
-      var remark = HTML(violations.map { "<p>\($0.description)</p>" })
+      var remark = HTML()
+      if let failure {
+        for violation in violations {
+          let text = DisplayName.description(
+            violation.description, of: failure, fields: values.fields)
+          remark += "<p>\(text)</p>"
+        }
+      }
       if !violations.isEmpty, let failure, failure.reason == .filterSyntax {
         remark += .mistake(failure, in: values.filter)
       }
       if field.isSecret, !values[field.name].isEmpty {
-        remark += "<p>Type it again: a secret is never sent back to the browser.</p>"
+        remark += "<p>Enter the value again. Secrets are never sent back to the browser.</p>"
       }
       if values.conflicts(field) {
-        remark += "<p>Somebody else has set this to:</p><pre>\(field.initial)</pre>"
+        remark += "<p>Another user has changed this field to:</p><pre>\(field.initial)</pre>"
       }
       if groups.last?.title != field.group { groups.append((field.group, "", false)) }
       groups[groups.count - 1].content += field.html(
@@ -188,32 +198,36 @@ struct Form: Sendable {
       groups.map { $0.title.isEmpty ? $0.content : .fold($0.title, isOpen: $0.isOpen, $0.content) })
   }
 
-  /// For a form that cannot be shown again, because its record is gone or the node does not answer.
+  /// Returns the fallback page for a form that cannot be rebuilt, because its resource was deleted
+  /// or the node is not responding.
   static func kept(_ visit: RequestContext, after problem: HTTPProblem) -> Page {
     let passwords = Set(visit.input[passwordsName].split(whereSeparator: \.isNewline))
     let secrets = secretNames(in: visit.input.pairs).filter { !visit.input[$0].isEmpty }
     let asked = secrets.enumerated().map { place, name in
-      Field(name, "The secret's value, once more", .secret).required
+      Field(name, "Enter the secret's value again", .secret).required
         .html("secret-\(place)", value: "", offset: "", remark: "", isWrong: false)
     }
     let typed = withoutSecrets(visit.input.pairs).filter {
       !$0.name.hasPrefix("_") && !passwords.contains($0.name[...]) && !$0.value.isEmpty
     }
-    let shown = HTML.facts(typed.map { ($0.name, #"<pre class="document">\#($0.value)</pre>"#) })
+    let shown = HTML.facts(
+      typed.map { (DisplayName.field($0.name), #"<pre class="document">\#($0.value)</pre>"#) })
     let again: HTML = """
-      <form class="form" method="post" action="\(visit.here)">\(hidden(visit.input.pairs))\
-      \(asked)<div class="actions"><button>Send it again</button></div></form>
+      <form class="form" method="post" \
+      action="\(visit.here)">\(hidden(visit.input.pairs))\(asked)<div \
+      class="actions"><button>Submit again</button></div></form>
       """
-    return Page(problem.failure, problem.status, more: .section("What you sent", shown) + again)
+    return Page(problem.failure, problem.status, more: .section("Your input", shown) + again)
   }
 
-  /// The API's message has paths, so the labels of the fields come first.
+  /// Returns the error box at the top of the form, which begins with the labels of the invalid
+  /// fields.
   private func alert(naming failure: Failure) -> HTML {
     let labels = values.fields.filter { field in
       !field.label.isEmpty && failure.violations.contains { field.covers($0.field) }
     }.map { "“\($0.label)”" }
     let lead: HTML = labels.isEmpty ? "" : "<p><b>Check \(labels.joined(separator: ", ")).</b></p>"
-    return Form.alert(markup: lead + .failure(failure))
+    return Form.alert(markup: lead + .failure(failure, fields: values.fields))
   }
 
   static func alert(_ failure: Failure) -> HTML { alert(markup: .failure(failure)) }

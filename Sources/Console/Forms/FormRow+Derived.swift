@@ -104,7 +104,7 @@ extension FormRow {
   }
 }
 
-/// The rows that jobs and queues share.
+/// The rows that jobs share with queues and consumers.
 extension FormRow {
   /// A new rate keeps the burst and the key. An empty field removes all three.
   static func rate(_ value: any Path<RateLimit?>) -> FormRow {
@@ -125,6 +125,15 @@ extension FormRow {
       rate?.keyPointer = old.keyPointer
       record[keyPath: value] = rate
     }
+  }
+
+  static func multiplier(_ path: String, _ value: any Path<UInt32>) -> FormRow {
+    decimal(
+      path, value, FieldInfo.job("retry.multiplier_permille").flag, "Backoff multiplier",
+      in: 1_000...100_000,
+      hint:
+        "With exponential backoff, each retry delay is this many times the previous one. Default: 2.0."
+    )
   }
 
   static func burst(_ value: any Path<UInt32>) -> FormRow {

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// A row for each type of value.
+/// Constructors of rows, one for each type of value.
 extension FormRow {
   static func text(
     _ path: String, _ value: any Path<String>, _ flag: String, _ label: String,
@@ -12,7 +12,7 @@ extension FormRow {
     }
   }
 
-  /// Words with commas or spaces between them.
+  /// A list of words, separated by commas or spaces.
   static func list(
     _ path: String, _ value: any Path<[String]>, _ flag: String, _ label: String, hint: String = ""
   ) -> FormRow {
@@ -24,7 +24,7 @@ extension FormRow {
     }
   }
 
-  /// One item a line.
+  /// A list with one item per line.
   static func lines<Item>(
     _ path: String, _ value: any Path<[Item]>, _ flag: String, _ label: String, hint: String,
     text: @escaping @Sendable (Item) -> String, parse: @escaping @Sendable (String) -> Item?
@@ -36,7 +36,9 @@ extension FormRow {
     return FormRow(path, flag, field) { values, record throws(Failure) in
       record[keyPath: value] = try values.lines(path).map { line throws(Failure) in
         guard let item = parse(line) else {
-          throw .field(path, .fieldInvalid, "'\(line.prefix(bytes: 60))' cannot stand here")
+          throw .field(
+            path, .fieldInvalid,
+            "invalid entry '\(line.prefix(bytes: 60))': see the hint for the format")
         }
         return item
       }
@@ -52,7 +54,7 @@ extension FormRow {
     }
   }
 
-  /// For a number whose zero stands for none.
+  /// A number for which zero means "not set".
   static func number<Value: FixedWidthInteger & Sendable>(
     _ path: String, _ value: any Path<Value>, _ flag: String, _ label: String, zero: String = "",
     hint: String = ""
@@ -80,7 +82,7 @@ extension FormRow {
     }
   }
 
-  /// For a number whose zero differs from none.
+  /// A number for which zero differs from "not set".
   static func count(
     _ path: String, _ value: any Path<UInt32?>, _ flag: String, _ label: String, hint: String = ""
   ) -> FormRow {

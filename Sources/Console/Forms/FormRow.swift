@@ -1,21 +1,24 @@
 import Messages
 import Units
 
-/// A field of a record in its form: how it is shown and read, and the flag of `clusterctl` for it.
+/// Describes one field of a resource: how the form shows and reads it, and which `clusterctl` flag
+/// sets it.
 struct FormRow<Record: WireMessage>: Sendable {
   typealias Path<Value> = WritableKeyPath<Record, Value> & Sendable
 
-  /// As in an update mask.
+  /// The field's path in an update mask.
   let path: String
   private let flag: String
   private(set) var field: @Sendable (Record) -> Field
   let read: @Sendable (FormValues, inout Record) throws(Failure) -> Void
-  /// For a row whose flag takes the lines of its field one by one.
+  /// The flag that clears the field. It is set only if the row's flag is repeated for each line.
   private var clearFlag: String?
-  /// Finds the values of such a flag in the text, if they are not its lines.
+  /// Extracts the values of a repeated flag from the text, if they are not simply its lines.
   private var items: (@Sendable (String) -> [String])?
-  /// Whether spaces around its text count.
+  /// Whether leading and trailing spaces are significant.
   private var isExact = false
+  /// Whether the form shows a decimal number for a value that the API and the flag take in thousandths.
+  private var isInThousandths = false
 
   init(
     _ path: String, _ flag: String, _ field: @escaping @Sendable (Record) -> Field,
@@ -36,7 +39,7 @@ struct FormRow<Record: WireMessage>: Sendable {
     return row
   }
 
-  /// A text of several lines that is taken as it was typed.
+  /// A multi-line text that is stored exactly as it was typed.
   static func exact(
     _ path: String, _ value: any Path<String>, _ flag: String, _ label: String, _ rows: Int,
     hint: String
@@ -50,9 +53,28 @@ struct FormRow<Record: WireMessage>: Sendable {
     return row
   }
 
-  /// The command with the option that sets what the form holds.
+  /// A decimal number such as 0.5, which the API stores in thousandths. Zero means "not set".
+  static func decimal(
+    _ path: String, _ value: any Path<UInt32>, _ flag: String, _ label: String,
+    in range: ClosedRange<UInt32>, hint: String
+  ) -> FormRow {
+    let field: @Sendable (Record) -> Field = {
+      Field(path, label, .text, FormValues.text(ofThousandths: $0[keyPath: value]), hint: hint)
+    }
+    var row = FormRow(path, flag, field) { values, record throws(Failure) in
+      record[keyPath: value] = try values.thousandths(path, in: range) ?? 0
+    }
+    row.isInThousandths = true
+    return row
+  }
+
+  /// Returns the command with the option that sets this field to the form's value.
   func adding(to command: CLICommand, _ values: FormValues) -> CLICommand {
     let text = isExact ? values[path] : values.text(path)
+    if isInThousandths {
+      let number = try? values.thousandths(path, in: 0...UInt32.max)
+      return command.option(named: flag, number.map { String($0) } ?? text)
+    }
     if let clearFlag {
       guard !text.isEmpty else { return command.flag(named: clearFlag) }
       return (items?(text) ?? values.lines(path)).reduce(command) { $0.option(named: flag, $1) }
@@ -83,7 +105,7 @@ extension Array {
     map { $0.with { $0.under(group) } }
   }
 
-  /// The record with what the person has changed.
+  /// Returns `base` with the user's changes applied.
   func read<Record>(_ values: FormValues, into base: Record) throws(Failure) -> Record
   where Element == FormRow<Record> {
     var record = base
@@ -92,7 +114,7 @@ extension Array {
     return record
   }
 
-  /// The command with an option for each change.
+  /// Returns the command with an option for each changed field.
   func command<Record>(_ start: CLICommand, _ values: FormValues) -> CLICommand
   where Element == FormRow<Record> {
     let changed = values.changed

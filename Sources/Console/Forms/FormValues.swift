@@ -1,18 +1,19 @@
 import Messages
 import Units
 
-/// What the fields of a form hold, as text and as the API's types.
+/// The values of a form's fields, as text and as API types.
 ///
-/// Each field is sent with a fingerprint of what it held at first. So an edit changes only what the
-/// person changed, and the other fields follow a record that somebody else has changed meanwhile.
+/// Each field is posted with a fingerprint of its initial value. An edit therefore changes only the
+/// fields that the user changed, and keeps another user's concurrent changes to the other fields.
 struct FormValues: Sendable {
-  /// Of a list in one field. The API takes fewer.
+  /// The maximum number of items in one field. The API's own limits are lower.
   private static let maxItems = 1_000
 
   var fields: [Field]
   var input: Parameters
   let isPosted: Bool
-  /// What fields with hidden passwords stand for. Only an action gets these, never a page.
+  /// The values of fields with their hidden passwords restored. Only actions receive them; pages
+  /// never do.
   var restored: [String: String] = [:]
 
   static func fingerprintName(_ name: String) -> String { "_was." + name }
@@ -35,12 +36,12 @@ struct FormValues: Sendable {
     return values
   }
 
-  /// Nil if the person left it as it was.
+  /// Returns the user's input, or nil if the user did not change the field.
   func typed(_ field: Field) -> String? {
     guard isPosted, let before = input.value(FormValues.fingerprintName(field.name)) else {
       return input.value(field.name)
     }
-    // A box that is not ticked is not sent.
+    // Browsers do not send a checkbox that is not checked.
     let value = input[field.name]
     return FormValues.fingerprint(value) == before ? nil : value
   }
@@ -49,19 +50,19 @@ struct FormValues: Sendable {
     fields.filter { typed($0) ?? $0.initial != $0.initial }.map(\.name)
   }
 
-  /// Whether both the person and somebody else have changed it.
+  /// Returns whether both this user and another user have changed the field.
   func conflicts(_ field: Field) -> Bool {
     guard let typed = typed(field), let before = input.value(FormValues.fingerprintName(field.name))
     else { return false }
     return typed != field.initial && FormValues.fingerprint(field.initial) != before
   }
 
-  /// The version of the record that the person saw; 0 asks for none.
+  /// The version of the resource that the user saw. 0 skips the version check.
   var version: UInt64 { UInt64(input[Form.versionName]) ?? 0 }
 
   func text(_ name: String) -> String { self[name].trimmed }
 
-  /// What a syntax error of a filter counts its characters in.
+  /// The text that the position in a filter syntax error refers to.
   var filter: String { self["filter"].isEmpty ? text("filter.predicate") : self["filter"] }
 
   func isNumber(_ name: String) -> Bool {
@@ -77,7 +78,7 @@ struct FormValues: Sendable {
       String.init)
   }
 
-  /// Those that are not blank, as they were typed.
+  /// Returns the lines that are not blank, exactly as they were typed.
   func lines(_ name: String) -> [String] {
     self[name].split(separator: "\n", maxSplits: FormValues.maxItems).map(String.init)
       .filter { !$0.trimmed.isEmpty }
@@ -88,16 +89,40 @@ struct FormValues: Sendable {
   }
 
   func number<Value: FixedWidthInteger>(_ name: String) throws(Failure) -> Value? {
-    try read(name, "a whole number that fits here") { Value($0) }
+    try read(name, "a whole number in the allowed range") { Value($0) }
+  }
+
+  /// Reads a decimal number such as 0.5, and returns it in thousandths.
+  func thousandths(_ name: String, in range: ClosedRange<UInt32>) throws(Failure) -> UInt32? {
+    let (low, high) = (
+      Self.text(ofThousandths: range.lowerBound), Self.text(ofThousandths: range.upperBound)
+    )
+    return try read(name, "a number from \(low) to \(high) with at most three decimal places") {
+      text in
+      let whole = text.prefix { $0 != "." }
+      let fraction = text.dropFirst(whole.count + 1)
+      let digits = String(whole) + String(fraction)
+      guard fraction.count <= 3, !digits.isEmpty, digits.allSatisfy(\.isNumber),
+        let number = UInt32(digits + String(repeating: "0", count: 3 - fraction.count))
+      else { return nil }
+      return range.contains(number) ? number : nil
+    }
+  }
+
+  /// Formats 500 as `0.5` and 2000 as `2.0`. Zero is empty.
+  static func text(ofThousandths number: UInt32) -> String {
+    var fraction = String(1_000 + number % 1_000).dropFirst()
+    while fraction.count > 1, fraction.last == "0" { fraction.removeLast() }
+    return number == 0 ? "" : "\(number / 1_000).\(fraction)"
   }
 
   func duration(_ name: String) throws(Failure) -> TimeSpan? {
-    try read(name, "a span with a unit, such as 90s, 5m or 1h30m") {
+    try read(name, "a valid duration: use a number and a unit, such as 90s, 5m or 1h30m") {
       TimeSpan(text: $0.filter { $0 != " " })
     }
   }
 
-  /// `KEY=VALUE`, one a line.
+  /// Reads one `KEY=VALUE` per line.
   func labels(_ name: String) throws(Failure) -> [Label] {
     try FormValues.labels(in: self[name], field: name)
   }
@@ -106,11 +131,11 @@ struct FormValues: Sendable {
     var labels: [Label] = []
     let lines = text.split(separator: "\n", maxSplits: FormValues.maxItems)
     guard lines.count <= FormValues.maxItems else {
-      throw .field(name, .fieldInvalid, "it has more than \(FormValues.maxItems) lines")
+      throw .field(name, .fieldInvalid, "too many lines: the limit is \(FormValues.maxItems)")
     }
     for line in lines.map({ String($0).trimmed }) where !line.isEmpty {
       guard let sign = line.utf8.firstIndex(of: UInt8(ascii: "=")) else {
-        throw .field(name, .fieldInvalid, "'\(line.prefix(bytes: 60))' is not KEY=VALUE")
+        throw .field(name, .fieldInvalid, "invalid line '\(line.prefix(bytes: 60))': use KEY=VALUE")
       }
       let value = String(decoding: line.utf8[sign...].dropFirst(), as: UTF8.self)
       labels.append(
@@ -119,7 +144,7 @@ struct FormValues: Sendable {
     return labels
   }
 
-  /// Whether `labels(_:)` would read them back as they are.
+  /// Returns whether the labels survive a round trip through a form unchanged.
   static func canEdit(_ labels: [Label]) -> Bool {
     labels.allSatisfy { label in
       !label.key.utf8.contains(UInt8(ascii: "="))
@@ -140,7 +165,9 @@ struct FormValues: Sendable {
   }
 
   func size(_ name: String) throws(Failure) -> UInt64? {
-    try read(name, "a whole number of bytes, KiB, MiB, GiB or TiB, such as 512MiB") { text in
+    try read(
+      name, "a valid size: use a whole number of bytes, KiB, MiB, GiB or TiB, such as 512MiB"
+    ) { text in
       let digits = text.prefix(while: \.isNumber)
       let unit = digits == text ? "b" : String(text[digits.endIndex...]).trimmed.lowercased()
       guard let power = ["b", "kib", "mib", "gib", "tib"].firstIndex(of: unit),
@@ -150,16 +177,17 @@ struct FormValues: Sendable {
     }
   }
 
-  /// Exact. Zero is empty, and a size of four digits needs no unit.
+  /// Formats a size without rounding. Zero is empty, and a size of up to four digits has no unit.
   static func text(ofSize size: UInt64) -> String {
     let power = size < 10_000 ? 0 : min(4, size.trailingZeroBitCount / 10)
     return size == 0 ? "" : "\(size >> (10 * power))" + ["", "KiB", "MiB", "GiB", "TiB"][power]
   }
 
-  /// A `moment` field for a command line; empty if it holds no time.
+  /// Returns the value of a `moment` field for a command line, or an empty string if it is not a
+  /// valid time.
   func stamp(_ name: String) -> String { (try? moment(name))?.stamp ?? "" }
 
-  /// As a `moment` field shows it without an offset.
+  /// Formats a time in UTC, as the value of a `moment` field.
   static func text(of time: Instant?) -> String {
     time.map { String($0.description.prefix(19)) } ?? ""
   }

@@ -2,12 +2,12 @@ import Masking
 import Messages
 import Units
 
-/// The fields for a payload, made from its job's JSON Schema: one for each property of the object.
-/// They only build the payload. The node checks it.
+/// The form fields for a payload, one for each property in the job's JSON Schema. The fields only
+/// build the payload; the node validates it.
 struct PayloadFields: Sendable {
   private enum Kind: Sendable {
     case string
-    /// The text is JSON: a number, one of the choices, or whatever has no simpler field.
+    /// The text is JSON: a number, one of the choices, or any value that has no simpler field.
     case json
   }
 
@@ -17,17 +17,20 @@ struct PayloadFields: Sendable {
     let field: Field
   }
 
-  /// With their fingerprints they stay below the most parameters of a request.
+  /// The maximum number of fields. Together with their fingerprints, they must stay below the limit
+  /// on a request's parameters.
   private static let maximum = 100
 
-  /// Of the properties' schemas together, each with what it refers to: many may refer to one long list.
+  /// The maximum total size of the properties' schemas with references resolved. Many properties
+  /// may refer to the same long list.
   private static let maxBytes = 128 << 10
 
   private let properties: [Property]
 
   var fields: [Field] { properties.map(\.field) }
 
-  /// Nil unless the schema describes an object by its properties, in a size that suits a form.
+  /// Returns nil unless the schema describes an object by its properties and is small enough for a
+  /// form.
   init?(schema bytes: Bytes) {
     guard let root = try? JSON(parsing: bytes) else { return nil }
     let schema = PayloadFields.resolved(root, in: root)
@@ -51,7 +54,7 @@ struct PayloadFields: Sendable {
     self.properties = properties
   }
 
-  /// A field that is left empty gives no property.
+  /// Builds the payload. An empty field produces no property.
   func payload(_ values: FormValues) throws(Failure) -> Bytes {
     var members: [JSON.Member] = []
     for property in properties {
@@ -62,7 +65,7 @@ struct PayloadFields: Sendable {
         members.append(JSON.Member(property.key, value))
       } catch {
         guard case .lines = property.field.kind else {
-          throw .field(property.field.name, .fieldInvalid, "it is not a number such as 12 or 0.5")
+          throw .field(property.field.name, .fieldInvalid, "enter a number, such as 12 or 0.5")
         }
         throw error.failure(field: property.field.name)
       }
@@ -90,12 +93,13 @@ struct PayloadFields: Sendable {
     }
     if isPassword, case .text = control { control = .password }
     var hints = [schema["description"]?.text]
-    for (word, name) in [("minimum", "At least"), ("maximum", "At most"), ("pattern", "Matches")] {
+    for (word, name) in [("minimum", "Minimum:"), ("maximum", "Maximum:"), ("pattern", "Pattern:")]
+    {
       hints.append(schema[word].map { "\(name) \($0.text ?? $0.encoded)." })
     }
-    if kind == .json, case .lines = control { hints.append("As JSON.") }
+    if kind == .json, case .lines = control { hints.append("Enter JSON.") }
     let initial = kind == .string ? schema["default"]?.text : schema["default"]?.encoded
-    // The name is the place that a violation names.
+    // The field's name is the JSON pointer that a violation reports.
     let pointer = key.replacing("~", with: "~0").replacing("/", with: "~1")
     var field = Field(
       "payload/" + pointer, schema["title"]?.text ?? key, control, initial ?? "",
@@ -104,7 +108,8 @@ struct PayloadFields: Sendable {
     return Property(key: key, kind: kind, field: field)
   }
 
-  /// With the keywords of what `$ref` names, after its own. References may go round in a circle.
+  /// Returns the schema followed by the keywords of its `$ref` target. The depth is limited,
+  /// because references may be circular.
   private static func resolved(_ schema: JSON, in root: JSON, depth: Int = 0) -> JSON {
     guard depth < 8, case .object(let own) = schema, let reference = schema["$ref"]?.text,
       reference.hasPrefix("#"), let target = root.value(at: String(reference.dropFirst())),

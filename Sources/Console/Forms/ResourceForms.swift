@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// The forms that create, change and delete a named record.
+/// The forms that create, edit and delete a named resource.
 enum ResourceForms<Resource: EditableResource> {
   static func create(_ visit: RequestContext) async throws -> Form {
     let rows = Resource.rows(for: nil)
     let name = Field("name", "Name", hint: Resource.nameHint).required
     var form = Form(
-      "New \(Resource.noun)", [name] + rows.map { $0.field(Resource()) }, visit, back: Resource.home
+      "New \(Resource.displayNoun)", [name] + rows.map { $0.field(Resource()) }, visit,
+      back: Resource.home
     )
     form.command = rows.command(
       CLICommand(noun: Resource.noun, "create", [form["name"]]), form.values)
@@ -25,7 +26,7 @@ enum ResourceForms<Resource: EditableResource> {
       $0.path != "labels" || FormValues.canEdit(stored.labels)
     }
     var form = Form(
-      "Edit the \(Resource.noun) \(stored.name)", rows.map { $0.field(stored) }, visit,
+      "Edit \(Resource.displayNoun) \(stored.name)", rows.map { $0.field(stored) }, visit,
       back: stored.link)
     (form.about, form.version) = (stored.editing, stored.version)
     form.command = rows.command(
@@ -33,7 +34,7 @@ enum ResourceForms<Resource: EditableResource> {
     return form.submits("Save") { values in
       let mask = Set(values.changed.map { String($0.prefix { $0 != "." }) }).sorted()
       // An empty mask would mean every field.
-      guard !mask.isEmpty else { return .done("Nothing was changed.", at: stored.link) }
+      guard !mask.isEmpty else { return .done("No changes to save.", at: stored.link) }
       try await rows.read(values, into: stored).update(mask, version: values.version, visit)
       return .done("Saved.", at: stored.link)
     }
@@ -41,12 +42,12 @@ enum ResourceForms<Resource: EditableResource> {
 
   static func delete(_ visit: RequestContext) async throws -> Form {
     let stored = try await Resource.find(visit)
-    var form = Form("Delete the \(Resource.noun) \(stored.name)", [], visit, back: stored.link)
+    var form = Form("Delete \(Resource.displayNoun) \(stored.name)", [], visit, back: stored.link)
     (form.about, form.destroys, form.version) = (stored.deletion, true, stored.version)
     form.command = CLICommand(noun: Resource.noun, "delete", [stored.name])
     return form.submits("Delete") { values in
       try await stored.delete(version: values.version, visit)
-      return .done("The \(Resource.noun) \(stored.name) is deleted.", at: Resource.home)
+      return .done("Deleted \(Resource.displayNoun) \(stored.name).", at: Resource.home)
     }
   }
 }

@@ -1,16 +1,17 @@
-/// What exists and could stand in a field, beside other text. `offers.js` makes buttons of them.
+/// Autocomplete suggestions for a form field. `offers.js` turns them into buttons.
 struct Suggestions: Sendable {
   struct Item: Hashable, Sendable {
     var value: String
     var label = ""
-    /// If set, it is offered only while the form's field `module` has this value.
+    /// If set, the item is suggested only while the form's `module` field has this value.
     var module: String?
   }
 
   static let maxCount = 500
 
   private(set) var items: [Item] = []
-  /// Between the items of a field that takes several; empty for a field that takes one.
+  /// The separator in a field that takes several values. It is empty for a field that takes one
+  /// value.
   private var separator = ""
   private var isCut = false
 
@@ -32,16 +33,16 @@ struct Suggestions: Sendable {
       return #"<option value="\#(value: item.value)"\#(module)>\#(item.label)</option>"#
     }
     return """
-      <datalist id="\(id)" data-separator="\(separator)">\(options)</datalist>\
-      \(if: isCut, #"<p class="hint">There are more than are offered here. Type any of them.</p>"#)
+      <datalist id="\(id)" \
+      data-separator="\(separator)">\(options)</datalist>\(if: isCut, #"<p class="hint">Not all values are listed. You can type any other value.</p>"#)
       """
   }
 }
 
 extension RequestContext {
-  /// Whether `forms.js` asks, which takes only the preview from the answer.
+  /// Whether the request comes from `forms.js`, which uses only the preview in the response.
   var wantsOnlyPreview: Bool { input[Form.previewName] == "1" }
 
-  /// Whether somebody will see the fields of the form.
+  /// Whether the user will see the form's fields in the response.
   var showsFields: Bool { purpose != .submit && !wantsOnlyPreview }
 }

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension HTML {
-  /// For a form that narrows a page. `Parameters.moment` reads it.
+  /// Returns a time picker for a filter form. `Parameters.moment` reads its value.
   static func timePicker(_ name: String, _ label: String, _ time: Instant?) -> HTML {
     let input = timeInput(
       name, #"id="time-\#(name)" name="\#(name)""#, FormValues.text(of: time), offset: "")
@@ -10,7 +10,8 @@ extension HTML {
       #"<span class="picker" data-keep><label for="time-\#(name)">\#(label)</label> \#(input)</span>"#
   }
 
-  /// `moments.js` moves it to the page's zone, and keeps the offset current.
+  /// Returns a date and time input in UTC. `moments.js` converts it to the page's zone and updates
+  /// the offset.
   static func timeInput(_ name: String, _ attributes: HTML, _ value: String, offset: String) -> HTML
   {
     """
@@ -21,14 +22,18 @@ extension HTML {
 }
 
 extension Parameters {
-  /// A browser's `2027-03-28T06:00`, in a zone that is `NAME.offset` minutes ahead of UTC, or a stamp.
+  /// Parses a browser's `2027-03-28T06:00` in a zone that is `NAME.offset` minutes ahead of UTC, or
+  /// an RFC 3339 time in UTC.
   func moment(_ name: String) throws(Failure) -> Instant? {
     let text = self[name].trimmed
     guard !text.isEmpty else { return nil }
     guard let time = Instant(stamp: text) else {
       throw .field(
         name, .fieldInvalid,
-        "'\(text.prefix(bytes: 60))' is not a date and time, such as 2027-03-28T06:00")
+        """
+        invalid time '\(text.prefix(bytes: 60))': use a date and a time, such as \
+        2027-03-28T06:00
+        """)
     }
     return text.hasSuffix("Z") ? time : time - .minutes(Int64(Int16(self[name + ".offset"]) ?? 0))
   }

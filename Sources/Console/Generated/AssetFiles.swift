@@ -11,7 +11,7 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
 
 """###),
 ("charts.css", ###"""
-/* Charts. A shape and its key take the same --paint. Failures differ from the rest in brightness too. */
+/* Charts. A shape and its legend entry share --paint. Failures also differ in brightness. */
 :is(.chart, .runs) .done { --paint: light-dark(#55a274, #3d8259) }
 :is(.chart, .runs) .failed { --paint: light-dark(#9c1712, #ff9a90) }
 :is(.chart, .runs) .quiet { --paint: var(--edge) }
@@ -75,6 +75,8 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
   --row: 36px;
   --gutter: max(24px, 50% - 680px);
 }
+:root[data-theme=light] { color-scheme: light }
+:root[data-theme=dark] { color-scheme: dark }
 :root[data-compact] { --row: 24px }
 .done { --tone: var(--done) }
 .running { --tone: var(--link) }
@@ -110,7 +112,7 @@ main:focus-visible { outline: none }
 @media (scripting: none) { .scripted, footer { display: none !important } }
 @media (scripting: enabled) { .scriptless { display: none !important } }
 
-/* The frame */
+/* Header and footer */
 .bar, .context, main, footer { padding-inline: var(--gutter) }
 .bar {
   display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; min-height: 48px;
@@ -126,17 +128,19 @@ main:focus-visible { outline: none }
 }
 .bar nav a:hover { color: var(--text) }
 .bar nav [aria-current] { color: var(--text); box-shadow: inset 0 -3px var(--link) }
-#search { width: 160px }
+#search { width: 140px }
+#header-toggle { display: none }
 .context { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; padding-top: 8px }
 #strip { display: contents }
 .health { display: flex; flex: 1 1 auto; flex-wrap: wrap; gap: 0 16px }
 .health, .switches { font-size: 12px }
 .switches { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; color: var(--muted) }
-#page-zone, #module-switch summary {
+#page-zone, #page-theme, #module-switch summary {
   min-height: 28px; padding: 3px 8px; border: 1px solid var(--edge); border-radius: 6px;
   background: var(--page); color: var(--text); font-weight: 400;
 }
-#page-zone { width: 152px; margin-left: 4px }
+#page-zone { width: 152px }
+#page-zone, #page-theme { margin-left: 4px }
 #module-switch { position: relative; margin: 0 }
 #module-switch:not([data-module=""]) summary { background: var(--link); color: var(--page) }
 .menu, .floating > *, .ticks {
@@ -152,13 +156,13 @@ main:focus-visible { outline: none }
   margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; border-left: 4px solid var(--done);
   background: color-mix(in srgb, var(--done) 9%, var(--page));
 }
-/* What a script has to say floats, so that the page does not move. */
+/* Messages from scripts float above the page, so that its content does not move. */
 .floating {
   position: fixed; z-index: 5; inset: auto 12px 12px; display: grid; justify-items: center; gap: 4px;
   pointer-events: none;
 }
 .floating > * { pointer-events: auto }
-/* A form has its button down there. */
+/* Leave space for a form's submit button. */
 header:has(+ main[data-refresh="0"]) .floating { bottom: 76px }
 #connection { padding: 8px 12px; border-color: var(--failed); border-left-width: 4px }
 #held:not([hidden]) { display: flex; align-items: center; gap: 12px; padding: 3px 3px 3px 12px }
@@ -332,14 +336,14 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 .count { font-size: 20px; line-height: 28px; font-weight: 600 }
 .times { margin-top: 4px; padding: 0; columns: 240px; color: var(--muted); list-style: none }
 
-/* The log. Its reversed column starts at the end, and stays there while lines are added.
-   No ancestor of it may have a :has() rule, or each new line restyles all blocks. */
+/* The log. The reversed column starts scrolled to the end, and stays there while lines are added.
+   No ancestor may have a :has() rule, because each new line would then restyle all blocks. */
 #log {
   display: flex; flex-direction: column-reverse; max-height: max(320px, 100vh - 400px); overflow: auto;
   border: 1px solid var(--line); border-radius: 6px; background: var(--panel);
 }
 #log > div { flex: none; padding: 8px 0 }
-#lines:empty::before { content: "No output so far."; padding: 0 12px; color: var(--muted) }
+#lines:empty::before { content: "No output yet."; padding: 0 12px; color: var(--muted) }
 #lines pre { content-visibility: auto; contain-intrinsic-block-size: auto 9000px }
 #lines pre:last-child { content-visibility: visible }
 #lines pre.passed { content-visibility: hidden }
@@ -359,7 +363,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 .c6 { color: light-dark(#0b6570, #7ad0da) }
 .c0, .c7 { color: var(--muted) }
 
-/* Fingers and narrow screens */
+/* Touch screens and narrow screens */
 @media (pointer: coarse) {
   :root { --row: 44px }
   button, .button, td :is(button, .button), select, input:not([type=checkbox]) {
@@ -379,9 +383,8 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .bar nav { padding-right: 24px; mask: linear-gradient(to left, transparent, #000 40px) }
   .bar nav a { padding-block: 12px }
   .bar form + form .muted { display: none }
-  #search { width: 140px }
   table, tbody { display: block }
-  /* Of the titles, those stay that sort or tick. */
+  /* Only the column headers that sort or select rows stay visible. */
   thead, thead tr { display: flex; flex-wrap: wrap; align-items: center }
   thead tr:has(a, input) { padding-left: 12px }
   th:not(:has(a, input)) { position: absolute; width: 1px; min-width: 0; overflow: hidden; opacity: 0 }
@@ -421,11 +424,26 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .due-times .now { grid-column: 1 / -1; padding: 0; border: 0; border-top: 2px solid var(--link) }
   #lines pre > span { padding-left: calc(12px + 2ch); text-indent: -2ch }
 }
+/* On a phone, the header is one bar and the cluster's health. A button reveals the search and the switches.
+   A selected module stays visible, because it filters the page. */
+@media (max-width: 600px) and (scripting: enabled) {
+  .bar:has(nav) .brand { margin: 0; padding: 12px 2px }
+  .bar:has(nav) .brand span { position: absolute; width: 1px; height: 1px; overflow: hidden }
+  .bar nav { order: 0; flex: 1 1 calc(100% - 100px); min-width: 0; margin: 0 }
+  #header-toggle { display: block; width: 44px; padding: 0; border: 0; font-size: 18px }
+  .bar [role=search], .bar form + form { margin: 0 0 8px }
+  .bar [role=search] { flex: 1 1 140px }
+  #search { width: 100% }
+  .context { padding-top: 4px }
+  header:not([data-open]) :is(.bar form, .health > .muted, .switches > label, [data-module=""]) {
+    display: none;
+  }
+}
 
 """###),
 ("cron.js", ###"""
-// The cron builder. It follows the expression, and writes it only when somebody uses a control. What an
-// expression means is for the node to say.
+// The cron builder. Its controls mirror the expression, and change it only when the user operates one.
+// The node, not this script, determines what an expression means.
 
 import { element } from "./dom.js";
 import { allDays, dayNames, read, write } from "./presets.js";
@@ -491,7 +509,7 @@ class Builder {
     this.days.forEach((box, place) => (box.checked = days.includes(place + 1)));
   }
 
-  // Six fields begin with the seconds, which have no box.
+  // An expression with six fields begins with the seconds, which have no input of their own.
   get fields() {
     const fields = this.expression.value.trim().split(/\s+/);
     return fields.length === 6 ? [fields.slice(0, 1), fields.slice(1)] : [[], fields];
@@ -517,7 +535,7 @@ class Builder {
       const fields = this.boxes.map(({ value }) => value.replace(/\s/g, "") || "*");
       this.custom = this.expression.value = [...this.fields[0], ...fields].join(" ");
     } else if (this.preset === "custom") {
-      // The arrow keys pass other presets, which must not cost an expression that none of them can show.
+      // Arrow keys step through the other presets, which must not discard a custom expression.
       this.expression.value = this.custom ?? (this.expression.value || "0 2 * * *");
       this.fillBoxes();
     } else {
@@ -530,7 +548,7 @@ class Builder {
     this.expression.value = write({ preset: this.preset, every, minute, time, day, days });
   }
 
-  // Daily is weekly on all days.
+  // The Daily preset is the Weekly preset with all days selected.
   settleDays(control) {
     if (this.days.includes(control)) this.preset = this.chosenDays.length === 7 ? "daily" : "weekly";
     else if (this.preset === "daily") this.chosenDays = allDays;
@@ -541,7 +559,7 @@ class Builder {
     const { preset, chosenDays, expression } = this;
     if (preset === "weekly") this.weekly = chosenDays;
     for (const [part, shownBy] of this.parts) {
-      // An interval has no five fields, and a box would replace it.
+      // An interval does not have five fields, and editing one of the inputs would replace it.
       const isMacro = preset === "custom" && expression.value.trim().startsWith("@");
       part.hidden = isMacro || !shownBy.includes(preset);
       for (const input of part.querySelectorAll("input")) input.disabled = part.hidden;
@@ -549,10 +567,10 @@ class Builder {
     const problem = preset === "weekly" && !chosenDays.length ? "Choose at least one day." : "";
     const isLate = preset === "monthly" && this.day.value > 28;
     this.days[0].setCustomValidity(problem);
-    this.hint.textContent = isLate ? "Shorter months are left out. “Last” runs in each." : problem;
+    this.hint.textContent = isLate ? "Shorter months are skipped. “Last” runs every month." : problem;
     if (this.once) {
       const field = this.once.closest(".field");
-      // The time is not sent beside an expression, and comes back with its preset.
+      // The time must not be sent together with an expression. It is restored when Once is selected again.
       if (field.hidden !== (preset !== "none")) {
         field.hidden = !field.hidden;
         [this.once.value, this.onceValue] = [this.onceValue ?? "", this.once.value];
@@ -572,16 +590,16 @@ export function buildCron(expression) {
   builder.root.addEventListener("input", ({ target }) => builder.use(target));
   expression.addEventListener("input", () => builder.follow());
   expression.closest(".field").before(builder.root);
-  // The preview is still that of UTC, and the form listens only after this.
+  // The preview still uses UTC. The event is deferred, because the form adds its listener later.
   if (builder.zone?.value === storedZone) return;
   queueMicrotask(() => builder.zone.dispatchEvent(new Event("input", { bubbles: true })));
 }
 
 """###),
 ("dom.js", ###"""
-// Markup from the node becomes elements here, and nowhere else.
+// DOM helpers. This is the only place where markup from the node is parsed.
 
-// Each string that gets here was written by the node's HTML type, which escapes what users typed.
+// Every string that reaches this policy comes from the node's HTML type, which escapes what users typed.
 const policy = window.trustedTypes?.createPolicy("carillon", { createHTML: (markup) => markup });
 
 export function parse(markup) {
@@ -604,8 +622,8 @@ export function announce(text) {
 
 export const keyOf = (node) => node.dataset?.key ?? (node.id || undefined);
 
-// Makes `old` equal to `fresh` by changing only what differs, so that focus and selection survive.
-// `intercept` may take an element over by returning true.
+// Updates `old` to match `fresh` by changing only what differs, so that focus and selection survive.
+// `intercept` can handle an element itself by returning true.
 export function patch(old, fresh, intercept) {
   if (old.nodeType !== Node.ELEMENT_NODE) {
     if (old.nodeValue !== fresh.nodeValue) old.nodeValue = fresh.nodeValue;
@@ -613,7 +631,7 @@ export function patch(old, fresh, intercept) {
   }
   if (old.hasAttribute("data-keep") || intercept?.(old, fresh) || old.isEqualNode(fresh)) return;
   for (const { name } of [...old.attributes]) {
-    // Whether a fold is open is the reader's choice.
+    // The user decides whether a collapsible section is open.
     if (name !== "open" && !fresh.hasAttribute(name)) old.removeAttribute(name);
   }
   for (const { name, value } of fresh.attributes) {
@@ -637,7 +655,7 @@ export function patchChildren(old, fresh, intercept) {
     let match = keyed.get(key);
     keyed.delete(key);
     if (key === undefined && next && keyOf(next) === undefined) match = next;
-    // An element that moves loses its focus and scroll position, so what stands before it goes instead.
+    // Moving an element resets its focus and scroll position, so remove the nodes before it instead.
     while (match && next && next !== match && keyOf(next) === undefined) {
       const passed = next;
       next = next.nextSibling;
@@ -660,7 +678,7 @@ export function patchChildren(old, fresh, intercept) {
 
 """###),
 ("events.js", ###"""
-// Puts new events on top of the list. While somebody points at it or works in it, they wait.
+// Adds new events to the top of the list. They are held back while the list is hovered or focused.
 
 import { element, parse } from "./dom.js";
 import { follow } from "./stream.js";
@@ -679,7 +697,7 @@ let held = 0;
 function trim(rows) {
   while (rows.childElementCount > maxRows) {
     rows.lastElementChild.remove();
-    // The next page would no longer continue this one.
+    // Rows were dropped, so the next page no longer follows on from this one.
     if (rows === body) document.getElementById("pager").replaceChildren();
   }
 }
@@ -693,7 +711,7 @@ function show() {
     held = 0;
   }
   label.textContent = isLost ? "Reconnecting… " : held ? `${held} new ` : isPaused ? "" : "● Live ";
-  pause.textContent = isPaused ? "Go on" : "Pause";
+  pause.textContent = isPaused ? "Resume" : "Pause";
 }
 
 pause.onclick = () => {
@@ -728,7 +746,7 @@ follow(stream, {
 .flow + .table { margin-top: 8px }
 .names { width: max-content; max-width: min(440px, 60vw); white-space: normal }
 
-/* The grid of hosts. Shapes are drawn here, so that a thousand cells need little markup. */
+/* The grid of hosts. The icons are drawn in CSS, so that a thousand cells need little markup. */
 .hosts, .hosts p { display: flex; flex-wrap: wrap; align-items: center }
 .hosts {
   gap: 6px 20px; margin-top: 8px; padding: 12px;
@@ -763,7 +781,7 @@ follow(stream, {
 
 """###),
 ("forms.css", ###"""
-/* Forms: the fields on a card, what follows from them beside it, and the button always in view. */
+/* Forms: the fields are on a card with the preview beside it, and the button is always in view. */
 
 html:has(.form.split) { scroll-padding-bottom: 96px }
 .form.split { max-width: 1232px; gap: 12px 24px; align-items: start }
@@ -807,7 +825,7 @@ html:has(.form.split) { scroll-padding-bottom: 96px }
 
 """###),
 ("forms.js", ###"""
-// What a form gains with scripts: a preview while typing, times in the page's zone, uploads.
+// Enhances forms with a live preview, times in the page's zone, and uploads.
 
 import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
@@ -829,7 +847,7 @@ async function preview() {
     const fresh = localize(parse(await response.text())).getElementById("derived");
     if (fresh && number === latest) patch(document.getElementById("derived"), fresh);
   } catch {
-    // Sending the form says what is wrong.
+    // The preview is optional. Submitting the form reports the error.
   }
 }
 
@@ -846,7 +864,7 @@ async function upload(input) {
   try {
     if (file) answer = await (await fetch(input.dataset.upload, { method: "POST", body: file })).json();
   } catch {
-    answer = { error: "the node did not take it; it must have at most 64 MiB, and you must be signed in" };
+    answer = { error: "upload failed: check that you are signed in and the file is at most 64 MiB" };
   }
   if (file !== input.files[0]) return;
   output.className = answer.error ? "wrong" : "";
@@ -874,7 +892,7 @@ form.querySelector("[aria-invalid]")?.focus();
 
 """###),
 ("header.js", ###"""
-// The switches for zone and module, and the navigation on a narrow screen.
+// The switches for the time zone, theme and module, and the compact header on a phone.
 
 import { element } from "./dom.js";
 import { browserZone, chooseZone, zone } from "./time.js";
@@ -890,10 +908,33 @@ function offerZones(select) {
   select.addEventListener("change", () => chooseZone(select.value));
 }
 
+function offerThemes(select) {
+  const root = document.documentElement;
+  select.value = root.dataset.theme ?? "system";
+  select.addEventListener("change", () => {
+    root.dataset.theme = select.value;
+    try {
+      localStorage.setItem("theme", select.value);
+    } catch {
+      // Without storage, the choice applies only to this page.
+    }
+  });
+}
+
+// Shows or hides the search and the switches, which are collapsed on a phone.
+export function expandHeader(isOpen) {
+  document.querySelector("header").toggleAttribute("data-open", isOpen);
+  document.getElementById("header-toggle").ariaExpanded = isOpen;
+}
+
 export function startHeader() {
+  const toggle = document.getElementById("header-toggle");
+  toggle.addEventListener("click", () => expandHeader(toggle.ariaExpanded !== "true"));
+  offerThemes(document.getElementById("page-theme"));
   offerZones(document.getElementById("page-zone"));
   const current = document.querySelector(".bar nav [aria-current]");
-  current?.parentNode.scrollTo(current.offsetLeft - (innerWidth - current.offsetWidth) / 2, 0);
+  const nav = current?.parentNode;
+  nav?.scrollTo(current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2, 0);
   const menu = document.getElementById("module-switch");
   if (!menu) return;
   addEventListener("click", ({ target }) => (menu.open &&= menu.contains(target)));
@@ -906,8 +947,8 @@ export function startHeader() {
 
 """###),
 ("hold.js", ###"""
-// Keeps still what somebody may be about to press. A change is tried on an invisible copy of the page,
-// and waits if it would move such an element, take it away, or give it another target.
+// Prevents a refresh from moving an element that the user may be about to click. Each update is tried on
+// an invisible copy of the page, and is postponed if it would move, remove or retarget such an element.
 
 import { element } from "./dom.js";
 
@@ -940,14 +981,14 @@ function around(target) {
 }
 
 function pointedAt() {
-  // A finger is not seen before it lands, so it may be above any button of a row.
+  // A touch screen has no hover, so a finger may be above any visible row button.
   if (isTouch) return all(`main td :is(${buttons})`).filter(isInView);
   const target = all(":hover").at(-1);
-  // Where the previous page has left the pointer is mostly chance.
+  // Until the pointer moves, its position is left over from the previous page.
   return hasMoved || target?.closest("td.actions") ? around(target) : [];
 }
 
-// A wider state shifts a row sideways, which matters only to a pointer.
+// A wider state badge shifts a row sideways, which matters only for the pointer.
 function describe(part, page, isPointedAt) {
   if (!part.isConnected) return "";
   const [box, origin] = [part.getBoundingClientRect(), page.getBoundingClientRect()];
@@ -956,7 +997,7 @@ function describe(part, page, isPointedAt) {
   return [left, Math.round(box.top - origin.top), target].join();
 }
 
-// The lines of a log are many, and no refresh changes them.
+// Log lines are not copied, because there are many and a refresh never changes them.
 function copyOf(node, twins) {
   const copy = node.cloneNode();
   twins.set(node, copy);
@@ -964,12 +1005,12 @@ function copyOf(node, twins) {
   return copy;
 }
 
-// Why `change`, which takes the root of a page, has to wait; undefined if it need not.
+// Returns why `change` must be postponed, or undefined if it can be applied. `change` takes a page's root.
 export function reasonToHold(change) {
   const aims = [
-    ["while rows are ticked", all("td.tick :checked")],
-    [isTouch ? "so that no button moves" : "while you point at it", pointedAt(), true],
-    ["while it has the focus", focused?.matches(":focus-visible") ? around(focused) : []],
+    ["while rows are selected", all("td.tick :checked")],
+    [isTouch ? "to keep buttons in place" : "while you hover", pointedAt(), true],
+    ["while an item has focus", focused?.matches(":focus-visible") ? around(focused) : []],
   ].filter(([, parts]) => parts.length);
   if (!aims.length) return undefined;
   const twins = new Map();
@@ -994,10 +1035,11 @@ export function reasonToHold(change) {
 """###),
 ("jobs.css", ###"""
 /* The overview's tiles */
-.tiles {
-  display: grid; grid-template-columns: repeat(auto-fit, minmax(96px, 1fr)); gap: 8px; margin: 12px 0;
+.tiles { display: flex; flex-wrap: wrap; gap: 8px; margin: 12px 0 }
+.tiles a {
+  display: grid; flex: 1 1 auto; min-width: 88px; color: var(--muted); font-size: 12px;
+  text-decoration: none;
 }
-.tiles a { display: grid; color: var(--muted); font-size: 12px; text-decoration: none }
 .tiles a:hover { border-color: var(--edge) }
 .tiles b { color: var(--tone, var(--text)); font-size: 24px; line-height: 32px; font-weight: 600 }
 .tiles :is(.failed, .warning) { box-shadow: inset 0 3px var(--tone) }
@@ -1005,7 +1047,7 @@ export function reasonToHold(change) {
 .next-step:empty { display: none }
 .callout .next-step { margin-top: 4px; color: inherit }
 
-/* The jobs list has two wide columns: the job, and when it runs. */
+/* The jobs list has two wide columns: the job and its trigger. */
 #jobs td.wide:has(.hint) > a:first-child { font-weight: 600 }
 #jobs td.wide:has(.hint) > * + :not(p) { margin-left: 4px; font-size: 12px }
 #jobs .wide ~ .wide .muted { font-size: 12px }
@@ -1015,8 +1057,7 @@ export function reasonToHold(change) {
   #jobs .wide ~ .wide { width: 42% }
 }
 @media (max-width: 860px) {
-  .tiles { display: flex; flex-wrap: wrap }
-  .tiles a { flex: 1 1 auto; min-width: 68px; padding: 6px 10px }
+  .tiles a { min-width: 68px; padding: 6px 10px }
   .tiles + .tabs { gap: 0; font-size: 12px }
   .tiles + .tabs a { padding-inline: 8px }
   #jobs th.wide:has(a) { width: auto }
@@ -1027,9 +1068,10 @@ export function reasonToHold(change) {
 
 """###),
 ("keys.js", ###"""
-// Keys, and the settings that this browser keeps.
+// Keyboard shortcuts, and the preferences that this browser stores.
 
 import { base } from "./base.js";
+import { expandHeader } from "./header.js";
 
 const root = document.documentElement;
 const places = {
@@ -1049,7 +1091,10 @@ function onKey(event) {
   const isTyping = event.target.matches("input:not([type=checkbox]), textarea, select");
   if (isTyping || event.ctrlKey || event.metaKey || event.altKey || "nokeys" in root.dataset) return;
   const actions = {
-    "/": () => document.getElementById("search").focus(),
+    "/": () => {
+      expandHeader(true);
+      document.getElementById("search").focus();
+    },
     "?": () => document.getElementById("keys").togglePopover(),
     f: () => document.querySelector(".filter input:not([type=hidden])")?.focus(),
     j: () => step(1),
@@ -1073,7 +1118,7 @@ export function listenToKeys() {
       box.checked = localStorage.getItem(name) === "true";
       box.addEventListener("change", () => localStorage.setItem(name, box.checked));
     } catch {
-      // Without storage, a setting lasts as long as the page.
+      // Without storage, a preference applies only to this page.
     }
     apply();
   }
@@ -1081,7 +1126,7 @@ export function listenToKeys() {
 
 """###),
 ("live.js", ###"""
-// The page fetches itself again and patches what has changed.
+// Refreshes the page by fetching it again and patching what has changed.
 
 import { base } from "./base.js";
 import { announce, element, keyOf, parse, patch, sleep } from "./dom.js";
@@ -1093,15 +1138,15 @@ const main = document.querySelector("main");
 const connection = document.getElementById("connection");
 const held = document.getElementById("held");
 const module = document.getElementById("module-switch")?.dataset.module ?? "";
-// A page whose content stands still, such as a form, takes only the lines above it from this one.
+// A page with static content, such as a form, refreshes only its status line, from this URL.
 const stripOnly = `${base}/search`;
-// The newest content, while it is held back.
+// The latest content, while updates are paused.
 let waiting;
 let tag;
 
 const titlesOf = (table) => [...table.querySelectorAll("thead th")].map((head) => head.textContent);
 
-// In a long list, rows stay put while somebody reads. Those that come and go wait behind a button.
+// In a long list, rows stay in place while the user reads. A button applies added and removed rows.
 function holdRows(old, fresh) {
   if (old.dataset.changes !== "held") return false;
   const rows = new Map([...old.querySelector("tbody").rows].map((row) => [keyOf(row), row]));
@@ -1109,7 +1154,7 @@ function holdRows(old, fresh) {
   const staying = freshRows.filter((row) => rows.has(keyOf(row)));
   const [arrived, gone] = [freshRows.length - staying.length, rows.size - staying.length];
   if (arrived + gone === 0) return false;
-  // Empty columns are left out, so the two tables may have different ones.
+  // Empty columns are omitted, so the two tables may have different columns.
   const places = titlesOf(old).map((title) => titlesOf(fresh).indexOf(title));
   for (const row of staying) {
     for (const cell of rows.get(keyOf(row)).cells) {
@@ -1122,7 +1167,7 @@ function holdRows(old, fresh) {
     button.dataset.key = "arrivals";
   }
   const more = arrived === freshRows.length && arrived >= 50 ? "+" : "";
-  button.textContent = arrived ? `${arrived}${more} new` : `${gone} gone`;
+  button.textContent = arrived ? `${arrived}${more} new` : `${gone} removed`;
   button.onclick = () => {
     patch(old, localize(fresh));
     countTicks();
@@ -1149,13 +1194,13 @@ function apply() {
 }
 
 function offer() {
-  // The note's own button must not vanish under the pointer either.
+  // The Update button must not disappear from under the pointer either.
   if (!waiting || (!held.hidden && held.matches(":hover"))) return;
   const reason = reasonToHold((page) => change(page, localize(waiting).cloneNode(true)));
   if (!reason) return apply();
-  // What stops all work is said at once.
+  // A condition that stops all work is announced immediately.
   const alarm = waiting.querySelector("#strip .callout b")?.textContent ?? "";
-  const text = `The page is held ${reason}. ${alarm}`;
+  const text = `Updates are paused ${reason}. ${alarm}`;
   if (held.hidden) announce(text);
   held.firstChild.textContent = text;
   held.hidden = false;
@@ -1171,11 +1216,11 @@ function reportLoss() {
   const links = [...document.querySelectorAll("#strip data")]
     .filter((node) => /^https?:\/\//.test(node.value))
     .flatMap((node) => [" ", element("a", { href: node.value + here }, node.textContent)]);
-  const others = links.length ? [" The same page at", ...links] : [];
-  report("lost", "This node does not answer, so the page is as it last was.", ...others);
+  const others = links.length ? [" Open this page on", ...links] : [];
+  report("lost", "This node is not responding, so the page may be out of date.", ...others);
 }
 
-// Returns whether the node answered.
+// Returns whether the node responded.
 async function refresh() {
   const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
   const headers = { "Carillon-Refresh": "1", "Carillon-Module": module };
@@ -1186,7 +1231,7 @@ async function refresh() {
     const next = encodeURIComponent(location.pathname + location.search);
     const link = element("a", { href: `${base}/sign-in?next=${next}` }, "Sign in again");
     const isForm = main.querySelector("[data-form]");
-    report("out", "Your session has ended. ", isForm ? "Send the form to sign in again." : link);
+    report("out", "Your session has expired. ", isForm ? "Submit the form to sign in again." : link);
   } else if (response.ok || response.status === 304) {
     if (response.ok) waiting = parse(await response.text());
     offer();
@@ -1195,7 +1240,7 @@ async function refresh() {
     return true;
   } else {
     const why = parse(await response.text()).querySelector(".callout p")?.textContent;
-    report(`${response.status}`, `The page is as it last was: ${why ?? response.statusText}`);
+    report(`${response.status}`, `The page could not be refreshed: ${why ?? response.statusText}`);
   }
   return false;
 }
@@ -1212,7 +1257,7 @@ export async function keepCurrent() {
   }
   for (let failures = 0; ; ) {
     const seconds = Number(main.dataset.refresh) || 5;
-    // Each trial of a held change lays the page out again.
+    // Refresh less often while updates are paused, because each trial lays the page out again.
     await sleep(1000 * Math.max(seconds, waiting ? 3 : 0, Math.min(failures, 10)));
     if (document.hidden || "still" in document.documentElement.dataset) continue;
     try {
@@ -1225,7 +1270,7 @@ export async function keepCurrent() {
 
 """###),
 ("log.js", ###"""
-// Completes the log of an execution's page: earlier lines above, new ones below.
+// Loads the rest of the log on an execution's page: earlier lines above, and new lines below.
 
 import { element, parse } from "./dom.js";
 import { follow } from "./stream.js";
@@ -1236,7 +1281,7 @@ const lines = document.getElementById("lines");
 const state = document.getElementById("log-state");
 const blockLines = 500;
 const lineHeight = 18;
-// A log of 16 MiB has fewer lines unless they are very short. The download has them all.
+// A log of 16 MiB exceeds this only if its lines are very short. The download has all lines.
 const maxLines = 400000;
 const start = new Date(log.dataset.time || Date.now());
 let offset = offsetAt(start);
@@ -1258,7 +1303,7 @@ function shiftTimes(root, by = offset) {
   return root;
 }
 
-// A block out of view is not laid out, and takes about the room that its lines would.
+// A block that is out of view is not laid out, so it gets an estimated height.
 function sized(block) {
   block.style.containIntrinsicBlockSize = `auto ${block.childElementCount * lineHeight}px`;
   return block;
@@ -1267,21 +1312,36 @@ function sized(block) {
 function showState() {
   const words = { live: "● Following", lost: "Reconnecting…", end: "" };
   const isFull = count >= maxLines && connection !== "end";
-  let text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  let text = isFull ? "The log is too long to follow. Reload or download it." : words[connection] ?? "";
   if (connection === "end" && arrived.length) text = "Loading the last lines…";
   if (state.textContent !== text) state.textContent = text;
 }
 
-// Of a burst only the end comes into view. A browser would lay out the rest too, since it is near, so
-// that is held back until the log has moved on or rests.
+// Only the end of a burst is visible, but the browser would also lay out the lines near it. Their layout
+// is therefore delayed until the log has scrolled further or stopped.
 function pass(burst) {
   const block = element("pre", { className: "passed" }, ...burst);
   lines.append(sized(block));
   setTimeout(() => block.removeAttribute("class"), 400);
 }
 
+// Removes the earlier states of a progress bar, by the rule of `isOverwritten` in LogText.swift.
+function removeOverwritten(fresh) {
+  const last = lines.lastElementChild?.lastElementChild;
+  for (const piece of [last, ...fresh.querySelectorAll("[data-next]")]) {
+    const next = piece === last ? fresh.firstElementChild : piece.nextElementSibling;
+    if (!next?.id || next.id !== piece?.dataset.next) continue;
+    const hasText = next.textContent.slice(next.firstChild.textContent.length).trim();
+    const isRedrawn = "returned" in piece.dataset || "next" in next.dataset;
+    if (!hasText || !isRedrawn || next.matches(".stderr") !== piece.matches(".stderr")) continue;
+    piece.remove();
+    if (piece === last) count -= 1;
+  }
+}
+
 function append(markup) {
   const fresh = shiftTimes(parse(markup));
+  removeOverwritten(fresh);
   count += fresh.childElementCount;
   for (const line of fresh.lastElementChild.id.startsWith(attempt) ? [] : [...fresh.children]) {
     if (!line.id || line.id.startsWith(attempt)) continue;
@@ -1300,7 +1360,7 @@ function append(markup) {
   sized(block);
 }
 
-// Some milliseconds in each frame, so that a burst does not freeze the page.
+// Appends for only a few milliseconds in each frame, so that a burst does not freeze the page.
 async function drain() {
   while (arrived.length) {
     await nextFrame();
@@ -1326,7 +1386,7 @@ function mark(line) {
 // The browser's search and selection work over the whole log only if all of it is in the page.
 async function loadEarlier(link) {
   let address = link.dataset.more;
-  // A log that is followed needs room to grow.
+  // A live log needs capacity for new lines.
   while (address && count < (log.dataset.follow ? maxLines / 2 : maxLines)) {
     const response = await fetch(address);
     if (!response.ok || response.redirected) return;
@@ -1344,7 +1404,7 @@ async function loadEarlier(link) {
   if (!address) link.remove();
 }
 
-// A line's address names its attempt, which need not be the one that the page shows.
+// A link to a line includes its attempt, which may differ from the one that the page shows.
 const wanted = location.hash.match(/^#a(\d+):/)?.[1];
 if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.has("attempt")) {
   location.replace(`?attempt=${wanted}${location.hash}`);
@@ -1374,12 +1434,12 @@ if (log.dataset.follow) {
   });
 }
 const earlier = document.getElementById("earlier");
-// If that fails, the link stays and leads to the rest.
+// If loading fails, the link remains, so the user can still open the earlier lines.
 if (earlier) loadEarlier(earlier).catch(() => {});
 
 """###),
 ("main.js", ###"""
-// Starts what the page has use for. Every page can be read without any of it.
+// Starts the scripts that the page needs. Every page is also readable without JavaScript.
 
 import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
@@ -1387,11 +1447,11 @@ import { keepCurrent } from "./live.js";
 import { listenToTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
-// `clusterctl console` puts a ticket after the `#`, which browsers send to no server and no log.
+// `clusterctl console` puts a ticket after the `#`, so it never reaches a server or a log.
 function signIn(form) {
   const ticket = new URLSearchParams(location.hash.slice(1)).get("ticket");
   if (!ticket) {
-    // So that a link to a line of a log still leads there.
+    // Keep the fragment, so that a link to a log line still works after signing in.
     form.action += location.hash;
     return;
   }
@@ -1403,12 +1463,12 @@ function signIn(form) {
 async function copyLink({ target }) {
   if (!target.matches("[data-copy-link]")) return;
   await navigator.clipboard.writeText(location.href);
-  document.getElementById("notice").textContent = "The link is copied.";
+  document.getElementById("notice").textContent = "Link copied.";
 }
 
-// A button in a row leads back to this page, which should be where it was.
+// Restores the scroll position when a row's action returns to this page.
 function keepPlace() {
-  // The way back may lead through a form that asks first.
+  // The action may go through a confirmation form, which must not discard the position.
   if (document.querySelector("[data-form]")) return;
   const address = location.pathname + location.search;
   const remember = ({ target }) => {
@@ -1424,12 +1484,21 @@ function keepPlace() {
   document.querySelector(`tr[data-key="${CSS.escape(place.key)}"] a`)?.focus({ preventScroll: true });
 }
 
+// Scrolls a graph that is wider than the screen to its failed step, or else to a running step.
+function revealStep(graph) {
+  const step = graph.querySelector(".step.failed") ?? graph.querySelector(".step.running");
+  if (!step) return;
+  const [box, frame] = [step.getBoundingClientRect(), graph.getBoundingClientRect()];
+  graph.scrollBy(box.left - frame.left - (frame.width - box.width) / 2, 0);
+}
+
 localize(document);
+document.querySelectorAll(".flow").forEach(revealStep);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 try {
   keepPlace();
 } catch {
-  // Without storage, the page begins at its top.
+  // Without storage, the page opens at the top.
 }
 if (document.getElementById("strip")) {
   startHeader();
@@ -1448,14 +1517,14 @@ for (const picker of document.querySelectorAll(".picker")) {
 
 """###),
 ("moments.js", ###"""
-// Time pickers in the page's zone. Each sends the offset of its own date, which need not be today's.
+// Time pickers in the page's zone. Each sends the UTC offset of its own date, which may differ from today's.
 
 import { offsetAt, zone } from "./time.js";
 
 const [minute, day] = [60e3, 86400e3];
 const placed = new WeakSet();
 
-// A time that the clocks repeat is its first one, and one that they skip comes after the gap.
+// Around a clock change, a repeated time means its first occurrence, and a skipped time moves forward.
 function offsetOf(wall) {
   const around = [wall - day, wall + day].map((time) => offsetAt(new Date(time)));
   return around.find((offset) => offsetAt(new Date(wall - offset * minute)) === offset) ?? around[0];
@@ -1483,7 +1552,7 @@ function place(input) {
   placed.add(input);
 }
 
-// Returns whether any of them has a time.
+// Returns whether any picker has a value.
 export function placeMoments(root) {
   const inputs = [...root.querySelectorAll("[type=datetime-local]")];
   inputs.filter((input) => !placed.has(input)).forEach(place);
@@ -1492,12 +1561,12 @@ export function placeMoments(root) {
 
 """###),
 ("offers.js", ###"""
-// A button below a field for each value that it offers.
+// Shows the suggestions for a field as buttons below it.
 
 import { element } from "./dom.js";
 
 const maxShown = 8;
-// With more, a field for one value has only the browser's own list.
+// With more suggestions, a single-value field uses only the browser's own drop-down list.
 const maxButtons = 100;
 
 export function showOffers(list) {
@@ -1555,7 +1624,7 @@ const macros = new Map([
   ["@monthly", "0 0 1 * *"],
 ]);
 const isWithin = (text, min, max) => /^\d\d?$/.test(text) && text >= min && text <= max;
-// A step begins anew each hour, so only these keep their distance.
+// A cron step restarts every hour, so only divisors of 60 give equal intervals.
 const dividesHour = (minutes) => minutes < 60 && 60 % minutes === 0;
 
 function dayNumber(text) {
@@ -1564,7 +1633,7 @@ function dayNumber(text) {
   return place < 0 ? NaN : (place + 1) % 7;
 }
 
-// Monday is 1 and Sunday 7. Undefined for anything but days and ascending ranges.
+// Monday is 1 and Sunday is 7. Returns undefined for anything but days and ascending ranges.
 function readDays(field) {
   const days = new Set();
   for (const term of field.split(",")) {
@@ -1583,7 +1652,7 @@ function writeDays(days) {
   return isRange ? `${names[0]}-${names.at(-1)}` : names.join(",");
 }
 
-// Whatever no preset says exactly is "custom".
+// An expression that no preset matches exactly is "custom".
 export function read(text) {
   const custom = { preset: "custom" };
   if (!text) return { preset: "none" };
@@ -1718,11 +1787,11 @@ export function write({ preset, every, minute, time, days, day }) {
 .search-bar:not(:has([name=time] [value=between]:checked)) .between { display: none }
 .by-state { display: flex; flex-wrap: wrap; gap: 4px 20px; margin-top: 4px; padding: 0; list-style: none }
 #events td.named { max-width: 420px }
-/* A stream's table has all its columns. Key and Started show with their first value. */
+/* A streamed table has all its columns. Key and Triggered stay hidden until they have a value. */
 [data-follow] #events:not(:has(td:nth-child(4) > *)) tr > :nth-child(4),
 [data-follow] #events:not(:has(td:nth-child(6) > *)) tr > :nth-child(6) { display: none }
 
-/* What the search has found */
+/* Search results */
 .hits, .flow { border: 1px solid var(--line); border-radius: var(--radius); background: var(--page) }
 .hits { padding: 0; list-style: none }
 .hits li { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 12px; padding: 8px 12px }
@@ -1730,7 +1799,7 @@ export function write({ preset, every, minute, time, days, day }) {
 .hits a { min-width: 200px }
 
 /* The graph of events and jobs */
-.flow { margin-top: 8px; overflow-x: auto }
+.flow { margin-top: 8px; overflow-x: auto; scrollbar-width: thin }
 .flow svg { display: block }
 .flow a { text-decoration: none }
 .flow rect { fill: var(--panel); stroke: var(--edge) }
@@ -1767,7 +1836,7 @@ const { job, time, filter } = form.elements;
 
 placeMoments(form);
 
-// The address has only what was chosen.
+// Keep unused controls out of the URL.
 form.addEventListener("formdata", ({ formData }) => {
   const [, day, clock = "00:00"] = filter.value.match(/(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d))?/) ?? [];
   const wall = day ? Date.parse(`${day}T${clock}Z`) : NaN;
@@ -1787,7 +1856,7 @@ async function suggest() {
     if (job.value !== query.get("q")) return;
     job.list.replaceChildren(...names.filter(Boolean).map((value) => element("option", { value })));
   } catch {
-    // A name can be typed without suggestions.
+    // Suggestions are optional, because the user can still type a name.
   }
 }
 job.addEventListener("focus", suggest);
@@ -1798,12 +1867,12 @@ job.addEventListener("input", () => {
 
 """###),
 ("stream.js", ###"""
-// Follows a stream of the node from a position, without gap or repeat; LiveStream.swift is the other end.
+// Follows a stream from a position, without gaps or duplicates. LiveStream.swift is the server side.
 
 import { sleep } from "./dom.js";
 
-// A browser has six connections to a node for all its tabs. Only so many pages keep one. The others ask
-// for a moment's worth each second.
+// A browser allows six connections to a node across all tabs. Only three pages keep one open, and the
+// others poll briefly every second.
 const slots = ["stream-1", "stream-2", "stream-3"];
 const hiddenTime = 5000;
 
@@ -1820,7 +1889,7 @@ function whenVisible() {
   return new Promise((wake) => document.addEventListener("visibilitychange", wake, { once: true }));
 }
 
-// Resolves with why it has ended: `end`, `pause`, `refused` or `error`.
+// Resolves with the reason why the stream ended: `end`, `pause`, `refused` or `error`.
 function open(address, onOpen, onMessage) {
   return new Promise((resolve) => {
     const source = new EventSource(address);
@@ -1844,7 +1913,8 @@ function open(address, onOpen, onMessage) {
   });
 }
 
-// `receive` gets markup. While `isWanted` says no, nothing is read. `onState` hears `live`, `lost`, `end`.
+// Calls `receive` with markup, and `onState` with `live`, `lost` or `end`. Reading pauses while `isWanted`
+// returns false.
 export async function follow(holder, { receive, onState, isWanted = () => true }) {
   const address = new URL(holder.dataset.follow, location);
   let position = holder.dataset.position;
@@ -1873,8 +1943,18 @@ export async function follow(holder, { receive, onState, isWanted = () => true }
 }
 
 """###),
+("theme.js", ###"""
+// Applies the saved theme. This script is not a module, so that it runs before the page is first painted.
+
+try {
+  document.documentElement.dataset.theme = localStorage.getItem("theme") ?? "system";
+} catch {
+  // Without storage, the page follows the system's theme.
+}
+
+"""###),
 ("ticks.js", ###"""
-// Ticked rows: the box that ticks all, a range with Shift, and the count beside the actions.
+// Row selection: the select-all checkbox, ranges with Shift, and the count beside the actions.
 
 const boxesOf = (table) => [...table.querySelectorAll("td.tick input")];
 let last;
@@ -1887,7 +1967,7 @@ export function countTicks() {
     const head = table.querySelector("th.tick input");
     head.checked = count > 0 && count === boxes.length;
     head.indeterminate = count > 0 && count < boxes.length;
-    if (output.value !== `${count} ticked`) output.value = `${count} ticked`;
+    if (output.value !== `${count} selected`) output.value = `${count} selected`;
   }
 }
 
@@ -1909,7 +1989,7 @@ export function listenToTicks() {
 
 """###),
 ("time.js", ###"""
-// The node writes times in UTC. Here they become those of the page's zone, which this browser remembers.
+// Converts the node's UTC times to the page's time zone, which this browser remembers.
 
 const formats = new Map();
 export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -1934,13 +2014,13 @@ export function chooseZone(name) {
     if (name === browserZone) localStorage.removeItem("zone");
     else localStorage.setItem("zone", name);
   } catch {
-    // Without storage, the choice lasts as long as the page.
+    // Without storage, the choice applies only to this page.
   }
   localize(document);
   document.dispatchEvent(new Event("zonechange"));
 }
 
-// By how many minutes the page's zone is ahead of UTC at that time.
+// Returns the UTC offset of the page's zone at that time, in minutes.
 export function offsetAt(date) {
   const format = new Intl.DateTimeFormat("en", { timeZone: chosen, timeZoneName: "longOffset" });
   const [, sign, hours, minutes] = format.format(date).match(/GMT(.)(\d+):(\d+)/) ?? [0, "+", 0, 0];
@@ -1959,7 +2039,8 @@ function partsOf(date, timeZone) {
 }
 
 // `02:30` today, `Sat 02:30` within three days, where no weekday repeats, and `24 Dec 02:30` beyond.
-// Another zone than the page's is named. The format `exact` has seconds; `clock` and `day` are one part.
+// A zone other than the page's is named. The format `exact` adds seconds; `clock` and `day` show only
+// the time or the date.
 export function timeText(date, timeZone = chosen, now = new Date(), format = "") {
   const [at, today] = [partsOf(date, timeZone), partsOf(now, timeZone)];
   const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
@@ -1977,7 +2058,7 @@ export function localize(root) {
     try {
       time.textContent = timeText(new Date(time.dateTime), time.dataset.zone, now, time.dataset.format);
     } catch {
-      // The browser does not know the zone, and UTC is not wrong.
+      // The browser does not know the zone, so the time stays in UTC.
     }
   }
   return root;

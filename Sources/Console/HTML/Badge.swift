@@ -1,19 +1,21 @@
 import Messages
 
-/// A state as a shape and a word, so that colour is never the only sign.
+/// Shows a state as an icon and a label, so that colour is never the only indicator.
 enum Badge {
   enum Look: String, CaseIterable {
     case done, running, waiting, coming, failed, warning, quiet, paused
   }
 
-  static func html(_ word: String, _ look: Look) -> HTML {
-    let name = look.rawValue
+  /// - Parameter state: a label, or the API name of a state or a reason.
+  static func html(_ state: String, _ look: Look) -> HTML {
+    let (name, word) = (look.rawValue, DisplayName.of(state))
     return """
       <span class="badge \(name)"><svg aria-hidden="true"><use href="#i-\(name)"/></svg>\(word)</span>
       """
   }
 
-  /// Of an execution, an attempt or an operation.
+  /// Returns the badge for the API name of a state, such as that of an execution, an attempt or an
+  /// operation.
   static func html(state name: String) -> HTML { html(name, look(of: name)) }
 
   static func html(_ state: some WireEnum) -> HTML {
@@ -47,6 +49,6 @@ enum Badge {
 }
 
 extension WireEnum {
-  /// Its name in the API; the number if this build does not know it.
+  /// The value's name in the API, or its number if this build does not know the value.
   var word: String { protoName ?? "\(rawValue)" }
 }

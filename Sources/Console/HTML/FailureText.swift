@@ -4,22 +4,28 @@ import Units
 extension Failure {
   func entry(_ key: String) -> String? { metadata.first { $0.key == key }?.value }
 
-  /// What a person can do about it, where the message does not say.
+  /// A suggestion for what the user can do, if the message does not include one.
   var remedy: String {
     if let hint = hint ?? entry("hint"), !hint.isEmpty { return hint }
     if entry("outcome") == "unknown" {
-      return "Look whether it happened. Sending this form again does not do it twice."
+      return """
+        The action may have succeeded. You can safely submit this form again: it is applied \
+        only once.
+        """
     }
     switch code {
     case .aborted where reason == .versionMismatch:
-      return "Somebody changed it meanwhile, so nothing was done. Your input is kept, and the rest "
-        + "shows how it is. Check it and send it again."
-    case .unavailable, .deadlineExceeded: return "Try again. The Cluster page shows who is up."
+      return """
+        Another user changed this in the meantime, so nothing was saved. Your input is kept, \
+        and the other fields show the current values. Review the form and submit it again.
+        """
+    case .unavailable, .deadlineExceeded:
+      return "Try again. The Cluster page shows which nodes are up."
     default: return ""
     }
   }
 
-  /// The characters of an expression or a filter that are wrong.
+  /// Returns the cron expression or filter, with the range of its invalid characters.
   func mistake(in filter: String) -> (text: String, range: Range<Int>)? {
     if let text = entry("expression"), let column = entry("column").flatMap({ UInt16($0) }) {
       let length = entry("length").flatMap { UInt16($0) } ?? 1
@@ -31,15 +37,17 @@ extension Failure {
 }
 
 extension HTML {
-  /// The message, the place where there is one, and the way out.
-  static func failure(_ failure: Failure, in filter: String = "") -> HTML {
-    """
-    <p>\(failure.message)</p>\(mistake(failure, in: filter))\
-    \(if: !failure.remedy.isEmpty, "<p>\(failure.remedy)</p>")
-    """
+  /// Renders an error: its message, the position of the mistake if it is known, and a suggested
+  /// fix.
+  static func failure(_ failure: Failure, in filter: String = "", fields: [Field] = []) -> HTML {
+    let remedy = DisplayName.description(failure.remedy, of: failure, fields: fields)
+    return """
+      <p>\(DisplayName.message(of: failure, fields: fields))</p>\(mistake(failure, in: filter))\
+      \(if: !remedy.isEmpty, "<p>\(remedy)</p>")
+      """
   }
 
-  /// The expression or the filter, with its wrong characters marked.
+  /// Renders the cron expression or filter with its invalid characters highlighted.
   static func mistake(_ failure: Failure, in filter: String) -> HTML {
     guard let (text, range) = failure.mistake(in: filter), !text.isEmpty else { return "" }
     let wrong = String(text.dropFirst(range.lowerBound).prefix(range.count))

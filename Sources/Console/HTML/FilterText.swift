@@ -2,7 +2,7 @@ import Units
 
 /// Writes filters in the API's syntax.
 enum FilterText {
-  /// `field = "value"`; empty if the value is.
+  /// Returns `field = "value"`, or an empty string if the value is empty.
   static func term(_ field: String, _ value: String, _ relation: String = "=") -> String {
     guard !value.isEmpty else { return "" }
     var quoted = Bytes()
@@ -13,15 +13,20 @@ enum FilterText {
     return "\(field) \(relation) \"\(String(decoding: quoted, as: UTF8.self))\""
   }
 
-  /// OR binds tighter than AND, so the terms need no parentheses.
+  /// Joins terms with AND. They need no parentheses, because OR binds more tightly than AND.
   static func all(_ terms: [String]) -> String {
     terms.filter { !$0.isEmpty }.joined(separator: " AND ")
+  }
+
+  /// Converts the text of a Hosts field to a selector. A bare name can only mean a host.
+  static func hostSelector(_ text: String) -> String {
+    text.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) } ? term("host", text) : text
   }
 
   static let waiting = "state = PENDING OR state = DELAYED OR state = BLOCKED"
   static let unsuccessful = "state = FAILED OR state = TIMEOUT OR state = EXPIRED"
 
-  /// The parts of a filter between its outermost ANDs.
+  /// Splits a filter at its outermost ANDs.
   static func terms(of filter: String) -> [String] {
     let bytes = Bytes(filter.utf8)
     var (terms, start, index, depth) = ([String](), 0, 0, 0)
@@ -45,7 +50,7 @@ enum FilterText {
     return terms.map(\.trimmed).filter { !$0.isEmpty }
   }
 
-  /// The filter with `state` in place of what it asked of the state before.
+  /// Returns the filter with its conditions on the state replaced by `state`.
   static func replacingState(in filter: String, with state: String) -> String {
     let others = terms(of: filter).filter { term in
       !term.split(separator: " OR ").allSatisfy {
@@ -55,13 +60,14 @@ enum FilterText {
     return all(others + [state])
   }
 
-  /// Words in a list's search box stand for parts of `field`.
+  /// Converts the text of a search box to a filter. Plain words match substrings of `field`.
   static func search(_ text: String, in field: String) -> String {
     let search = TypedSearch(text)
     return search.isFilter ? search.filter() : words(search.words, in: [field])
   }
 
-  /// Each word is in one of the fields, as it is written or in lower case, which names are in.
+  /// Returns a filter that requires each word in one of the fields. A word also matches in lower
+  /// case, because names are stored in lower case.
   static func words(_ words: [String], in fields: [String]) -> String {
     all(
       words.map { word in

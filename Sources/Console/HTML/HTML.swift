@@ -1,9 +1,9 @@
 import Units
 
-/// Markup. Only the literal parts of a string literal are taken as markup: whatever is interpolated is
-/// escaped, unless it is `HTML` itself. There is no way to turn a `String` into markup.
+/// Markup. Only the literal parts of a string literal are treated as markup. Every interpolated
+/// value is escaped, unless it is `HTML` itself, so a `String` can never become markup.
 ///
-/// Attributes must stand in double quotes, and addresses must be a `Link`.
+/// Attribute values must be in double quotes, and URLs must be a `Link`.
 struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hashable, Sendable {
   private(set) var bytes = Bytes()
 
@@ -16,7 +16,7 @@ struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hash
     bytes.reserveCapacity(literalCapacity + 24 * interpolationCount)
   }
 
-  /// The parts that are not empty, with `separator` between them.
+  /// Joins the non-empty parts with `separator`.
   init(_ parts: some Sequence<HTML>, separator: HTML = "") {
     for part in parts where !part.isEmpty {
       if !isEmpty { self += separator }
@@ -44,12 +44,13 @@ struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hash
     bytes.append(contentsOf: String(number).utf8)
   }
 
-  /// Text to be read. Characters that are invisible, or that turn the direction of writing, are shown.
+  /// Appends text for display. Invisible characters and those that change the writing direction are
+  /// made visible.
   @inline(never) mutating func appendInterpolation(_ text: String) {
     for scalar in text.unicodeScalars {
       switch scalar.value {
       case 0x20..<0x7F, 0x09, 0x0A: escape(UInt8(scalar.value))
-      // Unicode has a picture for each of these, from U+2400 on.
+      // Unicode has a symbol for each of these control characters, starting at U+2400.
       case 0..<0x20: bytes += [0xE2, 0x90, 0x80 + UInt8(scalar.value)]
       case 0x7F...0x9F, 0x061C, 0x200B, 0x200E, 0x200F, 0x2028...0x202E, 0x2066...0x2069, 0xFEFF:
         let digits = String(scalar.value, radix: 16, uppercase: true)
@@ -59,14 +60,15 @@ struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hash
     }
   }
 
-  /// The value of a form's field, which has to come back as it is.
+  /// Appends the value of a form field, which must survive a round trip unchanged.
   @inline(never) mutating func appendInterpolation(value text: String) {
     for byte in text.utf8 { escape(byte) }
   }
 
   mutating func appendInterpolation(_ link: Link) { appendInterpolation(value: link.text) }
 
-  /// Bytewise, since a quote with a combining accent is one `Character` that equals no quote.
+  /// Escapes byte by byte, because a quote with a combining accent is a single `Character` that
+  /// does not equal a quote.
   private mutating func escape(_ byte: UInt8) {
     switch byte {
     case UInt8(ascii: "&"): appendLiteral("&amp;")
@@ -97,13 +99,13 @@ extension HTML {
     #"<a href="\#(target)">\#(markup)</a>"#
   }
 
-  /// Somebody else's text, cut to a length that suits a row.
+  /// Returns text from a user or the node, truncated to fit a table row.
   static func excerpt(_ text: String, bytes maximum: Int = 160) -> HTML {
     guard !text.isEmpty else { return "" }
     return "<bdi>\(text.prefix(bytes: maximum))\(if: text.utf8.count > maximum, "…")</bdi>"
   }
 
-  /// Short statements in one line.
+  /// Joins short phrases into one line.
   static func line(_ parts: HTML?...) -> HTML {
     HTML(parts.compactMap { $0 }, separator: #" <span class="muted">·</span> "#)
   }

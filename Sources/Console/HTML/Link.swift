@@ -2,9 +2,10 @@ import Gateway
 import Synchronization
 import Units
 
-/// An address within the console. It cannot lead to another site or scheme.
+/// A URL within the console. It cannot point to another site or scheme.
 struct Link: Hashable, Sendable {
-  /// What every address begins with. A process has one console, which sets it before it serves.
+  /// The prefix of every URL. A process has one console, which sets the prefix before it starts
+  /// serving.
   static var base: BasePath {
     get { sharedBase.withLock { $0 } }
     set { sharedBase.withLock { $0 = newValue } }
@@ -36,7 +37,7 @@ struct Link: Hashable, Sendable {
 
   static func / (link: Link, segment: String) -> Link { Link(segments: link.segments + [segment]) }
 
-  /// An empty value takes the parameter away.
+  /// Sets a query parameter. An empty value removes it.
   func with(_ name: String, _ value: String) -> Link {
     var link = self
     link.query.set(name, value.isEmpty ? nil : value)

@@ -2,29 +2,30 @@ import Gateway
 import Messages
 import Units
 
-/// What the pages of lists share: the filter in the address, its box, and paging.
+/// The parts that all list pages share: the filter in the URL, the search box and pagination.
 struct Listing {
   static let pageSize: UInt32 = 50
 
   private let here: Link
-  /// As it was typed.
+  /// The search text as the user typed it.
   let typed: String
-  /// For the API.
+  /// The filter that is sent to the API.
   let filter: String
   let pageToken: String
-  /// Of the switch, if this list obeys it.
+  /// The module that is selected in the module switch, if the switch applies to this list.
   private let module: String
   private var problem: Failure?
 
-  /// - Parameter field: what a bare word is looked for in.
-  /// - Parameter terms: what the page asks for beside the typed filter.
+  /// - Parameter field: the field in which plain words are searched.
+  /// - Parameter terms: the page's own conditions, which are added to the typed filter.
   init(_ visit: RequestContext, searching field: String, within terms: [String] = []) {
     self.init(
       visit, at: visit.here, typed: FilterText.search(visit.input["filter"], in: field),
       within: terms, problem: nil)
   }
 
-  /// For a page that makes a filter of the typed text itself, and may have a `problem` with its controls.
+  /// Creates a listing for a page that converts the typed text to a filter itself. `problem` is an
+  /// error in the page's other controls.
   init(
     _ visit: RequestContext, at here: Link, typed search: String, within terms: [String],
     problem: Failure?
@@ -38,7 +39,8 @@ struct Listing {
 
   var isRefused: Bool { problem != nil }
 
-  /// A filter or page that the node cannot read gives an empty list, with the reason beside the box.
+  /// Reads one page. If the filter or page token is invalid, the list is empty and the error
+  /// appears below the search box.
   mutating func read<Answer: WireMessage>(
     _ method: Messages.Method, _ request: some WireMessage, _ visit: RequestContext
   ) async throws -> Answer {
@@ -51,7 +53,8 @@ struct Listing {
     }
   }
 
-  /// The API lists the newest first. A list that is complete on one page reads better by name.
+  /// Sorts the records by name if they all fit on one page. Otherwise they keep the API's order,
+  /// newest first.
   func sorted<Record>(_ records: [Record], more next: String, by name: (Record) -> String)
     -> [Record]
   {
@@ -80,7 +83,8 @@ struct Listing {
     return #"<div class="problem" id="filter-problem">\#(HTML.failure(problem, in: filter))</div>"#
   }
 
-  /// - Parameter parameter: another that begins with `page`, for a page's second list.
+  /// - Parameter parameter: the name of the page token's parameter. A second list on a page needs
+  ///   its own, which must begin with `page`.
   func pager(_ next: String, _ note: ListNote? = nil, parameter: String = "page") -> HTML {
     var parts: [HTML] = []
     if !here.query[parameter].isEmpty {
@@ -89,21 +93,23 @@ struct Listing {
     if !next.isEmpty {
       let hasStopped = note?.stoppedEarly == true
       if let note, hasStopped {
-        parts.append(.muted("The search stopped after examining \(note.scanned.grouped)."))
+        parts.append(.muted("The search stopped after \(note.scanned.grouped) records."))
       }
-      parts.append(.link(hasStopped ? "Search further" : "Next page", here.with(parameter, next)))
+      parts.append(
+        .link(hasStopped ? "Continue searching" : "Next page", here.with(parameter, next)))
     }
     let id = parameter == "page" ? "pager" : parameter
     return #"<p class="pager" id="\#(id)">\#(HTML(parts, separator: " "))</p>"#
   }
 
-  /// What an empty list says.
+  /// Returns the message for an empty list.
   func nothing(_ noun: String, otherwise hint: HTML) -> HTML {
-    if isRefused { return "Correct the filter, or \(HTML.link("show all", here.withoutQuery))." }
+    if isRefused { return "Fix the filter, or \(HTML.link("show all", here.withoutQuery))." }
     if !module.isEmpty {
-      return "No \(noun) of the module \(module) matches. The switch above shows other modules."
+      return
+        "No matching \(noun)s in module \(module). Use the switch above to choose another module."
     }
     if typed.isEmpty && pageToken.isEmpty { return hint }
-    return "No \(noun) on this page matches. \(HTML.link("Show all", here.withoutQuery))"
+    return "No matching \(noun)s on this page. \(HTML.link("Show all", here.withoutQuery))"
   }
 }

@@ -2,14 +2,14 @@ import HTTPTypes
 import Messages
 import Units
 
-/// What a page shows within the frame that all pages share.
+/// The content of a page, which is shown inside the shared header and footer.
 struct Page: Sendable {
-  /// For a page whose search has read thousands of records.
+  /// The refresh interval in seconds for a page whose search reads thousands of records.
   static let slowRefresh = 10
 
   var title: String
   var content: HTML
-  /// Seconds after which the page fetches itself again; 0 leaves its content alone.
+  /// The refresh interval in seconds. 0 turns off refreshing of the content.
   var refresh = 1
   var status = HTTPResponse.Status.ok
 
@@ -23,9 +23,9 @@ struct Page: Sendable {
     let title =
       switch failure.code {
       case .notFound: "Not found"
-      case .permissionDenied: "Not permitted"
-      case .unavailable, .deadlineExceeded: "No answer"
-      default: "Refused"
+      case .permissionDenied: "Permission denied"
+      case .unavailable, .deadlineExceeded: "No response"
+      default: "Request failed"
       }
     self.init(
       title, refresh: 0, [.heading(.text(title)), .callout(.failed, .failure(failure)), more])
@@ -37,7 +37,7 @@ extension Page {
   private static let places: [(name: String, target: Link)] = [
     ("Overview", .overview), ("Jobs", .jobs), ("Executions", .executions),
     ("Schedules", .schedules), ("Events", .events), ("Queues", .queues), ("Workers", .workers),
-    ("Modules", .modules), ("Notices", .notices), ("Cluster", .cluster),
+    ("Modules", .modules), ("Notifications", .notices), ("Cluster", .cluster),
   ]
 
   var main: HTML {
@@ -62,24 +62,26 @@ extension Page {
       """
     return frame(
       """
-      <header><a class="skip" href="#main">Skip to the content</a><div class="bar">\(Page.brand)\
-      <nav aria-label="Pages">\(links)</nav><form role="search" action="\(Link("search"))">\
-      <input id="search" name="q" type="search" aria-label="Search" placeholder="Search  /"></form>\
-      \(if: visit.identity.accessEnabled, person)</div><div class="context">\(strip)\
-      <div class="switches">\(modules)\(Page.zoneSwitch)</div></div>\
-      <div class="floating"><div id="connection" role="alert"></div>\
-      <div id="held" hidden><span></span><button>Update</button></div></div>\
-      <div id="notice" role="status">\(notice)</div></header>\
-      \(main)\(Page.footer)
+      <header><a class="skip" href="#main">Skip to content</a><div \
+      class="bar">\(Page.brand)<nav aria-label="Pages">\(links)</nav><button id="header-toggle" \
+      class="scripted" aria-expanded="false" aria-label="Search and settings">☰</button><form \
+      role="search" action="\(Link("search"))"><input id="search" name="q" type="search" \
+      aria-label="Search" placeholder="Search  \
+      /"></form>\(if: visit.identity.accessEnabled, person)</div><div \
+      class="context">\(strip)<div \
+      class="switches">\(modules)\(Page.zoneSwitch)\(Page.themeSwitch)</div></div><div \
+      class="floating"><div id="connection" role="alert"></div><div id="held" \
+      hidden><span></span><button>Update</button></div></div><div id="notice" \
+      role="status">\(notice)</div></header>\(main)\(Page.footer)
       """)
   }
 
-  /// For somebody who is not signed in, and so learns nothing about the cluster.
+  /// The document for a user who is not signed in. It reveals nothing about the cluster.
   var bareDocument: HTML {
     frame(#"<header><div class="bar">\#(Page.brand)</div></header>\#(main)"#)
   }
 
-  /// For a request under a foreign name, which would not get the styles either.
+  /// The document for a request with an unknown host name, which could not load the styles either.
   var plainDocument: HTML {
     """
     <!doctype html><html lang="en"><meta charset="utf-8"><title>\(title) · Carillon</title>\
@@ -89,44 +91,49 @@ extension Page {
 
   private func frame(_ body: HTML) -> HTML {
     """
-    <!doctype html><html lang="en"><head><meta charset="utf-8">\
-    <meta name="viewport" content="width=device-width,initial-scale=1">\
-    <title>\(title) · Carillon</title><link rel="stylesheet" href="\(Assets.link("console.css"))">\
-    <link rel="icon" href="\(Assets.link("icon.svg"))">\
-    <script type="module" src="\(Assets.link("main.js"))"></script>\(Page.imports)</head>\
-    <body>\(Badge.shapes)\(body)</body></html>
+    <!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" \
+    content="width=device-width,initial-scale=1"><title>\(title) · Carillon</title><script \
+    src="\(Assets.link("theme.js"))"></script><link rel="stylesheet" \
+    href="\(Assets.link("console.css"))"><link rel="icon" \
+    href="\(Assets.link("icon.svg"))"><script type="module" \
+    src="\(Assets.link("main.js"))"></script>\(Page.imports)</head><body>\(Badge.shapes)\(body)</body></html>
     """
   }
 
-  /// What `main.js` imports, so that a browser need not find it out one request after the other.
+  /// Preloads the modules that `main.js` imports, so that the browser fetches them in parallel.
   private static let imports = ["base", "dom", "header", "hold", "keys", "live", "ticks", "time"]
     .map { name -> HTML in
       #"<link rel="modulepreload" href="\#(Assets.link(name + ".js"))">"#
     }
 
   private static let zoneSwitch: HTML = """
-    <span class="scriptless">Times in UTC</span>\
-    <label class="scripted">Times in <select id="page-zone" autocomplete="off"></select></label>
+    <span class="scriptless">Times are in UTC</span><label class="scripted">Time zone <select \
+    id="page-zone" autocomplete="off"></select></label>
+    """
+
+  private static let themeSwitch: HTML = """
+    <label class="scripted">Theme <select id="page-theme" autocomplete="off">\
+    <option value="system">System</option><option value="light">Light</option>\
+    <option value="dark">Dark</option></select></label>
     """
 
   private static let brand: HTML = """
-    <a class="brand" href="\(Link.overview)">\
-    <img src="\(Assets.link("icon.svg"))" alt="" width="20" height="20">\
-    Carillon</a>
+    <a class="brand" href="\(Link.overview)"><img src="\(Assets.link("icon.svg"))" alt="" \
+    width="20" height="20"><span>Carillon</span></a>
     """
 
   private static let footer: HTML = """
-    <footer><button class="plain" popovertarget="keys">Keys and display</button>\
-    <div id="keys" popover><h2>Keys</h2><dl class="facts">\
-    <div><dt><kbd>/</kbd></dt><dd>search</dd></div>\
-    <div><dt><kbd>f</kbd></dt><dd>filter this list</dd></div>\
-    <div><dt><kbd>j</kbd> <kbd>k</kbd></dt><dd>next and previous row</dd></div>\
-    <div><dt><kbd>g</kbd>, then a letter</dt><dd>go to <b>o</b>verview, <b>j</b>obs, e<b>x</b>ecutions, \
-    <b>s</b>chedules, <b>e</b>vents, <b>q</b>ueues, <b>w</b>orkers, <b>m</b>odules, <b>c</b>luster\
-    </dd></div><div><dt><kbd>?</kbd></dt><dd>this list</dd></div></dl><h2>In this browser</h2>\
-    <label><input type="checkbox" data-setting="nokeys"> Turn these keys off</label>\
-    <label><input type="checkbox" data-setting="compact"> Compact rows</label>\
-    <label><input type="checkbox" data-setting="still"> Do not refresh pages</label></div>\
-    <div id="announcer" class="unseen" aria-live="polite"></div></footer>
+    <footer><button class="plain" popovertarget="keys">Shortcuts and preferences</button><div \
+    id="keys" popover><h2>Keyboard shortcuts</h2><dl \
+    class="facts"><div><dt><kbd>/</kbd></dt><dd>Search</dd></div><div><dt><kbd>f</kbd></dt><dd>Filter \
+    this list</dd></div><div><dt><kbd>j</kbd> <kbd>k</kbd></dt><dd>Next or previous \
+    row</dd></div><div><dt><kbd>g</kbd>, then a letter</dt><dd>Go to <b>o</b>verview, \
+    <b>j</b>obs, e<b>x</b>ecutions, <b>s</b>chedules, <b>e</b>vents, <b>q</b>ueues, \
+    <b>w</b>orkers, <b>m</b>odules, <b>c</b>luster</dd></div><div><dt><kbd>?</kbd></dt><dd>Show \
+    this help</dd></div></dl><h2>Preferences for this browser</h2><label><input type="checkbox" \
+    data-setting="nokeys"> Disable keyboard shortcuts</label><label><input type="checkbox" \
+    data-setting="compact"> Compact rows</label><label><input type="checkbox" \
+    data-setting="still"> Disable auto-refresh</label></div><div id="announcer" class="unseen" \
+    aria-live="polite"></div></footer>
     """
 }

@@ -2,7 +2,7 @@ import Gateway
 import Messages
 import Units
 
-/// The fields of a query or of a posted form, in their order.
+/// The parameters of a query or a posted form, in order.
 struct Parameters: Hashable, Sendable {
   struct Pair: Hashable, Sendable {
     var name: String
@@ -17,12 +17,13 @@ struct Parameters: Hashable, Sendable {
 
   init() {}
 
-  /// Browsers send each line end as CR LF, whatever was typed.
+  /// Normalizes line endings, because browsers send every line break as CR LF.
   init(_ parameters: [RequestTarget.Parameter]) throws(Failure) {
     for parameter in parameters {
       guard parameter.name.utf8.count <= Parameters.maxNameBytes else {
         throw .field(
-          "query", .fieldInvalid, "a name has more than \(Parameters.maxNameBytes) bytes")
+          "query", .fieldInvalid, "a parameter name is longer than \(Parameters.maxNameBytes) bytes"
+        )
       }
       set(parameter.name, parameter.value.withPlainLineEnds)
     }
@@ -32,7 +33,7 @@ struct Parameters: Hashable, Sendable {
     pairs.first { $0.name.utf8.elementsEqual(name.utf8) }?.value
   }
 
-  /// Empty if it is absent.
+  /// Returns an empty string if the parameter is absent.
   subscript(name: String) -> String { value(name) ?? "" }
 
   mutating func set(_ name: String, _ value: String?) {
@@ -57,7 +58,7 @@ extension String {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Without the white space at both ends, which pasting brings along.
+  /// The string without leading and trailing whitespace, which pasted text often has.
   var trimmed: String {
     var rest = drop(while: \.isWhitespace)
     while rest.last?.isWhitespace == true { rest.removeLast() }

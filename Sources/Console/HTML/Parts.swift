@@ -1,9 +1,9 @@
 import Messages
 import Units
 
-/// What pages are put together from.
+/// The building blocks of pages.
 extension HTML {
-  /// The page's heading with its buttons, and a line about it.
+  /// Returns the page's heading with its buttons and a subtitle.
   static func heading(_ title: HTML, about: HTML = "", actions: [HTML] = []) -> HTML {
     """
     <div class="heading"><h1>\(title)</h1><div class="actions">\(actions)</div></div>\
@@ -11,7 +11,7 @@ extension HTML {
     """
   }
 
-  /// Left out if it has no content.
+  /// Returns a titled section, or nothing if the content is empty.
   static func section(_ title: String, aside: HTML = "", _ content: HTML) -> HTML {
     guard !content.isEmpty else { return "" }
     return """
@@ -20,14 +20,14 @@ extension HTML {
       """
   }
 
-  /// A record's kind or name, with its id.
+  /// Returns a record's kind or name, followed by its ID.
   static func title(_ name: String, _ target: Link, id: String) -> HTML {
     #"\#(link(name, target)) <span class="id muted">\#(id)</span>"#
   }
 
   static func columns(_ parts: HTML...) -> HTML { #"<div class="columns">\#(parts)</div>"# }
 
-  /// Names and values; those without a value are left out.
+  /// Returns a list of names and values. Entries without a value are omitted.
   static func facts(_ facts: [(String, HTML?)]) -> HTML {
     var list = HTML()
     for case (let name, let value?) in facts where !value.isEmpty {
@@ -36,7 +36,7 @@ extension HTML {
     return list.isEmpty ? "" : #"<dl class="facts">\#(list)</dl>"#
   }
 
-  /// Closed until somebody opens it; left out if it has no content.
+  /// Returns a collapsible section, or nothing if the content is empty.
   static func fold(_ title: String, isOpen: Bool = false, _ content: HTML) -> HTML {
     guard !content.isEmpty else { return "" }
     return """
@@ -53,10 +53,10 @@ extension HTML {
   }
 
   static func warnings(_ warnings: [String]) -> HTML {
-    HTML(warnings.map { callout(.warning, text($0)) })
+    HTML(warnings.map { callout(.warning, text(DisplayName.message($0))) })
   }
 
-  /// Links to the views of one page.
+  /// Returns links to the views of one page.
   static func tabs(_ name: String, _ tabs: [(label: HTML, target: Link, isCurrent: Bool)]) -> HTML {
     let links = tabs.map { tab -> HTML in
       #"<a href="\#(tab.target)"\#(if: tab.isCurrent, #" aria-current="true""#)>\#(tab.label)</a>"#
@@ -76,7 +76,7 @@ extension HTML {
     return HTML(chips, separator: " ")
   }
 
-  /// `by night-shift, 02:10: until the disk is replaced`.
+  /// Returns text such as `by night-shift, 02:10: until the disk is replaced`.
   static func author(of pause: Pause?, bytes maximum: Int = 1_024) -> HTML {
     guard let pause else { return "" }
     let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(excerpt(pause.author))"
@@ -85,9 +85,9 @@ extension HTML {
   }
 }
 
-/// Buttons, which are left out for those whose role does not permit the action.
+/// Buttons, which are omitted if the user's role does not permit the action.
 extension RequestContext {
-  /// Leads to a form.
+  /// Returns a button that opens a form.
   func button(
     _ label: String, _ target: Link, for role: Access.Role = .operator, isMain: Bool = false
   ) -> HTML {
@@ -95,7 +95,8 @@ extension RequestContext {
     return #"<a class="button\#(if: isMain, " main")" href="\#(target)">\#(label)</a>"#
   }
 
-  /// Acts at once and comes back to this page: for what needs no input and can be undone.
+  /// Returns a button that acts immediately and returns to this page. Use it for actions that need
+  /// no input and can be undone.
   func post(_ label: String, _ target: Link, for role: Access.Role = .operator) -> HTML {
     guard may(role) else { return "" }
     return """

@@ -1,16 +1,16 @@
 import Messages
 import Units
 
-/// Bytes that a user sent, which need be neither JSON nor text.
+/// Bytes that a user sent. They may be JSON, other text or binary data.
 struct Payload {
-  /// A page shows this much, and links to the rest.
+  /// The maximum size that a page formats. The full payload is available as a download.
   static let maxShown = 16 << 10
 
   let bytes: Bytes
 
   init(_ bytes: Bytes) { self.bytes = bytes }
 
-  /// Indented if it is JSON of a size that people read; nil if it is no text.
+  /// The payload as text, or nil if it is binary. JSON of up to `maxShown` bytes is indented.
   var text: String? {
     if bytes.count <= Payload.maxShown, let json = try? JSON(parsing: bytes) {
       return Payload.indented(json, "")
@@ -25,12 +25,12 @@ struct Payload {
     let shown = whole.prefix(bytes: 2 * Payload.maxShown)
     let isCut = isText ? shown.utf8.count < whole.utf8.count : bytes.count > 256
     let about = HTML.line(
-      .text(ByteCount(bytes.count).description), isText ? nil : "not text",
-      isCut ? "only its beginning is shown" : nil, download.map { .link("Download", $0) })
+      .text(ByteCount(bytes.count).description), isText ? nil : "binary data",
+      isCut ? "truncated" : nil, download.map { .link("Download", $0) })
     return #"<pre class="document">\#(shown)</pre><p class="muted small">\#(about)</p>"#
   }
 
-  /// Its beginning in one line.
+  /// The beginning of the payload, on one line.
   var excerpt: HTML {
     guard !bytes.isEmpty else { return "" }
     return
@@ -52,12 +52,14 @@ struct Payload {
     }
   }
 
-  /// The lines that differ between two texts.
+  /// Returns a line-by-line diff of two texts.
   static func difference(from old: String, to new: String) -> HTML {
     let before = old.split(separator: "\n", omittingEmptySubsequences: false)
     let after = new.split(separator: "\n", omittingEmptySubsequences: false)
     // The comparison takes quadratic time.
-    guard before.count + after.count <= 2_000 else { return "<p>It is too long to compare.</p>" }
+    guard before.count + after.count <= 2_000 else {
+      return "<p>The text is too long to compare.</p>"
+    }
     let changes = after.difference(from: before)
     var (removed, inserted) = (Set<Int>(), Set<Int>())
     for case .remove(let index, _, _) in changes.removals { removed.insert(index) }

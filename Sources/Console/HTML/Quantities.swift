@@ -4,7 +4,7 @@ import Units
 extension Instant {
   static var now: Instant { WallClock.now }
 
-  /// Reads `stamp`, or its beginning down to the minute.
+  /// Parses the format of `stamp`. The seconds and the `Z` may be omitted.
   init?(stamp: String) {
     let text = stamp.hasSuffix("Z") ? stamp.dropLast() : stamp[...]
     let parts =
@@ -15,11 +15,11 @@ extension Instant {
     let date = CivilDate(year: parts[0], month: Int(parts[1]), day: Int(parts[2]))
     let seconds = date.daysSinceEpoch * 86_400 + parts[3] * 3_600 + parts[4] * 60 + parts[5]
     self.init(microseconds: seconds * 1_000_000 + parts[6])
-    // Whatever is out of range has become another time.
+    // A component that was out of range has produced a different time.
     guard [16, 19, 26].contains(text.count), description.hasPrefix(text) else { return nil }
   }
 
-  /// RFC 3339, with a fraction only if there is one.
+  /// The time in RFC 3339 format, with fractional seconds only if they are not zero.
   var stamp: String {
     microseconds % 1_000_000 == 0 ? description.dropLast(8) + "Z" : description
   }
@@ -37,21 +37,21 @@ extension TimeSpan {
     ("ms", 1_000), ("us", 1),
   ]
 
-  /// Rounded for reading: `12 ms`, `1.5 s`, `14 m`, `3 h 20 m`.
+  /// The duration, rounded for display: `12 ms`, `1.5 s`, `14 min`, `3 h 20 min`.
   var brief: String {
     let seconds = max(0, milliseconds) / 1_000
     switch seconds {
     case 0: return microseconds < 1_000 ? "<1 ms" : "\(milliseconds) ms"
     case ..<10: return "\(seconds).\(milliseconds / 100 % 10) s"
     case ..<120: return "\(seconds) s"
-    case ..<3_600: return "\(seconds / 60) m"
+    case ..<3_600: return "\(seconds / 60) min"
     case ..<172_800:
-      return "\(seconds / 3_600) h" + (seconds % 3_600 < 60 ? "" : " \(seconds / 60 % 60) m")
+      return "\(seconds / 3_600) h" + (seconds % 3_600 < 60 ? "" : " \(seconds / 60 % 60) min")
     default: return "\(seconds / 86_400) d"
     }
   }
 
-  /// Exact, as `init(text:)` reads it: `1h30m`.
+  /// The exact duration, in the format that `init(text:)` parses: `1h30m`.
   var exact: String {
     var (text, rest) = ("", microseconds)
     for unit in TimeSpan.units where rest >= unit.size {
@@ -77,12 +77,12 @@ extension BinaryInteger {
 }
 
 extension HTML {
-  /// In UTC; `time.js` rewrites it, to the minute, for `zone` or for that of the page.
+  /// Renders a time in UTC. `time.js` converts it to `zone` or to the page's zone, without seconds.
   static func time(_ time: Instant?, zone: String = "") -> HTML {
     self.time(time, attributes: zone.isEmpty ? "" : #" data-zone="\#(zone)""#)
   }
 
-  /// With its seconds.
+  /// Renders a time with seconds.
   static func exactTime(_ time: Instant?) -> HTML {
     self.time(time, attributes: #" data-format="exact""#)
   }
@@ -93,24 +93,27 @@ extension HTML {
     return #"<time datetime="\#(stamp)"\#(attributes)>\#(time.utc)</time>"#
   }
 
-  /// The next due time, marked if it will not run.
+  /// Renders the next scheduled time, with a badge if that run will be skipped.
   static func nextRun(_ due: Instant?, zone: String = "", isSkipped: Bool) -> HTML {
     isSkipped
-      ? "\(time(due, zone: zone)) \(Badge.html("skipped", .warning))" : time(due, zone: zone)
+      ? "\(time(due, zone: zone)) \(Badge.html("SKIPPED", .warning))" : time(due, zone: zone)
   }
 
   static func duration(_ duration: TimeSpan?) -> HTML { text(duration?.brief ?? "") }
 
-  /// A count as a link to what it counts. Zero stays quiet.
+  /// Renders a count as a link to the counted records. Zero is muted and has no link.
   static func count(_ count: some BinaryInteger, _ target: Link) -> HTML {
     count == 0 ? muted("0") : link(count.grouped, target)
   }
 
-  /// The end of an id, which is where ids differ.
+  /// Renders the last characters of an ID, because that is where IDs differ.
   static func id(_ id: String, _ target: Link) -> HTML {
     id.isEmpty
       ? "" : #"<a class="id" href="\#(target)" title="\#(id)">…\#(String(id.suffix(7)))</a>"#
   }
 
   static func execution(_ id: String) -> HTML { self.id(id, .execution(id)) }
+
+  /// Renders a job's name as a link to the job. In tables, only an execution's ID opens the execution.
+  static func job(_ name: String) -> HTML { link(name, .job(name)) }
 }

@@ -4,14 +4,14 @@ import Messages
 import NIOCore
 import Units
 
-/// The controls above a list of executions or events. They are one GET form; `search.js` adds zones
-/// and suggestions.
+/// The controls above a list of executions or events. They make up one GET form, to which
+/// `search.js` adds time zones and suggestions.
 struct SearchBar {
   private let input: Parameters
 
   init(_ input: Parameters) { self.input = input }
 
-  /// By how many minutes the dates in the typed filter are ahead of UTC.
+  /// The UTC offset of the dates in the typed filter, in minutes.
   var offset: Int16 { Int16(input["filter.offset"]) ?? 0 }
 
   var jobName: String { input["job"].trimmed.lowercased() }
@@ -31,7 +31,8 @@ struct SearchBar {
     """
   }
 
-  /// A value that only the address has is offered too.
+  /// Returns a drop-down list. If the URL has a value that is not among the choices, that value is
+  /// added.
   func choice(_ name: String, _ label: String, _ choices: [(String, String)]) -> HTML {
     let current = input[name]
     let all = choices + (choices.contains { $0.0 == current } ? [] : [(current, current)])
@@ -44,28 +45,32 @@ struct SearchBar {
       """
   }
 
-  /// - Parameter kept: the parameters that links of the page set.
+  /// - Parameter kept: the parameters that the page's links set, which the form must preserve.
   func html(_ page: Link, _ listing: Listing, example: String, kept: [String], _ controls: [HTML])
     -> HTML
   {
     let hidden = input.pairs.filter { (kept + ["filter.offset"]).contains($0.name) }
     return """
-      <form class="search-bar" id="filter" action="\(page)" data-keep>\(Form.hidden(hidden))\
-      <div class="words"><span aria-hidden="true">Words or a filter</span>\
-      \(listing.input(example: example))</div>\(controls)<button>Filter</button></form>\(listing.refusal)
+      <form class="search-bar" id="filter" action="\(page)" \
+      data-keep>\(Form.hidden(hidden))<div class="words"><span aria-hidden="true">Search or \
+      filter</span>\(listing.input(example: example))</div>\(controls)<button>Filter</button></form>\(listing.refusal)
       """
   }
 
-  /// Stands above the rows, since a short list would pass for all that there is.
+  /// Returns a notice that the search stopped early. It appears above the rows, so that a short
+  /// list is not mistaken for the full result.
   static func unfinished(_ note: ListNote?, noun: String, found: Int, further: Link) -> HTML {
     guard let note, note.stoppedEarly else { return "" }
     return .callout(
       .quiet,
-      "The search stopped after \(note.scanned.of(noun)), with \(found) found. There may be more.",
-      actions: #"<a class="button" href="\#(further)">Go on searching</a>"#)
+      """
+      The search stopped after \(note.scanned.of(noun)) and found \(found). There may be more \
+      matches.
+      """,
+      actions: #"<a class="button" href="\#(further)">Continue searching</a>"#)
   }
 
-  /// `/search/jobs`: the names to suggest for what has been typed.
+  /// Serves `/search/jobs`: the job names that match the typed text.
   static func suggestJobs(_ visit: RequestContext) async throws -> Response {
     let part = FilterText.term(
       "name", visit.input["q"].trimmed.lowercased().prefix(bytes: 128), ":")
@@ -81,7 +86,7 @@ struct SearchBar {
 }
 
 extension Link {
-  /// Without the parameters that continue a list.
+  /// The link without its pagination parameters.
   var firstPage: Link {
     query.pairs.filter { $0.name.hasPrefix("page") }.reduce(self) { $0.with($1.name, "") }
   }

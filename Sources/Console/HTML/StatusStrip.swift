@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// The lines above every page: who leads, and whatever stops all work.
+/// The status line at the top of every page: the cluster's health, and anything that stops all
+/// work.
 enum StatusStrip {
   static func html(_ status: ClusterStatus?, _ visit: RequestContext) -> HTML {
     guard let status else { return #"<div id="strip"></div>"# }
@@ -10,24 +11,24 @@ enum StatusStrip {
       alarms += .callout(
         .warning,
         """
-        <b>Held.</b> The cluster was restored from a backup and starts nothing until \
-        <code>clusterctl release</code>.
+        <b>The cluster is on hold.</b> It was restored from a backup, and no jobs start until \
+        you run <code>clusterctl release</code>.
         """)
     }
     if visit.node.isStale {
       alarms += .callout(
         .failed,
         """
-        <b>This node reaches no majority.</b> Pages show what it knew last, and nothing can be \
-        changed here. \(HTML.link("See who is up", .cluster))
+        <b>This node cannot reach a quorum.</b> Pages may be out of date, and you cannot make \
+        changes here. \(HTML.link("View node status", .cluster))
         """)
     }
-    // `live.js` offers these when this node is gone.
+    // `live.js` links to these nodes if this node stops responding.
     let others = status.members.filter { $0.name != status.node && !$0.consoleUrl.isEmpty }
       .map { member -> HTML in
         #"<data value="\#(member.consoleUrl)" hidden>\#(member.name)</data>"#
       }
-    let name: HTML = "this is \(status.node)"
+    let name: HTML = "Connected to \(status.node)"
     return """
       <div id="strip"><div class="health"><span>\(health(status))</span>\
       <span class="muted">\(name)</span></div>\(alarms)\(others)</div>
@@ -36,11 +37,15 @@ enum StatusStrip {
 
   static func health(_ status: ClusterStatus) -> HTML {
     let look: Badge.Look =
-      status.leader.isEmpty ? .failed : status.votersUp < status.voters ? .warning : .done
+      status.leader.isEmpty
+      ? .failed
+      : status.votersUp < status.voters ? .warning : status.tolerates == 0 ? .quiet : .done
     return .line(
-      Badge.html(status.leader.isEmpty ? "no leader" : "\(status.leader) leads", look),
+      Badge.html(status.leader.isEmpty ? "No leader" : "Leader: \(status.leader)", look),
       "\(status.votersUp) of \(status.voters) up",
-      status.tolerates == 0 ? "may lose none" : "may lose \(status.tolerates)")
+      status.tolerates == 0
+        ? Badge.html("No redundancy", .warning) : "Tolerates \(status.tolerates.of("node failure"))"
+    )
   }
 
   private static func freeze(_ freeze: FreezeRecord, _ visit: RequestContext) -> HTML {

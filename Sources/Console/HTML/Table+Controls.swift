@@ -1,6 +1,6 @@
-/// Sorting by a column, and acting on ticked rows. Both are plain links and forms.
+/// Sorting by a column, and bulk actions on selected rows. Both use plain links and forms.
 extension Table {
-  /// The parameter `order`: `key` or `key desc`.
+  /// The query parameter `order`, which is `key` or `key desc`.
   struct Order {
     let key: String
     let isDescending: Bool
@@ -23,13 +23,16 @@ extension Table {
     let kept: [Parameters.Pair]
 
     static let head: HTML = """
-      <th scope="col" class="tick"><span class="unseen">Ticked</span>\
-      <input type="checkbox" class="scripted" aria-label="Tick all rows"></th>
+      <th scope="col" class="tick"><span class="unseen">Selected</span><input type="checkbox" \
+      class="scripted" aria-label="Select all rows"></th>
       """
 
-    /// The box names its form, since rows have forms of their own and forms do not nest.
+    /// Returns a row's checkbox. It refers to its form by ID, because rows contain other forms and
+    /// forms cannot be nested.
     func box(_ key: String) -> HTML {
-      #"<input type="checkbox" form="\#(form)" name="\#(name).\#(value: key)" aria-label="Tick \#(key)">"#
+      """
+      <input type="checkbox" form="\(form)" name="\(name).\(value: key)" aria-label="Select \(key)">
+      """
     }
 
     var html: HTML {
@@ -37,8 +40,8 @@ extension Table {
         #"<button formaction="\#(action.target.withoutQuery)">\#(action.label)</button>"#
       }
       return """
-        <form class="ticks" id="\(form)">\(Form.hidden(kept))\
-        <output data-keep>Ticked rows</output>\(buttons)</form>
+        <form class="ticks" id="\(form)">\(Form.hidden(kept))<output data-keep>Selected \
+        rows</output>\(buttons)</form>
         """
     }
   }
@@ -62,7 +65,7 @@ extension Table {
 }
 
 extension Parameters {
-  /// The keys of the rows that were ticked in a table.
+  /// Returns the keys of the rows that were selected in a table.
   func ticked(_ name: String) -> [String] {
     pairs.filter { $0.name.hasPrefix(name + ".") }.map { String($0.name.dropFirst(name.count + 1)) }
   }

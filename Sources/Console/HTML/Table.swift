@@ -1,16 +1,16 @@
-/// A table of records, without the columns that are empty. On a narrow screen each row becomes a card.
+/// A table of records. Empty columns are omitted, and on a narrow screen each row becomes a card.
 struct Table {
   struct Column: ExpressibleByStringLiteral {
-    /// How its cells are laid out; `console.css` has a class for each.
+    /// The layout of a column's cells. `console.css` has a class for each kind.
     enum Kind: String {
-      /// Stays on one line.
+      /// The cell does not wrap.
       case plain
-      /// Takes the room that is left, and a line of its own in a card.
+      /// The cell takes the remaining width, and has its own line in a card.
       case wide
-      /// Is preceded by the column's title in a card.
+      /// In a card, the cell is preceded by the column's title.
       case named
       case number
-      /// Is left out of a card.
+      /// The cell is hidden on narrow screens.
       case minor
       case actions
     }
@@ -24,7 +24,7 @@ struct Table {
 
     static let actions = Column("Actions", .actions)
 
-    /// Its title becomes a link, if the table has an `order`.
+    /// Makes the column's title a link that sorts the table, if the table has an `order`.
     func sorted(by key: String, descendingFirst: Bool = false) -> Column {
       var column = self
       column.sorting = (key, descendingFirst)
@@ -32,10 +32,10 @@ struct Table {
     }
   }
 
-  /// What happens to rows that come or go while somebody reads.
+  /// How the browser treats rows that are added or removed while the page is open.
   enum Changes: String {
     case shown, held
-    /// A stream adds them, so empty columns stay.
+    /// A stream adds rows, so empty columns are kept.
     case streamed
   }
 
@@ -44,7 +44,7 @@ struct Table {
   private let changes: Changes
   private var rows: [(key: String, cells: [HTML], canTick: Bool)] = []
   private var ticks: Ticks?
-  /// How the rows are sorted, and the page that sorts them.
+  /// The current sort order, and the page to which the sort links point.
   var order: (current: String, link: Link)?
 
   var isEmpty: Bool { rows.isEmpty }
@@ -53,7 +53,7 @@ struct Table {
     (self.id, self.changes, self.columns) = (id, changes, columns)
   }
 
-  /// Gives each row a box. Each action leads to a form, which reads `Parameters.ticked(name)`.
+  /// Adds a checkbox to each row. Each action opens a form, which reads `Parameters.ticked(name)`.
   mutating func ticks(
     name: String, actions: [(label: String, target: Link)], kept: [Parameters.Pair] = []
   ) {
@@ -66,7 +66,7 @@ struct Table {
     rows.append((key, cells, canTick))
   }
 
-  /// A row with all columns, which a stream adds to the table in the browser.
+  /// Returns a row with all columns, for a stream to add to the table in the browser.
   func row(_ key: String, _ cells: [HTML]) -> HTML {
     #"<tr data-key="\#(key)">\#(zip(columns, cells).map(Table.cell))</tr>"#
   }

@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// The span of time that a list is limited to: `time=1h`, or `time=between` with `from` and `until`.
+/// The time range that a list is limited to: `time=1h`, or `time=between` with `from` and `until`.
 struct TimeWindow {
   private static let presets = [
     ("", "Any time"), ("15m", "Last 15 minutes"), ("1h", "Last hour"), ("24h", "Last 24 hours"),
-    ("7d", "Last 7 days"), ("30d", "Last 30 days"), ("between", "Between…"),
+    ("7d", "Last 7 days"), ("30d", "Last 30 days"), ("between", "Custom range…"),
   ]
   private static let pinName = "page.start"
 
@@ -23,15 +23,15 @@ struct TimeWindow {
     if input["time"] == "between" {
       (start, end) = (try input.moment("from"), try input.moment("until"))
       if let start, let end, end <= start {
-        throw .field("until", .fieldInvalid, "it has to be later than From")
+        throw .field("until", .fieldInvalid, "the end must be later than the start")
       }
     } else if !input["time"].isEmpty {
       guard let duration = TimeSpan(text: input["time"]), duration > .zero, duration < now - .epoch
       else {
-        throw .field("time", .fieldInvalid, "choose one, or write a span such as 90m or 2d")
+        throw .field("time", .fieldInvalid, "choose a range, or use a duration such as 90m or 2d")
       }
       let pinned = input["page"].isEmpty ? nil : Instant(stamp: input[TimeWindow.pinName])
-      // Whole minutes keep the page's links the same from one refresh to the next.
+      // Rounding to whole minutes keeps the page's links stable between refreshes.
       start = pinned ?? Instant(seconds: (now - duration).seconds / 60 * 60)
     }
   }
@@ -43,7 +43,8 @@ struct TimeWindow {
     ]
   }
 
-  /// A page token belongs to its filter, so later pages keep the start of the first.
+  /// Adds the start time to a link. A page token is valid only with the same filter, so later pages
+  /// must keep the start time of the first.
   func pinning(_ link: Link) -> Link { link.with(TimeWindow.pinName, start?.stamp ?? "") }
 
   var html: HTML {

@@ -1,6 +1,6 @@
 import Units
 
-/// What somebody has typed into a search box: a filter, or words.
+/// The text of a search box, which is either a filter or plain words.
 struct TypedSearch {
   private struct Term {
     var field: String
@@ -9,20 +9,22 @@ struct TypedSearch {
     var range: Range<Int>
   }
 
-  /// The API makes no more searches in errors.
+  /// The maximum number of words. The API allows no more substring searches in errors.
   static let maxWords = 8
 
   private let text: String
   private let bytes: Bytes
   private var place = 0
   private var terms: [Term] = []
-  /// Where AND and OR stand, in any case.
+  /// The positions of AND and OR, in upper or lower case.
   private var joints: [Range<Int>] = []
   private(set) var isFilter = false
 
-  /// A filter with a mistake still counts as one, so that the node marks the mistake.
+  /// A filter with a syntax error still counts as a filter, so that the node can point out the
+  /// error.
   ///
-  /// - Parameter fields: those of the list, which tell `job:sync` from `db2:5432`. Nil is any.
+  /// - Parameter fields: the list's filter fields, which distinguish `job:sync` from `db2:5432`.
+  ///   Nil accepts any field.
   init(_ text: String, fields: [String]? = nil) {
     self.text = text.trimmed
     bytes = Bytes(self.text.utf8)
@@ -32,20 +34,21 @@ struct TypedSearch {
     isFilter = first.relation == ":" ? isKnown && (isWhole || !joints.isEmpty) : isKnown || isWhole
   }
 
-  /// Text in double quotes is one word, and so is the rest of a long text.
+  /// The search words. Text in double quotes counts as one word, and so does everything from the
+  /// last allowed word on.
   var words: [String] {
     if text.count > 2, text.hasPrefix("\""), text.hasSuffix("\"") {
       return [String(text.dropFirst().dropLast())]
     }
-    // A row ends a long error with an ellipsis, which is copied along.
+    // Tables end a truncated error with an ellipsis, which users copy along with the text.
     return text.dropLast(text.count > 1 && text.hasSuffix("…") ? 1 : 0)
       .split(maxSplits: TypedSearch.maxWords - 1, whereSeparator: \.isWhitespace)
       .map { String($0).trimmed }.filter { !$0.isEmpty }
   }
 
-  /// The filter as the API reads it.
+  /// Returns the filter in the API's syntax.
   ///
-  /// - Parameter offset: the minutes by which times without a zone are ahead of UTC.
+  /// - Parameter offset: the UTC offset, in minutes, of times that have no zone.
   func filter(offset: Int16 = 0) -> String {
     var bytes = bytes
     for index in joints.joined() { bytes[index] &= ~0x20 }
@@ -87,7 +90,7 @@ struct TypedSearch {
 
   // MARK: Reading
 
-  /// Returns whether the text has nothing but terms.
+  /// Returns whether the text consists only of filter terms.
   private mutating func readTerms() -> Bool {
     while true {
       repeat { skip { $0 <= 0x20 || "(-".utf8.contains($0) } } while take("NOT ") || take("NOT(")
@@ -110,13 +113,13 @@ struct TypedSearch {
     }
   }
 
-  /// As in `payload["a b"]`.
+  /// Reads a quoted key, as in `payload["a b"]`.
   private mutating func takeQuotedKey() -> Bool {
     place > 0 && ".[".utf8.contains(bytes[place - 1]) && bytes[place...].first == UInt8(ascii: "\"")
       && readValue() != nil
   }
 
-  /// Escapes stay, since no value that has one is rewritten.
+  /// Reads a value. Escapes are not decoded, because values that contain them are never rewritten.
   private mutating func readValue() -> String? {
     guard let quote = bytes[place...].first, "\"'".utf8.contains(quote) else {
       let word = skip { $0 > 0x20 && !"=!<>\"()".utf8.contains($0) }

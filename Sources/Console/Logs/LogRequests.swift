@@ -6,9 +6,9 @@ import Messages
 import NIOCore
 import Units
 
-/// The log on an execution's page, and what `log.js` asks for to complete it.
+/// The log on an execution's page, and the requests with which `log.js` loads the rest of it.
 enum LogRequests {
-  /// The log of one attempt, as the address names it.
+  /// The log of the attempt that the URL names.
   private struct Source: Sendable {
     let visit: RequestContext
     let attempt: UInt32
@@ -52,7 +52,7 @@ enum LogRequests {
       """
     let title = execution.attempt > 1 ? "Log of attempt \(attempt)" : "Log"
     let head: HTML = #"<div class="heading"><h2>\#(title)</h2>\#(tools)</div>"#
-    // A refresh leaves the lines alone.
+    // A refresh does not change the log lines.
     let lines: HTML =
       visit.purpose == .refresh
       ? #"<div id="log" data-keep></div>"# : try await view(execution, source)
@@ -82,7 +82,7 @@ enum LogRequests {
       """
   }
 
-  /// Blocks of lines. The header `Link` names those before them.
+  /// Serves blocks of earlier lines. The `Link` header points to the lines before them.
   static func earlier(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
     let tail = try await LogTail(
@@ -98,12 +98,12 @@ enum LogRequests {
     return response
   }
 
-  /// The lines after a position, on into later attempts.
+  /// Streams the lines after a position, and continues with later attempts.
   static func follow(_ visit: RequestContext) throws -> Response {
     let position = visit.input["position"]
-    // It comes back in `id:`, where a line end would begin another field.
+    // The position is echoed in `id:`, where a line break would start another field.
     guard position.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
-      throw Failure.field("position", .pageTokenInvalid, "it is no position of a follow stream")
+      throw Failure.field("position", .pageTokenInvalid, "invalid stream position")
     }
     let cursor = ExecutionCursor(FollowExecutionRequest(execution: visit.name, position: position))
     let stream = Source(visit).stream
@@ -122,7 +122,7 @@ enum LogRequests {
     }
   }
 
-  /// Plain text, as the handler wrote it.
+  /// Serves the log as plain text, exactly as the job wrote it.
   static func download(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
     let first = try await source.page("", 200, tail: false)

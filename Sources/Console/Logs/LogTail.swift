@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// The last lines of an attempt's log before some place, and the place before them.
+/// The last lines of an attempt's log before a given position, and the position from which to read
+/// earlier lines.
 struct LogTail {
-  /// A page of ListLogs, without the lines from `below` on. Pages are whole chunks, which may have far
-  /// more lines than a first view should.
+  /// A page of ListLogs, without the lines at or after the offset `below`. Pages consist of whole
+  /// chunks, which may have far more lines than the first view should show.
   struct Place: Hashable {
     var token = ""
     var below: UInt64?
@@ -19,17 +20,17 @@ struct LogTail {
   }
 
   private(set) var lines: [LogLine] = []
-  /// Nil if the log begins with `lines`.
+  /// The position of the earlier lines, or nil if the log begins with `lines`.
   private(set) var earlier: Place?
   private(set) var followPosition = ""
 
-  /// Reads until it has `maximum` lines or `bytes` of text, in a few calls at most.
+  /// Reads until it has `maximum` lines or `bytes` of text. It makes at most three calls.
   init(
     before place: Place, maximum: Int, bytes: Int,
     list: (_ token: String, _ chunks: UInt32) async throws -> ListLogsResponse
   ) async throws {
     var (place, room) = (place, bytes)
-    // A chunk has one line or a thousand.
+    // A chunk may have one line or a thousand, so the page size grows.
     for chunks: UInt32 in [2, 16, 200] {
       let page = try await list(place.token, chunks)
       if followPosition.isEmpty { followPosition = page.followPosition }
@@ -39,7 +40,7 @@ struct LogTail {
         start -= 1
         room -= wanted[start].text.utf8.count
       }
-      // Lines that share an offset cannot be told apart by it, so they stay together.
+      // Lines with the same offset stay together, because a position cannot separate them.
       while start > 0, start < wanted.count, wanted[start - 1].offset >= wanted[start].offset {
         start -= 1
       }

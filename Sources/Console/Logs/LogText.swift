@@ -1,35 +1,47 @@
 import Messages
 import Units
 
-/// Log lines as markup. Of a terminal's escape sequences, colours and bold become classes, and the others
-/// are dropped.
+/// Renders log lines as markup. Terminal escape sequences for colour and bold become CSS classes,
+/// and all others are dropped.
 enum LogText {
-  /// Browsers lay out only the blocks that are in view.
+  /// The number of lines in a block. Browsers lay out only the blocks that are in view.
   static let blockLines = 500
 
-  static func blocks(_ lines: [LogLine]) -> HTML {
-    HTML(
+  static func blocks(_ all: [LogLine]) -> HTML {
+    let lines = all.indices.filter {
+      $0 + 1 == all.count || !all[$0].isOverwritten(by: all[$0 + 1])
+    }
+    .map { all[$0] }
+    return HTML(
       stride(from: 0, to: lines.count, by: blockLines).map {
         "<pre>\(lines[$0...].prefix(blockLines).map(line))</pre>"
       })
   }
 
-  /// Its id, `a2:18234`, is the attempt and the offset of its first byte.
+  /// Renders one line. Its ID, such as `a2:18234`, consists of the attempt and the offset of its
+  /// first byte.
   static func line(_ line: LogLine) -> HTML {
     let look: HTML =
       line.stream == .stderr
       ? #" class="stderr""# : line.stream == .system ? #" class="system""# : ""
     let gap: HTML =
-      !line.followsUnexplainedGap ? "" : remark("\(line.droppedBytes.of("byte")) were dropped here")
+      !line.followsUnexplainedGap ? "" : remark("\(line.droppedBytes.of("byte")) of output omitted")
     return """
-      \(gap)<span id="a\(line.attempt):\(line.offset)"\(look)><time>\(clock(line.time))</time>\
-      \(coloured(line.text))\n</span>
+      \(gap)<span \
+      id="a\(line.attempt):\(line.offset)"\(look)\(redrawing(line))><time>\(clock(line.time))</time>\(coloured(line.text))\n</span>
       """
+  }
+
+  /// Returns the attributes with which `log.js` applies `isOverwritten(by:)` to the lines of a stream.
+  private static func redrawing(_ line: LogLine) -> HTML {
+    guard line.text.utf8.contains(13) else { return "" }
+    let next: HTML = #" data-next="a\#(line.attempt):\#(line.endOffset)""#
+    return line.text.utf8.last == 13 ? next + " data-returned" : next
   }
 
   static func remark(_ text: String) -> HTML { "<span class=\"remark\">\(text)\n</span>" }
 
-  /// `02:01:12.120` in UTC; `log.js` shifts it to the viewer's zone.
+  /// Formats a time as `02:01:12.120` in UTC. `log.js` converts it to the page's zone.
   static func clock(_ time: Instant?) -> String {
     let milliseconds = Int(max(0, time?.microseconds ?? 0) / 1_000 % 86_400_000)
     var text = Bytes("00:00:00.000".utf8)
@@ -50,6 +62,8 @@ enum LogText {
   static func coloured(_ text: String) -> HTML {
     var rest = Bytes(text.utf8)[...]
     while rest.last == 10 || rest.last == 13 { rest.removeLast() }
+    // A progress bar redraws its line after a carriage return, so only the last state is shown.
+    if let last = rest.lastIndex(of: 13) { rest = rest[(last + 1)...] }
     var (html, style) = (HTML(), Style())
     while !rest.isEmpty {
       let plain = rest[..<(rest.firstIndex(of: 0x1B) ?? rest.endIndex)]
@@ -83,7 +97,8 @@ enum LogText {
         case 1, 22: isBold = code == 1
         case 30...37, 90...97: colour = code % 10
         case 39: colour = nil
-        // One of 256 colours, or red, green and blue: their numbers are no codes.
+        // The next numbers select one of 256 colours or an RGB colour, so they must not be read as
+        // codes.
         case 38, 48: codes = codes.dropFirst(codes.first == 5 ? 2 : 4)
         default: break
         }
@@ -99,10 +114,20 @@ enum LogText {
 }
 
 extension LogLine {
+  /// The offset after the text. A piece that starts there continues the same line.
+  fileprivate var endOffset: UInt64 { offset &+ UInt64(text.utf8.count) }
+
+  /// Returns whether `next` redraws this line. Workers store a progress bar as one piece per second.
+  fileprivate func isOverwritten(by next: LogLine) -> Bool {
+    text.utf8.contains(13) && (text.utf8.last == 13 || next.text.utf8.contains(13))
+      && next.offset == endOffset && next.attempt == attempt && next.stream == stream
+      && !followsUnexplainedGap && !next.text.allSatisfy(\.isWhitespace)
+  }
+
   /// Whether output is missing before this line, and the line is not the worker's own message about that.
   var followsUnexplainedGap: Bool {
     guard droppedBytes > 0 else { return false }
-    // Workers word that message as they like, but it states the number of bytes.
+    // The wording of that message varies between workers, but it always states the number of bytes.
     return stream != .system || !text.split { !$0.isNumber }.contains("\(droppedBytes)")
   }
 }

@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// The overview's table of what needs a person besides jobs: hosts, notifications, consumers and tokens.
+/// The overview's table of alerts about hosts, notifications, consumers and tokens.
 struct ClusterAlerts {
   private struct Kind {
     let kind: Alert.Kind
     let state: String
     let noun: String
-    /// The page that lists all of them.
+    /// The page that lists all resources of this kind.
     let list: Link
   }
 
@@ -39,7 +39,7 @@ struct ClusterAlerts {
 
   var html: HTML {
     var table = Table(
-      "alerts", ["State", "What", .init("Why", .wide), .init("Since", .named), .actions])
+      "alerts", ["State", "Name", .init("Details", .wide), .init("Since", .named), .actions])
     var rest: [HTML] = []
     for kind in ClusterAlerts.kinds {
       let alerts = status.alerts.filter { $0.kind == kind.kind }
@@ -72,7 +72,7 @@ struct ClusterAlerts {
 
   private func action(for alert: Alert) -> HTML {
     switch alert.kind {
-    case .absentHost: visit.overCluster.button("Forget…", .host(alert.subject) / "forget")
+    case .absentHost: visit.overCluster.button("Remove…", .host(alert.subject) / "forget")
     case .laggingConsumer: ConsumerPages.skipButton(alert.subject, visit)
     default: ""
     }

@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// The overview's table of jobs that need a person: the first few of each group, or one group in pages.
+/// The overview's table of jobs that need attention. It shows the first few jobs of each group, or
+/// one group with pagination.
 struct FailingJobsTable {
-  /// The parameter `only`.
+  /// The values of the query parameter `only`.
   enum Group: String, CaseIterable {
     case failing, overdue, stuck, stale
-    /// The job is healthy, and has dead letters.
+    /// The job is healthy again, but has dead letters.
     case recovered
 
     var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
@@ -15,7 +16,7 @@ struct FailingJobsTable {
     var request: SummarizeJobsRequest {
       switch self {
       case .failing: SummarizeJobsRequest(orderBy: "failing_since desc", only: "FAILING")
-      // Unhealthy jobs are in this answer too, at its end.
+      // The response also includes unhealthy jobs, at the end.
       case .recovered: SummarizeJobsRequest(orderBy: "urgency desc", only: "NEEDS_ATTENTION")
       default: SummarizeJobsRequest(only: rawValue.uppercased())
       }
@@ -28,7 +29,8 @@ struct FailingJobsTable {
     }
   }
 
-  /// Up to this many jobs are all listed. Beyond it, the digest has the first few of each group.
+  /// Up to this many jobs are listed in full. If there are more, the summary shows the first few of
+  /// each group.
   private static let maxInFull = 20
 
   private let visit: RequestContext
@@ -36,18 +38,20 @@ struct FailingJobsTable {
   private var table = Table(
     "attention",
     [
-      "State", "Job", .init("Why", .wide), .init("Last runs", .minor), .init("Since", .named),
+      "State", "Job", "Execution", .init("Details", .wide), .init("Recent runs", .minor),
+      .init("Since", .named),
       .actions,
     ])
   private var sizes: [(group: Group, shown: Int, total: UInt64)] = []
-  /// Has the counts of all jobs that the visitor sees in the chosen module.
+  /// The counts of all jobs that the user can see in the selected module.
   private(set) var summary = SummarizeJobsResponse()
 
   init(_ visit: RequestContext) async throws {
     (self.visit, chosen) = (visit, Group(rawValue: visit.input["only"]))
     var listed = Set<String>()
     for group in Group.allCases {
-      // Each call passes over all jobs, so the first one's counts decide which others are needed.
+      // Each call scans all jobs, so the counts from the first call decide which other calls are
+      // needed.
       let isShown = chosen == nil || chosen == group
       var jobs: [JobSummary] = []
       if group == .failing || isShown && group.total(in: summary) > 0 {
@@ -59,7 +63,7 @@ struct FailingJobsTable {
         jobs = Array(jobs.prefix(group.maxInDigest))
       }
       sizes.append((group, jobs.count, group.total(in: summary)))
-      // A job with several problems is in several groups, and gets one row.
+      // A job with several problems is in several groups, but gets only one row.
       for job in jobs where isShown && listed.insert(job.name).inserted {
         table.add("\(group.rawValue) \(job.name)", try await row(job))
       }
@@ -85,14 +89,14 @@ struct FailingJobsTable {
       tabs.append(("\(group.title) \(HTML.muted(.text(total.grouped)))", target, group == chosen))
       if group == chosen { pager = SummaryPager(visit).html(shown: shown, of: total) }
       if total > shown {
-        let kind = group == .recovered ? "with dead letters" : group.rawValue
+        let kind = group == .recovered ? "recovered" : group.rawValue
         rest.append(.link("\((total - UInt64(shown)).grouped) more \(kind)", target))
       }
     }
     if chosen == nil { pager = #"<p class="pager" id="pager">\#(HTML(rest, separator: " "))</p>"# }
     return HTML([
-      chosen == nil && rest.isEmpty ? "" : .tabs("Jobs that need you", tabs),
-      table.html(ifEmpty: "No job is in this part of the list."), pager,
+      chosen == nil && rest.isEmpty ? "" : .tabs("Jobs that need attention", tabs),
+      table.html(ifEmpty: "No jobs on this page."), pager,
     ])
   }
 
@@ -102,18 +106,18 @@ struct FailingJobsTable {
     }
     let execution = try await visit.executionIfStored(health.execution)
     let details = HTML.line(
-      execution?.waiting.map { .code($0.reason.word) },
+      execution?.waiting.map { .text(DisplayName.of($0.reason.word)) },
       job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
       job.waiting > 1 ? job.liveCounts : nil,
       job.deadLetterLink)
     return [
-      health.badge, .link(job.name, execution.map { .execution($0.id) } ?? job.link),
+      health.badge, .job(job.name), .execution(execution?.id ?? ""),
       health.explanation(details), bars(job), .time(health.sinceTime),
       health.actions(job, execution, visit),
     ]
   }
 
-  /// The row of a job that is failing, or has dead letters.
+  /// Returns the row of a job that is failing or has dead letters.
   private func failed(_ job: JobSummary) async throws -> [HTML] {
     let (rights, failing) = (job.rights(visit), job.health?.state == .failing ? job.health : nil)
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
@@ -128,18 +132,21 @@ struct FailingJobsTable {
       }
       let one = job.deadLetters == 1 ? dead.map { Link.execution($0.id) / "requeue" } : nil
       actions =
-        rights.button("Requeue…", one ?? all("requeue")) + rights.button("Discard…", all("discard"))
+        rights.button("Run again…", one ?? all("requeue"))
+        + rights.button("Dismiss…", all("discard"))
     }
     let shown = failing == nil ? dead : last
-    let hasSucceeded = failing == nil && job.lastSuccess != nil
+    let resolved =
+      job.lastSuccess == nil ? Badge.html("Unacknowledged", .quiet) : Badge.html("Recovered", .done)
     let details = HTML.line(
-      hasSucceeded ? Badge.html("has succeeded since", .done) : nil,
+
       job.disabled ? Badge.html(state: "DISABLED") : nil,
       failing == nil ? shown?.why : failing?.details(of: shown),
-      job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink)
+      failing != nil && job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink
+    )
     return [
-      failing?.badge ?? Badge.html("DEAD LETTER", .quiet),
-      .link(job.name, shown.map { .execution($0.id) } ?? job.link),
+      failing?.badge ?? resolved,
+      .job(job.name), .execution(shown?.id ?? ""),
       failing?.explanation(details) ?? details, bars(job),
       .time(job.failingSince ?? shown?.endTime), actions,
     ]
@@ -151,7 +158,7 @@ struct FailingJobsTable {
 }
 
 extension RequestContext {
-  /// Nil if there is no id, or if retention or a person has removed the execution.
+  /// Returns nil if the ID is empty or the execution was deleted.
   func executionIfStored(_ id: String?) async throws -> Execution? {
     guard let id, !id.isEmpty else { return nil }
     return try await readIfServed(

@@ -2,9 +2,9 @@ import Gateway
 import Messages
 import Units
 
-/// `/`: what needs a person. What is well stays quiet.
+/// `/`: lists the jobs and other resources that need attention. Healthy ones are omitted.
 enum OverviewPage {
-  /// Loads the parts of the page, so that one which fails does not hide the others.
+  /// Loads the sections of the page separately, so that an error in one does not hide the others.
   private struct Parts {
     private(set) var failures = HTML()
 
@@ -24,19 +24,19 @@ enum OverviewPage {
   static func render(_ visit: RequestContext) async throws -> Page {
     let status = try await visit.status()
     var parts = Parts()
-    let attention = try await parts.load("The health of jobs") { try await FailingJobsTable(visit) }
-    let alerts = try await parts.load("The alerts") { try await ClusterAlerts(visit) }
+    let attention = try await parts.load("Job health") { try await FailingJobsTable(visit) }
+    let alerts = try await parts.load("Alerts") { try await ClusterAlerts(visit) }
     let withAlerts =
-      try await parts.load("The consumers") { try await ConsumerPages.withAlerts(visit) } ?? []
+      try await parts.load("Consumers") { try await ConsumerPages.withAlerts(visit) } ?? []
     let approvals =
-      try await parts.load("The approvals") { try await ApprovalPages.waiting(visit) } ?? nil
+      try await parts.load("Approvals") { try await ApprovalPages.waiting(visit) } ?? nil
     let summary = attention?.summary ?? SummarizeJobsResponse()
     let down = status.members.filter { !$0.up && $0.role != .announced }.map { member in
       HTML.callout(
-        .failed, "<b>\(member.name)</b> does not answer at \(HTML.code(member.address)).",
-        actions: visit.button("Cluster", .cluster, for: .viewer))
+        .failed, "Node <b>\(member.name)</b> is not responding at \(HTML.code(member.address)).",
+        actions: visit.button("View cluster", .cluster, for: .viewer))
     }
-    // A loss cannot be fixed, so it is shown, and does not call for a person for ever.
+    // Lost events cannot be recovered, so they are shown but do not count as needing attention.
     let withDeadLetters = withAlerts.count { $0.deadLetters > 0 && (alerts == nil || !$0.lagging) }
     func count(_ kind: Alert.Kind) -> UInt64 { alerts?.count(of: kind) ?? 0 }
     let needy = sentence(about: [
@@ -53,20 +53,22 @@ enum OverviewPage {
     if let needy, !status.leader.isEmpty {
       verdict = needy
     } else if !isClusterWell || visit.node.isStale {
-      verdict = "The cluster needs you"
+      verdict = "The cluster needs attention"
     } else if approvals?.executions.isEmpty == false {
-      verdict = "Approval is wanted"
+      verdict = "Executions are waiting for approval"
     } else if !parts.failures.isEmpty || summary.note != nil {
-      verdict = "Not everything could be checked"
+      verdict = "Some checks could not be completed"
     } else {
-      verdict = visit.module.isEmpty ? "Nothing needs you" : "Nothing in \(visit.module) needs you"
+      verdict =
+        visit.module.isEmpty
+        ? "Nothing needs attention" : "Nothing in \(visit.module) needs attention"
     }
-    // Minutes are counted for the cluster and for each job, but not for a set of jobs.
+    // Per-minute counts exist for the cluster and for each job, but not for a set of jobs.
     let isWhole = visit.module.isEmpty && visit.overCluster.may(.viewer)
-    let recent = try await parts.load("The recent activity") {
+    let recent = try await parts.load("Recent activity") {
       try await activity(running: summary.count("RUNNING"), isWhole: isWhole, visit)
     }
-    // The statistics read every job and its days.
+    // The statistics read every job and its daily counts, so larger clusters refresh less often.
     let refresh = min(Page.slowRefresh, 1 + Int(clamping: summary.count("JOBS") / 200))
     return Page(
       verdict, refresh: summary.note == nil ? refresh : Page.slowRefresh,
@@ -79,12 +81,13 @@ enum OverviewPage {
       ])
   }
 
-  /// `2 jobs, 1 host and 1 consumer need you`; nil if all counts are zero.
+  /// Returns a sentence such as `2 jobs, 1 host and 1 consumer need attention`, or nil if all
+  /// counts are zero.
   private static func sentence(about needy: [(count: UInt64, noun: String)]) -> String? {
     let named = needy.filter { $0.count > 0 }.map { $0.count.of($0.noun) }
     guard let last = named.last else { return nil }
     let list = named.count == 1 ? last : "\(named.dropLast().joined(separator: ", ")) and \(last)"
-    return "\(list) need\(needy.reduce(0) { $0 + $1.count } == 1 ? "s" : "") you"
+    return "\(list) need\(needy.reduce(0) { $0 + $1.count } == 1 ? "s" : "") attention"
   }
 
   private static func activity(running: UInt64, isWhole: Bool, _ visit: RequestContext) async throws
@@ -100,13 +103,13 @@ enum OverviewPage {
       try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, visit),
       .columns(try await next(visit), try await longest(of: running, visit)),
       .section(
-        "Operations under way",
-        aside: operations?.nextPageToken.isEmpty == false ? .link("All", .operations) : "",
+        "Operations in progress",
+        aside: operations?.nextPageToken.isEmpty == false ? .link("View all", .operations) : "",
         underWay.isEmpty ? "" : underWay.html),
     ])
   }
 
-  /// - Parameter status: nil if the page is about a part of the jobs.
+  /// - Parameter status: nil if the page covers only some of the jobs.
   private static func tiles(_ summary: SummarizeJobsResponse, _ status: ClusterStatus?) -> HTML {
     func tile(_ title: String, _ value: String, _ target: Link, look: String = "") -> HTML {
       #"<a class="card \#(value == "0" ? "" : look)" href="\#(target)">\#(title) <b>\#(value)</b></a>"#
@@ -120,20 +123,22 @@ enum OverviewPage {
       tile("Stale", count("STALE"), Link.jobs.with("only", "stale"), look: "warning"),
       tile("Running", count("RUNNING"), .executions(where: "state = RUNNING")),
       tile("Waiting", count("WAITING"), .executions(where: FilterText.waiting)),
-      // The cluster's count has those of deleted jobs too.
-      tile("Dead letters", status?.deadLetters.grouped ?? count("DEAD_LETTERS"), .deadLetters),
+      // The cluster's count also includes the dead letters of deleted jobs.
+      tile(
+        "Unacknowledged failures", status?.deadLetters.grouped ?? count("DEAD_LETTERS"),
+        .deadLetters),
     ]
     if let status { tiles.append(tile("Workers", status.workers.grouped, .workers)) }
-    if let late = status?.lateP99 { tiles.append(tile("99 % start in", late.brief, .queues)) }
-    return #"<nav class="tiles" id="tiles" aria-label="Figures">\#(tiles)</nav>"#
+    if let late = status?.lateP99 { tiles.append(tile("Start delay (p99)", late.brief, .queues)) }
+    return #"<nav class="tiles" id="tiles" aria-label="Statistics">\#(tiles)</nav>"#
   }
 
   private static func welcome(_ status: ClusterStatus, _ visit: RequestContext) -> HTML {
     guard status.jobs == 0, !status.executions.isEmpty else { return "" }
     return .callout(
-      .running, "There are no jobs yet. Schedule a command, or upload a module with its handlers.",
+      .running, "No jobs yet. Schedule a command, or upload a module with handlers.",
       actions: visit.button("New job…", .jobs / "-" / "new", isMain: true)
-        + visit.button("Upload a module…", .modules / "-" / "apply"))
+        + visit.button("Upload module…", .modules / "-" / "apply"))
   }
 
   private static func next(_ visit: RequestContext) async throws -> HTML {
@@ -149,18 +154,19 @@ enum OverviewPage {
       }
       if forecast?.nextPageToken.isEmpty != false { break }
     }
-    var table = Table("next", ["Due", .init("Schedule", .wide)])
+    var table = Table("next", ["Time", .init("Schedule", .wide)])
     for item in firsts.prefix(5) {
       table.add(
         item.schedule, [.time(item.dueTime), .line(item.link, .muted(.excerpt(item.note)))])
     }
     return .section(
-      "Next", aside: .link("Next 24 hours", .forecast),
-      table.html(ifEmpty: "Nothing is due within a day."))
+      "Upcoming runs", aside: .link("Next 24 hours", .forecast),
+      table.html(ifEmpty: "No runs are scheduled in the next 24 hours."))
   }
 
   private static func longest(of running: UInt64, _ visit: RequestContext) async throws -> HTML {
-    var table = Table("longest", ["Job", .init("Progress", .wide), .init("For", .number)])
+    var table = Table(
+      "longest", ["Job", "Execution", .init("Progress", .wide), .init("Duration", .number)])
     for execution in try await visit.executions(
       "state = RUNNING", visit.moduleTerm, maximum: 5, oldestFirst: true
     )
@@ -168,13 +174,13 @@ enum OverviewPage {
       table.add(
         execution.id,
         [
-          .link(execution.job, .execution(execution.id)), execution.why,
+          .job(execution.job), .execution(execution.id), execution.why,
           .duration(execution.age(at: visit.now)),
         ])
     }
     let all = HTML.link(
-      running > 5 ? "All \(running.grouped)" : "", .executions(where: "state = RUNNING"))
+      running > 5 ? "View all \(running.grouped)" : "", .executions(where: "state = RUNNING"))
     return .section(
-      "Running longest", aside: all, table.html(ifEmpty: "Nothing runs at the moment."))
+      "Longest running", aside: all, table.html(ifEmpty: "No executions are running."))
   }
 }

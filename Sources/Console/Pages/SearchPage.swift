@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/search`: takes an id or its end, words of a name, a description or an error, or a filter.
+/// `/search`: searches by ID or ID suffix, by words in a name, description or error, or by filter.
 struct SearchPage {
   private struct Hit {
     let name: String
@@ -11,7 +11,8 @@ struct SearchPage {
   }
 
   private static let maxShown = 10
-  /// Of the kinds whose descriptions the API does not search, so many records are read.
+  /// The maximum number of records that are read for each kind whose descriptions the API cannot
+  /// search.
   private static let maxRead: UInt32 = 500
   private static let maxGuesses: UInt64 = 32
 
@@ -37,13 +38,13 @@ struct SearchPage {
       try await page.findOthers()
     }
     let box: HTML = """
-      <form class="filter" action="\(visit.here.withoutQuery)">\
-      <input name="q" aria-label="Look for" value="\(value: text)" spellcheck="false" \
-      autocapitalize="off"><button>Find</button></form>
+      <form class="filter" action="\(visit.here.withoutQuery)"><input name="q" \
+      aria-label="Search terms" value="\(value: text)" spellcheck="false" \
+      autocapitalize="off"><button>Search</button></form>
       """
     let nothing: HTML = """
-      <p class="empty">\(if: !text.isEmpty, "Nothing was found. ")Type an id or its last seven \
-      characters, words of a name, a description or an error, or a filter.</p>
+      <p class="empty">\(if: !text.isEmpty, "No results. ")Enter an ID or its last seven \
+      characters, words from a name, description or error, or a filter.</p>
       """
     let further = HTML(page.unfinished, separator: ", ")
     return Page(
@@ -52,11 +53,12 @@ struct SearchPage {
         .heading("Search"), box,
         page.sections.isEmpty ? nothing : #"<div id="found">\#(page.sections)</div>"#,
         further.isEmpty
-          ? "" : #"<p class="note">Only the newest were searched. Go on in \#(further).</p>"#,
+          ? ""
+          : #"<p class="note">Only recent records were searched. Continue in \#(further).</p>"#,
       ])
   }
 
-  /// - Parameter more: leads to the hits that are not among these.
+  /// - Parameter more: a link to the remaining results.
   private mutating func add(_ title: String, _ hits: [Hit], more: HTML = "") {
     guard !hits.isEmpty else { return }
     func list(_ hits: ArraySlice<Hit>) -> HTML {
@@ -72,7 +74,7 @@ struct SearchPage {
         list(hits.prefix(SearchPage.maxShown)) + .fold("\(rest.count) more", list(rest))))
   }
 
-  /// Adds those of a list's records that have all the words.
+  /// Adds the records that contain all search words.
   private mutating func sift(_ title: String, _ records: [Hit]?, next: String?, _ list: Link) {
     let wanted = words.map { $0.lowercased() }
     let hits = (records ?? []).filter { record in
@@ -85,8 +87,9 @@ struct SearchPage {
     }
   }
 
-  /// The ids that end so, newest first. An id begins with its log index, of which the seven characters
-  /// in a list leave out the high bits. `next` is the `index` to go on from.
+  /// Returns the possible IDs with the given suffix, newest first. An ID begins with its log index,
+  /// and the seven characters that lists show omit the high bits. `next` is the `index` from which
+  /// to continue.
   static func ids(endingIn text: String, upTo index: UInt64) -> (ids: [String], next: UInt64?) {
     let end = text.drop { "….".contains($0) }
     guard (7...13).contains(end.count), end.contains(where: \.isNumber) || end.count < text.count,
@@ -112,7 +115,9 @@ struct SearchPage {
         Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
       ) {
         hits.append(
-          Hit(name: "\(one.job) \(id)", link: .execution(id), about: one.error, badge: one.badge))
+          Hit(
+            name: "\(one.job) \(id)", link: .execution(id), about: DisplayName.error(one.error),
+            badge: one.badge))
       }
       if let one: Event = try await visit.readIfServed(
         Methods.EventService.getEvent, GetEventRequest(event: id))
@@ -125,9 +130,9 @@ struct SearchPage {
         hits.append(Hit(name: "Operation \(id)", link: .operation(id), about: one.description))
       }
     }
-    add("With this id", hits)
+    add("Matching IDs", hits)
     if let next = guesses.next {
-      unfinished.append(.link("older ids", visit.here.with("page", String(next))))
+      unfinished.append(.link("older IDs", visit.here.with("page", String(next))))
     }
   }
 
@@ -145,7 +150,8 @@ struct SearchPage {
     }
     let all = Link.jobs.with("filter", text)
     add(
-      "Jobs", hits, more: list.total > hits.count ? .link("All \(list.total.of("job"))", all) : "")
+      "Jobs", hits,
+      more: list.total > hits.count ? .link("View all \(list.total.of("job"))", all) : "")
     if list.note?.stoppedEarly == true { unfinished.append(.link("jobs", all)) }
     let named = FilterText.words(words, in: ["name"])
     let schedules: ListSchedulesResponse = try await visit.read(
@@ -162,18 +168,18 @@ struct SearchPage {
       FilterText.all(words.map { FilterText.term("error", $0, ":") }), maximum: 5)
     let hits = list.executions.map {
       Hit(
-        name: $0.job, link: .execution($0.id), about: $0.error,
+        name: $0.job, link: .execution($0.id), about: DisplayName.error($0.error),
         badge: "\($0.badge) \(HTML.time($0.endTime))")
     }
     add(
-      "Newest errors", hits,
-      more: .link("All executions with these words", .executions(where: text)))
+      "Recent errors", hits,
+      more: .link("View all matching executions", .executions(where: text)))
     if list.note?.stoppedEarly == true {
       unfinished.append(.link("executions", .executions(where: text)))
     }
   }
 
-  /// An event needs no type, so the newest events are searched too.
+  /// Searches the event types and also the latest events, because an event does not need a type.
   private mutating func findEvents() async throws {
     let types: ListEventTypesResponse? = try await visit.readIfServed(
       Methods.EventService.listEventTypes, ListEventTypesRequest(pageSize: SearchPage.maxRead))
@@ -208,7 +214,7 @@ struct SearchPage {
     let known: ListHostsResponse? = try await visit.readIfServed(
       Methods.HostService.listHosts, ListHostsRequest(pageSize: size, filter: "state = AWAY"))
     sift(
-      "Hosts that are away", known?.hosts.map { Hit(name: $0.name, link: .host($0.name)) },
+      "Offline hosts", known?.hosts.map { Hit(name: $0.name, link: .host($0.name)) },
       next: known?.nextPageToken, .hosts)
     let modules: ListModulesResponse? = try await visit.readIfServed(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: size))

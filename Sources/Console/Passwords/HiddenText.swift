@@ -2,9 +2,11 @@ import Masking
 import Messages
 import Units
 
-/// A stored text that a form shows without its passwords. An edit keeps those that it leaves alone.
+/// A stored text that a form shows with its passwords hidden. An edit keeps the passwords that the
+/// user does not change.
 struct HiddenText: Sendable {
-  /// A marker that stands for no one stored value. Saving it would lose a password.
+  /// Thrown for a marker that cannot be matched to exactly one stored value. Saving it would lose a
+  /// password.
   private struct StrayMarker: Error {}
 
   let stored: String
@@ -27,8 +29,10 @@ struct HiddenText: Sendable {
     } catch {
       throw .field(
         field, .fieldInvalid,
-        "\(Masker.marker) stands for a hidden value only where it was shown, in unchanged text: "
-          + "type the value in its place")
+        """
+        \(Masker.marker) keeps a hidden value only if the text around it is unchanged: enter \
+        the actual value instead
+        """)
     }
   }
 
@@ -57,7 +61,8 @@ struct HiddenText: Sendable {
     }
   }
 
-  /// Items may move. One that is edited is recognized only if it is the only change.
+  /// Restores the passwords in a list. Items may be reordered, but an edited item is recognized
+  /// only if it is the only change.
   private static func restore(items: [JSON], _ shown: [JSON], _ stored: [JSON]) throws -> [JSON] {
     guard shown.count == stored.count else { return try items.map { try restore($0, nil, nil) } }
     let places = Dictionary(grouping: shown.indices) { shown[$0] }
@@ -78,13 +83,13 @@ struct HiddenText: Sendable {
 }
 
 extension Field {
-  /// The field with its initial text as `hide` shows it.
+  /// Returns the field with `hide` applied to its initial text.
   func hiding(_ hide: (String) -> String) -> Field {
     var field = self
     field.initial = hide(initial)
     guard field.initial != initial else { return self }
     field.hiddenText = HiddenText(stored: initial, shown: field.initial)
-    field.hint = "\(hint) Leave \(Masker.marker) as it is to keep a hidden value.".trimmed
+    field.hint = "\(hint) Leave \(Masker.marker) unchanged to keep a hidden value.".trimmed
     return field
   }
 }

@@ -2,17 +2,18 @@ import Masking
 import Messages
 import Units
 
-/// A JSON Schema that marks values by `"format": "password"` or `"writeOnly": true`. In doubt it hides:
-/// every branch and every pattern of names counts as if it applied.
+/// A JSON Schema that marks values with `"format": "password"` or `"writeOnly": true`. When in
+/// doubt, a value is hidden: every branch and every name pattern is treated as if it applied.
 struct PasswordSchema: Sendable {
-  /// Keywords and properties looked at for one document. Beyond that, the rest of it is hidden.
+  /// The maximum number of keywords and properties to examine for one document. Beyond this limit,
+  /// the rest of the document is hidden.
   private static let maxWork = 1_000_000
 
   private let root: JSON
-  /// The keys or indices that lead to the value which it describes; nil is any.
+  /// The keys or indices that lead to the value that the schema describes. Nil matches any key.
   var path: [String?]
 
-  /// Nil if it marks nothing.
+  /// Returns nil if the schema marks no passwords.
   init?(_ source: Bytes, under path: [String?] = []) {
     guard let root = try? JSON(parsing: source), Self.marksAny(root) else { return nil }
     (self.root, self.path) = (root, path)
@@ -27,7 +28,7 @@ struct PasswordSchema: Sendable {
     return follow(json, path[...])
   }
 
-  /// Whether it marks this property of the object.
+  /// Returns whether the schema marks this property as a password.
   func marks(_ key: String) -> Bool { hiding(in: .object([JSON.Member(key, .null)]))[key] != .null }
 
   private static func marks(_ schema: JSON) -> Bool {
@@ -63,7 +64,8 @@ struct PasswordSchema: Sendable {
     return ((own == nil ? others : [own]) + [schema["contains"]]).compactMap { $0 }
   }
 
-  /// With all that they apply to the same value; nil if that cannot be told.
+  /// Returns the schemas together with all subschemas that apply to the same value, or nil if they
+  /// cannot be determined.
   private func applying(_ schemas: [JSON], _ work: inout Int) -> [JSON]? {
     var (open, all, followed) = (schemas, [JSON](), Set<String>())
     while let schema = open.popLast() {
@@ -94,7 +96,7 @@ extension JSON {
     }
   }
 
-  /// The key of an item is its index.
+  /// Transforms each child. The key of an array item is its index.
   fileprivate func mapChildren(_ change: (String, JSON) -> JSON) -> JSON {
     switch self {
     case .array(let items): .array(items.enumerated().map { change(String($0), $1) })

@@ -2,8 +2,8 @@ import Masking
 import Messages
 import Units
 
-/// Keeps passwords off the screen: those that a schema marks, the values of password-like keys, and what
-/// workers mask by default. The API still gives them to every viewer.
+/// Hides passwords on pages: values that a schema marks, values of password-like keys, and the
+/// patterns that workers mask by default. The API still returns them to every viewer.
 struct Passwords: Sendable {
   private var schemas: [PasswordSchema] = []
 
@@ -17,7 +17,7 @@ struct Passwords: Sendable {
     value.isEmpty || PasswordName(name) == nil ? hiding(inText: value) : Masker.marker
   }
 
-  /// For `NAME=VALUE`, one a line.
+  /// Hides passwords in text with one `NAME=VALUE` per line.
   static func hiding(inVariables text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       guard let sign = line.firstIndex(of: "=") else { return hiding(inText: String(line)) }
@@ -26,7 +26,8 @@ struct Passwords: Sendable {
     }.joined(separator: "\n")
   }
 
-  /// The payloads of a manifest's schedules follow the schemas of their jobs.
+  /// Hides passwords in a manifest. The payloads of its schedules are checked against their jobs'
+  /// schemas.
   static func hiding(inManifest bytes: Bytes) -> Bytes {
     guard
       case .array(let handlers)? = (try? JSON(parsing: bytes))?.value(
@@ -46,10 +47,10 @@ struct Passwords: Sendable {
     return shown == bytes ? text : Payload(shown).text ?? ""
   }
 
-  /// The same bytes if they have no password.
+  /// Returns the bytes unchanged if they contain no password.
   func hiding(in bytes: Bytes) -> Bytes {
     guard let json = try? JSON(parsing: bytes) else {
-      // The node also accepts JSON with repeated keys, to which no schema can be applied here.
+      // The node also accepts JSON with duplicate keys, to which no schema can be applied here.
       if !schemas.isEmpty, !bytes.isEmpty { return Bytes(Masker.marker.utf8) }
       return String(validating: bytes, as: UTF8.self).map { Bytes(Self.hiding(inText: $0).utf8) }
         ?? bytes

@@ -9,7 +9,8 @@ struct EventPasswords: Sendable {
     Payload(Passwords(schemas(of: event.name)).hiding(in: event.payload))
   }
 
-  /// A list does not parse large payloads for one line of each.
+  /// Returns the beginning of the payload. Large payloads are not parsed, because a list shows only
+  /// one line of each.
   func excerpt(of event: Event) -> HTML {
     var event = event
     if event.payload.count > Payload.maxShown {
@@ -28,7 +29,8 @@ extension RequestContext {
     Passwords(try await schemas(ofJob: name))
   }
 
-  /// A listener's payload has that of its event inside.
+  /// Also applies the event's schemas, because a listener's payload contains the payload of its
+  /// event.
   func passwords(of execution: Execution) async throws -> Passwords {
     guard !execution.payload.isEmpty else { return Passwords() }
     var all = try await schemas(ofJob: execution.job)

@@ -3,14 +3,15 @@ import HTTPTypes
 import HummingbirdCore
 import Units
 
-/// The files of `Assets`, under an address that changes with their content, so that browsers keep them.
+/// Serves the files in `Assets`. Their URLs change with their content, so that browsers can cache
+/// them.
 enum Assets {
   private static let version = String(
     ContentHash(of: AssetFiles.all.flatMap(\.text.utf8)).description.prefix(12))
 
   private static let sheet = "console.css"
 
-  /// All styles are served as one sheet, which begins with the common ones.
+  /// All styles are served as one stylesheet, which begins with the shared rules.
   private static let bodies: [String: Body] = {
     var texts = Dictionary(uniqueKeysWithValues: AssetFiles.all.map { ($0.name, $0.text) })
     for file in AssetFiles.all where file.name.hasSuffix(".css") && file.name != sheet {
@@ -27,8 +28,8 @@ enum Assets {
 
   static func link(_ name: String) -> Link { Link("-", "assets", version, name) }
 
-  /// Nil if the address is not that of a file. Behind one name, a node of another release may get the
-  /// request: it answers with its own file, which must not be kept.
+  /// Returns nil if the URL is not that of an asset. Behind a load balancer, a node of another
+  /// release may receive the request. It responds with its own file, which must not be cached.
   static func response(to link: Link, _ headers: HTTPFields) -> Response? {
     guard link.segments.count == 4, link.segments.starts(with: ["-", "assets"]),
       let body = bodies[link.segments[3]],

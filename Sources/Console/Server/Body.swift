@@ -4,13 +4,14 @@ import HummingbirdCore
 import NIOCore
 import Units
 
-/// The body of an answer, compressed once for all who get it.
+/// A response body that is compressed once and shared by all recipients.
 struct Body: Sendable {
   private let plain: ByteBuffer
   private let compressed: ByteBuffer?
   let tag: String
 
-  /// - Parameter compresses: false for a page with a secret, which the compressed size would hint at.
+  /// - Parameter compresses: false for a page that contains a secret, because the compressed size
+  ///   would leak information about it.
   init(_ bytes: Bytes, compresses: Bool = true) {
     plain = ByteBuffer(bytes: bytes)
     let isWorthIt = compresses && bytes.count >= Gzip.minimumSize
@@ -35,14 +36,14 @@ struct Body: Sendable {
 }
 
 extension Response {
-  /// After a POST, so that reloading the next page repeats nothing.
+  /// Redirects after a POST, so that reloading the next page does not repeat the action.
   static func redirect(to link: Link, notice: String = "") -> Response {
     var response = Response(status: .seeOther, headers: [.location: link.text])
     if !notice.isEmpty { response.headers.append(Cookie.notice.set(notice)) }
     return response
   }
 
-  /// A file that the browser saves and never shows.
+  /// Returns a file that the browser saves and never displays.
   static func download(_ name: String, type: String, _ body: ResponseBody) -> Response {
     let safe = String(
       name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) })

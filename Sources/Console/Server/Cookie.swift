@@ -4,12 +4,13 @@ import Units
 
 /// The cookies of the console.
 struct Cookie {
-  /// Holds a token from SignIn. `Lax`, since a link from a pager must open signed in.
-  /// Browsers take the prefix `__Host-` only for the path `/`.
+  /// Holds the token from SignIn. It is `Lax`, so that a link in an alert opens with the user
+  /// signed in. Browsers accept the prefix `__Host-` only for the path `/`.
   static let session = Cookie(
     name: Link.base == .root ? "__Host-carillon" : "__Secure-carillon", seconds: 12 * 3_600,
     flags: "; Secure")
-  /// Carries a sentence across the redirect after an action. In the address, anybody could write one.
+  /// Carries a confirmation across the redirect after an action. A query parameter would let any
+  /// link forge the message.
   static let notice = Cookie(name: "carillon-notice", seconds: 30, flags: "")
   static let module = Cookie(name: "carillon-module", seconds: 365 * 86_400, flags: "")
 
@@ -28,7 +29,7 @@ struct Cookie {
     return nil
   }
 
-  /// Nil deletes it.
+  /// Returns the header that sets the cookie. Nil deletes the cookie.
   func set(_ value: String?) -> HTTPField {
     let text = RequestTarget.encode((value ?? "").prefix(bytes: 600).utf8)
     let age = value == nil ? 0 : seconds

@@ -6,9 +6,10 @@ import Messages
 import NIOCore
 import Units
 
-/// Sends a stream of the API to a page as server-sent events with markup; `stream.js` is the other end.
+/// Forwards an API stream to a page as server-sent events that contain markup. `stream.js` is the
+/// client.
 struct LiveStream: Sendable {
-  /// Turns what has arrived into pieces of markup, each with the position after it.
+  /// Converts received items to pieces of markup, each with the stream position after it.
   typealias Renderer = @Sendable ([ResumingStream.Item]) async throws -> [Piece]
 
   struct Piece {
@@ -16,10 +17,11 @@ struct LiveStream: Sendable {
     var position: String
   }
 
-  /// Responses are gathered this long, so that the page gets few events.
+  /// Responses are batched for this long, so that the page receives fewer events.
   var gathering = TimeSpan.milliseconds(50)
   private static let maxGathered = 512 << 10
-  /// A browser has six connections to a node. A page that gets none to keep asks for this long.
+  /// The duration of a short poll. A browser allows six connections to a node, and a page that
+  /// cannot keep one open polls instead.
   private static let briefTime = TimeSpan.milliseconds(300)
 
   func response(_ cursor: some StreamCursor, _ visit: RequestContext, _ render: @escaping Renderer)
@@ -55,7 +57,8 @@ struct LiveStream: Sendable {
       ], body: body)
   }
 
-  /// Nil at the end. An error drops what was gathered: the page goes on from its own position.
+  /// Returns nil at the end of the stream. An error drops the batch, and the page resumes from its
+  /// own position.
   private func gather(_ stream: OpenStreams.Stream, within wait: TimeSpan) async throws
     -> [ResumingStream.Item]?
   {
@@ -73,7 +76,8 @@ struct LiveStream: Sendable {
     return items
   }
 
-  /// Each line end in the markup begins another `data` line. `HTML` writes no carriage return.
+  /// Encodes the pieces as events. Each line break in the markup starts another `data` line. `HTML`
+  /// never writes a carriage return.
   static func events(_ pieces: [Piece]) -> Bytes {
     guard !pieces.isEmpty else { return Bytes(":\n\n".utf8) }
     var text = Bytes()

@@ -10,7 +10,7 @@ struct ModuleSwitch: Sendable {
   private static let pages: [Link] = [
     .overview, .jobs, .executions, .schedules, .forecast, .eventGraph,
   ]
-  /// An open page names its module, since another tab may have changed the cookie.
+  /// An open page sends its module in this header, because another tab may have changed the cookie.
   private static let header = HTTPField.Name.named("Carillon-Module")
   private static let maxOffered: UInt32 = 100
   private static let maxNameBytes = 128
@@ -32,12 +32,16 @@ struct ModuleSwitch: Sendable {
     return isName(name) ? name : ""
   }
 
-  /// Leads back to the first page of the list.
+  /// Stores the choice and redirects to the first page of the list.
   static func choose(_ input: Parameters) throws(Failure) -> Response {
     let name = input["module"].trimmed
     guard isName(name) else {
       throw .field(
-        "module", .fieldInvalid, "a name has up to \(maxNameBytes) letters, digits and . _ -")
+        "module", .fieldInvalid,
+        """
+        invalid module name: use up to \(maxNameBytes) letters, digits, dots, dashes and \
+        underscores
+        """)
     }
     var response = Response.redirect(to: SignIn.next(input).with("page", ""))
     response.headers.append(Cookie.module.set(name.isEmpty ? nil : name))
@@ -49,7 +53,7 @@ struct ModuleSwitch: Sendable {
       && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) }
   }
 
-  /// Empty if there is nothing to choose.
+  /// Returns nothing if there are no modules to choose between.
   func html(_ visit: RequestContext) -> HTML {
     guard names.count > 1 || isCut || !visit.module.isEmpty else { return "" }
     let action = ModuleSwitch.address.with("next", visit.here.text)
@@ -64,9 +68,10 @@ struct ModuleSwitch: Sendable {
       placeholder="Another module" required></form>
       """
     return """
-      <details id="module-switch" data-module="\(value: visit.module)"><summary>\
-      \(visit.module.isEmpty ? "All modules" : "Only " + visit.module)</summary><div class="menu">\
-      <form method="post" action="\(action)">\(choices)</form>\(if: isCut, other)</div></details>
+      <details id="module-switch" \
+      data-module="\(value: visit.module)"><summary>\(visit.module.isEmpty ? "All modules" : "Module: " + visit.module)</summary><div \
+      class="menu"><form method="post" \
+      action="\(action)">\(choices)</form>\(if: isCut, other)</div></details>
       """
   }
 }

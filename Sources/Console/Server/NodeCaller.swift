@@ -4,16 +4,17 @@ import Gateway
 import Messages
 import Units
 
-/// Calls the node in a visitor's name.
+/// Calls the node on behalf of a user.
 ///
-/// Its calls are not specialized: a copy for each method took a tenth of this module's code.
+/// Its generic methods are not specialized, because a copy for each API method took up a tenth of
+/// this module's code.
 struct NodeCaller: Sendable {
   let access: NodeAccess
   var token: AccessToken?
-  /// Whether reads ask only for what this node knows, which may be old.
+  /// Whether reads use only this node's local state, which may be stale.
   var isStale = false
-  /// Whether this node has caught up with the leader since the request came. What it knows is then as
-  /// current as the request needs, and the leader is not asked again.
+  /// Whether this node has caught up with the leader since the request arrived. If so, its local
+  /// state is recent enough, and reads do not contact the leader again.
   var hasCaughtUp = false
 
   func options(isRead: Bool, within timeout: TimeSpan = .seconds(15)) -> CallOptions {
@@ -34,9 +35,10 @@ struct NodeCaller: Sendable {
       decoding: await access.unary(method, request.encoded(), options(isRead: true)).message)
   }
 
-  /// - Parameter form: identifies the form that was sent. The same form with the same content is
-  ///   carried out once, however often it arrives within an hour.
-  /// - Parameter isDrawn: whether the request has a random part. A repeat of its form is then refused.
+  /// - Parameter form: identifies the submitted form. The same form with the same content is
+  ///   applied only once, however often it arrives within an hour.
+  /// - Parameter isDrawn: whether the request has a random part. If so, a second submission of the
+  ///   form is rejected.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Answer: WireMessage>(
     _ method: Messages.Method, _ request: some WireMessage, form: String = "", isDrawn: Bool = false
@@ -48,13 +50,13 @@ struct NodeCaller: Sendable {
     } else {
       options.idempotencyKey =
         ContentHash(of: Bytes((form + method.path).utf8) + (isDrawn ? [] : message)).description
-      // A person repeats a form by a second click, or by a reload after an error.
+      // Users resubmit a form by clicking twice, or by reloading after an error.
       options.idempotencyTTL = .hours(1)
     }
     return try Answer(decoding: await access.unary(method, message, options).message)
   }
 
-  /// Who the caller is, and the index of the last entry that the node has applied.
+  /// Returns the caller's identity and the index of the last entry that the node has applied.
   func identify(within timeout: TimeSpan) async throws -> (identity: WhoAmIResponse, index: String)
   {
     let answer = try await access.unary(

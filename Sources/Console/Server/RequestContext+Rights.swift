@@ -1,14 +1,15 @@
 import Messages
 
-/// Whether a button or a link is worth showing. The node decides whether an action is permitted.
+/// Decides which buttons, links and forms to show. Only the node decides whether an action is
+/// permitted.
 extension RequestContext {
   func may(_ role: Access.Role) -> Bool {
     !identity.accessEnabled || identity.role.covers(role)
       || identity.bindings.contains { $0.role.covers(role) }
   }
 
-  /// With only the roles that cover such a record. An attribute that the record lacks is empty, and
-  /// one that is not known yet is nil.
+  /// Returns the context with only the roles that cover the given record. Pass an empty string for
+  /// an attribute that the record lacks, and nil for one that is not known yet.
   func over(module: String? = "", queue: String? = "", name: String? = "") -> RequestContext {
     guard !identity.bindings.isEmpty else { return self }
     var visit = self
@@ -17,14 +18,23 @@ extension RequestContext {
     return visit
   }
 
+  /// Throws instead of showing a form that the user could fill in but not submit. A form that was posted
+  /// is not checked, because the node decides about it and the response must keep the user's input.
+  func requireForForm(_ role: Access.Role) throws(Failure) {
+    guard purpose == .view, !may(role) else { return }
+    throw Failure(
+      .permissionDenied, .permissionDenied,
+      "this action requires the \(role.name) role for this resource: ask an admin to grant it")
+  }
+
   func over(_ job: Job) -> RequestContext {
     over(module: job.module, queue: job.queue, name: job.name)
   }
 
-  /// With only the roles that are not narrowed, which actions on the whole cluster need.
+  /// The context with only unscoped roles, which actions on the whole cluster require.
   var overCluster: RequestContext { over() }
 
-  /// The modules to which the visitor's actions are limited; empty if there is no such limit.
+  /// The modules to which the user's actions are limited, or empty if there is no such limit.
   var ownModules: [String] {
     let lists = identity.bindings.filter { $0.role.covers(.operator) }.map(\.modules)
     return !identity.accessEnabled || lists.contains([]) ? [] : Set(lists.joined()).sorted()
@@ -38,7 +48,7 @@ extension RequestContext {
     over(module: module).may(.viewer) ? .link(module, .module(module)) : .text(module)
   }
 
-  /// Equal for visitors whom the node shows the same.
+  /// A key that is equal for all users to whom the node shows the same data.
   var rights: String {
     guard identity.accessEnabled else { return "" }
     let isNarrowed = identity.bindings.contains { !($0.modules + $0.names + $0.queues).isEmpty }
@@ -56,7 +66,7 @@ extension Binding {
     return !name.isEmpty && names.contains { Binding.matches($0, name) }
   }
 
-  /// `*` stands for any text.
+  /// Matches a pattern in which `*` is a wildcard.
   private static func matches(_ pattern: String, _ name: String) -> Bool {
     var pieces = pattern.split(separator: "*", omittingEmptySubsequences: false)[...]
     guard let first = pieces.popFirst(), let last = pieces.popLast() else { return pattern == name }

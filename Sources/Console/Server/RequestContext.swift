@@ -4,35 +4,35 @@ import Messages
 import Synchronization
 import Units
 
-/// One request of somebody who is let in.
+/// One request from an authenticated user.
 struct RequestContext: Sendable {
   enum Purpose: Sendable {
     case view
-    /// An open page asks for its content again.
+    /// An open page is refreshing its content.
     case refresh
-    /// A form comes back to be shown with what follows from its input.
+    /// A form was posted to be shown again with a preview.
     case preview
     case submit
   }
 
   var here: Link
-  /// What stood at the `*` of the route.
+  /// The path segments that matched a `*` in the route.
   var names: [String] = []
   /// The query, and the fields of a posted form.
   var input: Parameters
   var purpose = Purpose.view
   var identity = WhoAmIResponse()
   var node: NodeCaller
-  /// The module that lists are limited to; empty for all.
+  /// The module that lists are limited to, or empty for all modules.
   var module = ""
   var now = Instant.now
   let warnings = WriteWarnings()
-  /// Asks the members how they are, or shares a recent answer.
+  /// Returns the status of the cluster's members, possibly from a recent shared response.
   var status: @Sendable () async throws -> ClusterStatus = { ClusterStatus() }
 
   var name: String { names.first ?? "" }
 
-  /// The filter term for the chosen module; empty for all.
+  /// The filter term for the selected module, or empty for all modules.
   var moduleTerm: String { FilterText.term("module", module) }
 
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
@@ -42,8 +42,8 @@ struct RequestContext: Sendable {
     try await node.read(method, request)
   }
 
-  /// For the lesser parts of a page: nil if the record is gone, the visitor may not see it, or the
-  /// cluster does not serve the method yet.
+  /// Reads optional content. Returns nil if the record does not exist, the user may not see it, or
+  /// the cluster does not support the method yet.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func readIfServed<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer?
@@ -67,7 +67,7 @@ struct RequestContext: Sendable {
     return answer
   }
 
-  /// A write whose answer says nothing new, but for its warnings.
+  /// Performs a write and ignores the response, except for its warnings.
   func perform(_ method: Messages.Method, _ request: some WireMessage) async throws {
     let type = Registry.messages.first { $0.typeName == method.response } ?? Empty.self
     try await perform(method, request, answeredBy: type)
@@ -80,17 +80,17 @@ struct RequestContext: Sendable {
   }
 }
 
-/// The warnings in the answers to a request's writes. The next page shows them after its notice.
+/// The warnings from a request's writes. The next page shows them after its confirmation.
 final class WriteWarnings: Sendable {
   private let all = Mutex<[String]>([])
 
-  /// The notice travels in a cookie, which has 4 KiB at most after its encoding.
+  /// The confirmation is sent in a cookie, which is limited to 4 KiB after encoding.
   private static let maxBytes = 900
 
   func add(_ warnings: [String]) { all.withLock { $0 += warnings } }
 
   func added(to notice: String) -> String {
-    let text = all.withLock { $0.map { " Warning: \($0)." }.joined() }
+    let text = all.withLock { $0.map { " Warning: \(DisplayName.message($0))." }.joined() }
     let shown = text.prefix(bytes: WriteWarnings.maxBytes)
     return notice + shown + (shown.utf8.count < text.utf8.count ? "…" : "")
   }

@@ -1,11 +1,11 @@
 import HummingbirdCore
 import Messages
 
-/// Every address of the console. `*` stands for a name or an id; `-` is neither.
+/// All URLs of the console. `*` matches any name or ID except `-`.
 enum Routes {
   enum Handler: Sendable {
     case page(@Sendable (RequestContext) async throws -> Page)
-    /// GET shows it and changes nothing; POST carries it out.
+    /// GET shows the form and changes nothing. POST performs the action.
     case form(@Sendable (RequestContext) async throws -> Form)
     /// A stream, a file or a part of a page.
     case data(@Sendable (RequestContext) async throws -> Response)
@@ -158,6 +158,15 @@ enum Routes {
   ]
 
   private static let patterns = all.map { ($0.split(separator: "/").map(String.init), $1) }
+
+  /// Returns the lowest role that can submit the form at a path.
+  static func role(forFormAt path: [String]) -> Access.Role {
+    switch (path.first, path.last) {
+    case ("cluster", _), ("notices", _), ("jobs", "delete"), ("modules", "delete"): .admin
+    case ("events", "publish"): .publisher
+    default: .operator
+    }
+  }
 
   static func find(_ path: [String]) -> (handler: Handler, names: [String])? {
     for (pattern, handler) in patterns where pattern.count == path.count {

@@ -1,8 +1,8 @@
 import Synchronization
 import Units
 
-/// Lets visitors share a result for a short time, also while it is being made, so that the node's work
-/// does not grow with the number of people who watch.
+/// Shares a result between users for a short time, including while it is being computed, so that
+/// the node's load does not grow with the number of open pages.
 final class SharedResults<Value: Sendable>: Sendable {
   private struct Entry {
     let result: Task<Value, any Error>
@@ -16,14 +16,14 @@ final class SharedResults<Value: Sendable>: Sendable {
   private let entries = Mutex<[String: Entry]>([:])
 
   /// - Parameters:
-  ///   - fresh: how long a result serves.
-  ///   - unchanged: how long it serves while the node applies no entry.
-  ///   - most: the number of results; beyond it they are made and not kept.
+  ///     - fresh: how long a result is reused.
+  ///     - unchanged: how long a result is reused while the node applies no new entry.
+  ///     - maximum: the number of results to keep. Further results are computed but not kept.
   init(fresh: TimeSpan, unchanged: TimeSpan, maximum: Int) {
     (self.fresh, self.unchanged, self.maximum) = (fresh, unchanged, maximum)
   }
 
-  /// - Parameter index: of the last entry that the node has applied.
+  /// - Parameter index: the index of the last entry that the node has applied.
   func value(
     _ key: String, at now: Instant, index: String,
     make: @escaping @Sendable () async throws -> Value
@@ -46,7 +46,7 @@ final class SharedResults<Value: Sendable>: Sendable {
     } catch {
       entries.withLock { if $0[key]?.result == result { $0[key] = nil } }
       if isOwn { throw error }
-      // The reason may lie in the token of whoever asked first.
+      // The error may be specific to the token of the user who asked first.
       return try await make()
     }
   }

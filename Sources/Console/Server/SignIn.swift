@@ -4,17 +4,19 @@ import HTTPTypes
 import Messages
 import Units
 
-/// Exchanges a person's token for one that the browser keeps.
+/// Exchanges a user's token for a session token that the browser stores.
 enum SignIn {
   static let tokenName = "_token"
 
   static let noMajority: HTTPProblem = {
     var failure = Failure(
       .unavailable, .notReady,
-      "This node reaches no majority of the cluster, and signing in needs one.")
+      "This node cannot reach a quorum, which is required for signing in.")
     failure.hint =
-      "'clusterctl status' shows which nodes are down, also without a majority. Start them and load "
-      + "this page again, or open the console of another node."
+      """
+      Run 'clusterctl status' to see which nodes are down; it works without a quorum. Start \
+      those nodes and reload this page, or open the console on another node.
+      """
     return HTTPProblem(.serviceUnavailable, failure)
   }()
 
@@ -38,7 +40,7 @@ enum SignIn {
     return made
   }
 
-  /// Where to go afterwards. Whatever the text is, the result is an address of this console.
+  /// Returns the page to open after signing in. It is always a URL within this console.
   static func next(_ input: Parameters) -> Link {
     guard let link = try? Link(target: input["next"]), link.segments != Link.signIn.segments else {
       return .overview
@@ -46,22 +48,26 @@ enum SignIn {
     return link
   }
 
-  /// - Parameter kept: the fields of a form that was sent after the session had ended.
+  /// - Parameter kept: the fields of a form that was submitted after the session had expired.
   static func page(action: Link, kept: Parameters? = nil, problem: Failure? = nil) -> Page {
     let why: HTML =
       kept == nil
-      ? "This cluster asks who you are."
-      : "Your session has ended, so nothing was done. Sign in, and the form comes back as you filled it."
+      ? "Enter your access token to continue."
+      : """
+      Your session has expired, so nothing was changed. Sign in to return to the form with \
+      your input.
+      """
     let fields = kept?.pairs.filter { $0.name != tokenName } ?? []
     let form: HTML = """
-      <form class="form slim" method="post" action="\(action)" data-sign-in>\(Form.hidden(fields))\
-      <h1>Sign in</h1><p>\(why)</p>\(problem.map(Form.alert))\
-      <input autocomplete="username" value="carillon" hidden>\
-      <div class="field"><label for="token">Token</label><input id="token" name="\(tokenName)" \
-      type="password" autocomplete="current-password" placeholder="cl_…" required autofocus>\
-      <p class="hint">The browser keeps another token instead, for twelve hours. \
-      <code>clusterctl console</code> opens this page signed in.</p></div>\
-      <div class="actions"><button class="main">Sign in</button></div></form>
+      <form class="form slim" method="post" action="\(action)" \
+      data-sign-in>\(Form.hidden(fields))<h1>Sign \
+      in</h1><p>\(why)</p>\(problem.map(Form.alert))<input autocomplete="username" \
+      value="carillon" hidden><div class="field"><label for="token">Token</label><input \
+      id="token" name="\(tokenName)" type="password" autocomplete="current-password" \
+      placeholder="cl_…" required autofocus><p class="hint">Your token is exchanged for a \
+      session that lasts 12 hours. You can also sign in by running <code>clusterctl \
+      console</code>.</p></div><div class="actions"><button class="main">Sign \
+      in</button></div></form>
       """
     return Page("Sign in", refresh: 0, [form])
   }

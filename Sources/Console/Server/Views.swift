@@ -4,7 +4,8 @@ import HummingbirdCore
 import Messages
 import Units
 
-/// Puts pages into their frame, and shares refreshed ones between those who may see the same.
+/// Adds the header and footer to pages, and shares refreshed content between users with the same
+/// permissions.
 final class Views: Sendable {
   static let refreshHeader = HTTPField.Name.named("Carillon-Refresh")
 
@@ -27,7 +28,7 @@ final class Views: Sendable {
     return visit
   }
 
-  /// A whole page. It is never shared, so that people see what they have just done.
+  /// Renders a complete page. It is never shared, so that users see their own changes immediately.
   func show(_ visit: RequestContext, _ headers: HTTPFields, _ render: () async throws -> Page)
     async throws
     -> Response
@@ -39,7 +40,7 @@ final class Views: Sendable {
       let problem = try HTTPProblem(any: error)
       page = Page(problem.failure, problem.status)
     }
-    // Otherwise the first refresh could go back in time.
+    // Otherwise the first refresh could show older content than this page.
     refreshed.forget(Views.key(visit))
     let notice = Cookie.notice.value(in: headers)
     let document = page.document(
@@ -51,7 +52,7 @@ final class Views: Sendable {
     return response
   }
 
-  /// The parts of a page that change, or 304.
+  /// Returns the parts of a page that change, or 304 if they are unchanged.
   func refresh(
     _ visit: RequestContext, at index: String, _ headers: HTTPFields,
     _ render: @escaping @Sendable () async throws -> (Page, RequestContext)
@@ -67,7 +68,7 @@ final class Views: Sendable {
     return response
   }
 
-  /// After a change, which has to show at once.
+  /// Drops all shared results, so that a change is visible immediately.
   func forgetAll() {
     refreshed.forgetAll()
     statuses.forgetAll()

@@ -3,7 +3,7 @@ import Messages
 import Synchronization
 import Units
 
-/// Finds out who a visitor is, and whether this node can still give current answers.
+/// Identifies the user, and checks whether this node can still serve current data.
 final class VisitorCheck: Sendable {
   struct Admitted {
     var identity: WhoAmIResponse
@@ -11,13 +11,14 @@ final class VisitorCheck: Sendable {
     var node: NodeCaller
   }
 
-  /// An election takes less. After this, the page is more use with old data than without any.
+  /// How long to wait for the leader. Elections take less time, and after this long, stale data is
+  /// more useful than none.
   private static let patience = TimeSpan.milliseconds(1_500)
   private static let staleTime = TimeSpan.seconds(3)
 
   private let staleSince = Mutex<Instant?>(nil)
 
-  /// Nil if the visitor has to sign in.
+  /// Returns nil if the user must sign in.
   func admit(_ caller: NodeCaller) async throws -> Admitted? {
     do {
       let admitted = try await identify(caller)
@@ -26,12 +27,13 @@ final class VisitorCheck: Sendable {
       // Access control may have been switched off since the cookie was set.
       return caller.token == nil ? nil : try await admit(NodeCaller(access: caller.access))
     } catch let problem as HTTPProblem where problem.failure.code == .deadlineExceeded {
-      // A node refuses an unknown caller only after it has heard from a leader.
+      // A node rejects an unknown caller only after it has heard from a leader.
       throw SignIn.noMajority
     }
   }
 
-  /// As `admit`, by what this node knows. It costs the cluster nothing, and is for what is shared.
+  /// Like `admit`, but uses only this node's local state. It puts no load on the cluster, and is
+  /// used for shared content.
   func admitLocally(_ caller: NodeCaller) async throws -> Admitted? {
     var local = caller
     local.isStale = true

@@ -109,9 +109,29 @@ class Access(ConsoleTest):
                 self.assertEqual(self.open(path).status, 200)
                 self.assertEqual(actions.all_inner_texts(), [])
         self.assertEqual(self.open("/cluster/access").status, 403)
-        self.open("/jobs/export/disable")
+        self.assertNotIn("ListBindings", self.main.inner_text())
+
+    def test_a_viewer_gets_no_form(self):
+        self.tolerate(403)
+        self.sign_in(self.viewer, "/")
+        for path, role in [
+            ("/jobs/-/new", "operator"),
+            ("/jobs/export/run", "operator"),
+            ("/events/-/publish", "publisher"),
+            ("/cluster/members/-/add", "admin"),
+        ]:
+            with self.subTest(path):
+                self.assertEqual(self.open(path).status, 403)
+                self.sees(f"requires the {role} role")
+                expect(self.main.locator("form")).to_have_count(0)
+
+    def test_the_node_rejects_a_form_that_a_viewer_submits(self):
+        self.tolerate(403)
+        self.sign_in(self.operator, "/jobs/export/disable")
+        self.page.context.add_cookies([self.cookie() | {"value": self.viewer}])
         self.press("Disable")
         self.is_refused("operator")
+        self.assertNotIn("DisableJob", self.main.inner_text())
         self.assertTrue(self.site.get("/jobs/export")["enabled"])
 
     def test_a_narrowed_role_is_not_offered_the_whole_cluster(self):
@@ -155,7 +175,7 @@ class Access(ConsoleTest):
         old = token_in(self.site.ctl("access", "grant", "fred", "viewer", token=self.admin))
         self.sign_in(self.admin, "/cluster/access")
         self.press("Rotate…", within=self.row("fred", "#tokens"))
-        self.field("The old token still serves").select_option("0s")
+        self.field("Old token expires").select_option("0s")
         self.press_twice("Rotate")
         self.assertEqual(self.ask_as(self.page.locator("#secret").inner_text()).status, 200)
         self.assertEqual(self.ask_as(old).status, 401)
@@ -170,7 +190,7 @@ class Access(ConsoleTest):
             self.addCleanup(node.start)
         address = self.site.url_of("n1") + "/cluster"
         eventually("n1 misses the others", lambda: self.page.goto(address).status == 503)
-        self.sees("no majority", "signing in needs one", "clusterctl status")
+        self.sees("cannot reach a quorum", "required for signing in", "clusterctl status")
         status = self.site.ctl(
             "status", "--timeout", "5s", token=self.viewer, statuses=range(1, 128)
         )
@@ -186,35 +206,35 @@ class Access(ConsoleTest):
 
     def test_a_pause_names_its_author_and_is_audited(self):
         self.sign_in(self.operator, "/queues/backups/pause")
-        self.fill({"Why": "no tapes"})
+        self.fill({"Reason": "no tapes"})
         self.press("Pause")
         waiting = self.site.enqueue("backup-database")
         self.open(f"/executions/{waiting}")
-        reason = self.main.locator(".callout", has_text="QUEUE_PAUSED")
+        reason = self.main.locator(".callout", has_text="Queue paused")
         self.sees("by night-shift", "no tapes", within=reason)
-        self.press("Resume the queue", within=reason)
+        self.press("Resume queue", within=reason)
         self.assertEqual(self.last_name, waiting)
-        self.sees("COMPLETED")
+        self.sees("Completed")
 
         self.sign_in(self.admin, "/sign-in?next=/cluster")
         self.press("Audit")
-        self.sees("night-shift", "backups", within=self.row("PauseQueue"))
+        self.sees("night-shift", "backups", within=self.row("Pause queue"))
         photograph(self.page, "audit-with-events")
         self.assertEqual(violations(self.page), [])
-        self.press("night-shift", within=self.row("PauseQueue"))
+        self.press("night-shift", within=self.row("Pause queue"))
         expect(self.main.locator("tbody tr").filter(has_not_text="night-shift")).to_have_count(0)
-        self.sees("ResumeQueue")
+        self.sees("Resume queue")
 
     def test_a_session_that_ends_under_a_form(self):
         self.tolerate(401, 403)
         self.sign_in(self.operator, "/jobs/rotate-keys/disable")
-        self.fill({"Why": "a long explanation"})
+        self.fill({"Reason": "a long explanation"})
         session = {"Authorization": f"Bearer {self.cookie()['value']}"}
         self.site.api.ok("POST", "/access:signOut", {}, session)
         self.press("Disable")
-        self.sees("Your session has ended, so nothing was done")
+        self.sees("Your session has expired, so nothing was changed")
         self.sign_in(self.operator)
-        expect(self.field("Why")).to_have_value("a long explanation")
+        expect(self.field("Reason")).to_have_value("a long explanation")
         self.assertTrue(self.site.get("/jobs/rotate-keys")["enabled"])
         self.press("Disable")
         disabled = self.site.get("/jobs/rotate-keys")["disabled"]

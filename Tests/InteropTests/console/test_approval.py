@@ -31,5 +31,5 @@ class Approval(ConsoleTest):
         second = self.site.enqueue("wipe")
         self.open(f"/executions/{second}")
         photograph(self.page, "approval-execution")
-        self.press("Refuse…", "Refuse")
+        self.press("Reject…", "Reject")
         self.site.wait(second, "CANCELLED")

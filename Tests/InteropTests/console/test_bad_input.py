@@ -116,8 +116,8 @@ class BadInput(ConsoleTest):
         self.page.set_viewport_size(PHONE)
         for payload, says, is_editable in [
             (b'{"half": ', '{"half":', True),
-            (b"\xff\xfe\x00caf\xe9", "not text", False),
-            (b"x" * 300_000, "only its beginning is shown", False),
+            (b"\xff\xfe\x00caf\xe9", "binary data", False),
+            (b"x" * 300_000, "truncated", False),
         ]:
             with self.subTest(says):
                 execution = self.site.enqueue("raw", "COMPLETED", **raw(payload))
@@ -127,9 +127,9 @@ class BadInput(ConsoleTest):
                 self.sees(says, within=fold)
                 self.assertEqual(overflow(self.page), 0)
                 self.assertEqual(self.download(fold), payload)
-                self.press("Requeue…")
+                self.press("Run again…")
                 expect(self.field("Payload")).to_have_count(int(is_editable))
-                self.press("Requeue")
+                self.press("Run again")
                 self.unfold("Payload")
                 self.assertEqual(self.download(fold), payload)
 
@@ -153,14 +153,14 @@ class BadInput(ConsoleTest):
             with self.subTest(foreign=foreign), other_site(form, foreign) as url:
                 self.page.goto(url)
                 self.press("Win a prize")
-                self.sees("Nothing was done. Open the console at its own address")
+                self.sees("Nothing was changed. Open the console at its configured URL")
                 self.assertTrue(self.site.get("/jobs/report")["enabled"])
 
     def test_a_foreign_host(self):
         self.tolerate(403)
         answer = self.page.goto(f"http://{FOREIGN_HOST}:{self.site.api.port}/jobs")
         self.assertEqual(answer.status, 403)
-        self.sees(FOREIGN_HOST, "Open the console at its own address")
+        self.sees(FOREIGN_HOST, "Open the console at its configured URL")
         self.assertNotIn("patch-kernel", self.page.content())
 
     def test_a_record_that_somebody_else_has_changed(self):
@@ -171,8 +171,8 @@ class BadInput(ConsoleTest):
         theirs = {"description": "theirs", "priority": 2}
         self.site.api.ok("PUT", "/jobs/shared?updateMask=description,priority", theirs)
         self.press("Save")
-        self.is_refused("Somebody changed it meanwhile", "send it again")
-        self.sees("Somebody else has set this to:", "theirs")
+        self.is_refused("Another user changed this", "submit it again")
+        self.sees("Another user has changed this field to:", "theirs")
         expect(self.field("Description")).to_have_value("mine")
         self.assertEqual(self.site.get("/jobs/shared")["description"], "theirs")
         self.press("Save")
@@ -186,4 +186,4 @@ class BadInput(ConsoleTest):
         self.fill({"Description": "an hour of work"})
         self.site.api.ok("DELETE", "/jobs/gone")
         self.press("Save")
-        self.sees("Not found", "What you sent", "an hour of work")
+        self.sees("Not found", "Your input", "an hour of work")

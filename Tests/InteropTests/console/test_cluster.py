@@ -15,30 +15,30 @@ class Cluster(ConsoleTest):
         self.site.job("copy", queue="backups")
         self.open("/queues")
         self.press("Pause…", within=self.row("backups"))
-        self.fill({"Why": "no tapes"})
+        self.fill({"Reason": "no tapes"})
         self.press("Pause")
         self.assertEqual(self.site.get("/queues/backups")["pause"]["note"], "no tapes")
         kept = self.site.enqueue("backup-database")
         purged = [self.site.enqueue("copy") for _ in range(2)]
 
         self.press("Edit…")
-        self.fill({"At a time": "2", "Holds at most": "500"})
+        self.fill({"Max concurrent runs": "2", "Max queue length": "500"})
         self.press("Save")
         queue = self.site.get("/queues/backups")
         self.assertEqual((queue["concurrency"], queue["depthLimit"]), (2, "500"))
 
-        self.press("Change priorities…")
+        self.press("Change priority…")
         self.field("Priority").select_option("2")
         self.sees("3 executions")
-        self.press("Change them")
-        self.sees("SUCCEEDED")
+        self.press("Change priority")
+        self.sees("Succeeded")
         self.assertEqual(self.site.get(f"/executions/{kept}")["priority"], 2)
 
         self.open("/queues/backups")
         self.press("Purge…")
         self.fill({"Filter": 'job = "copy"'})
         self.sees("2 executions")
-        self.press("Purge them")
+        self.press("Purge")
         for execution in purged:
             self.site.wait(execution, "CANCELLED")
 
@@ -53,13 +53,13 @@ class Cluster(ConsoleTest):
         self.site.enqueue("straggler")
         self.open("/")
         for job in "flood", "straggler":
-            self.sees("NO_WORKER", within=self.row(job, "#attention"))
+            self.sees("No matching worker", within=self.row(job, "#attention"))
 
     def test_drain_and_resume_a_worker(self):
         self.open("/workers")
         self.press("Drain…", "Drain")
         self.assertIn(self.site.get("/workers/rack-a1")["state"], ("DRAINING", "DRAINED"))
-        self.sees("DRAINED", within=self.row("rack-a1"))
+        self.sees("Drained", within=self.row("rack-a1"))
         self.press("Resume")
         self.assertEqual(self.site.get("/workers/rack-a1")["state"], "ACTIVE")
         self.site.enqueue("rotate-keys", "COMPLETED")
@@ -80,9 +80,9 @@ class Cluster(ConsoleTest):
         self.press("Apply")
         self.site.enqueue("fans", "COMPLETED")
 
-        self.press("Upload a version…")
+        self.press("Upload new version…")
         self.choose_archive("2.0.0", "fans")
-        self.sees("deleted", within=self.row("job pumps"))
+        self.sees("Deleted", within=self.row("job pumps"))
         self.assertTrue(self.site.has("/jobs/pumps"))
         self.press("Apply")
         self.assertEqual(self.site.get(path)["moduleVersion"], "2.0.0")
@@ -94,7 +94,7 @@ class Cluster(ConsoleTest):
         self.assertEqual(self.site.get(path)["moduleVersion"], "1.0.0")
 
         self.press("Disable…")
-        self.fill({"Why": "winter"})
+        self.fill({"Reason": "winter"})
         self.press("Disable")
         self.assertEqual(self.site.get(path)["disabled"]["note"], "winter")
         self.press("Enable")
@@ -106,7 +106,7 @@ class Cluster(ConsoleTest):
         self.tolerate(400)
         self.open("/modules/-/apply")
         self.choose_archive("1.0.0", "fans", folder="cooling/")
-        self.sees("cooling/module.json", "pack the folder's contents")
+        self.sees("cooling/module.json", "archive the directory's contents")
         self.press("Apply")
         self.is_refused("choose a file first")
 
@@ -117,7 +117,7 @@ class Cluster(ConsoleTest):
         successor = self.site.roles()[2]
         self.open("/cluster")
         self.press("Make leader…", "Transfer", within=self.member_row(successor))
-        self.sees("LEADER", within=self.member_row(successor))
+        self.sees("Leader", within=self.member_row(successor))
         self.assertEqual(self.site.roles()[0], successor)
 
     def test_add_promote_and_remove_a_member(self):
@@ -126,24 +126,24 @@ class Cluster(ConsoleTest):
             return next((member for member in members if member["name"] == "n4"), None)
 
         self.open("/cluster")
-        self.press("Add a member…")
+        self.press("Add member…")
         self.fill({"Name": "n4", "Address": f"127.0.0.1:{free_port()}"})
-        self.field("Keep it without a vote until it is promoted").check()
+        self.field("Add as a non-voting learner until it is promoted").check()
         self.press("Add")
         row = self.member_row("n4")
         shown = row.locator("code", has_text="clusterd").inner_text()
         self.site.spawn("n4", BIN / "clusterd", *shlex.split(shown.replace("DIR", "n4"))[1:])
-        self.sees("LEARNER", within=row)
+        self.sees("Learner", within=row)
         eventually(
             "n4 catches up",
             lambda: int(member().get("applied", 0)) and not int(member().get("lag", 0)),
         )
         self.press("Promote…", "Promote", within=row)
-        self.is_told("n4 is promoted.")
+        self.is_told("Promoted n4.")
         eventually("n4 votes", lambda: member().get("voter"))
         self.sees("4 of 4 up")
         self.press("Remove…", within=row)
-        self.sees(re.compile("has 3 voters, and may lose 1"))
+        self.sees(re.compile("have 3 voters and tolerate 1 node failure"))
         self.press("Remove")
         expect(row).to_have_count(0)
         self.assertIsNone(member())

@@ -51,9 +51,9 @@ class Forms(EstateTest):
         self.field("Monthly").check()
         for offer in "app1", "on-call", "db-password":
             self.control(offer).click()
-        self.unfold("A new secret")
-        self.fill({"Its name": "dump/key", "Its value": "hunter2"})
-        self.foresees("02:00", "It makes the secret dump/key", "--secret dump/key=DUMP_KEY")
+        self.unfold("Create a secret")
+        self.fill({"Secret name": "dump/key", "Secret value": "hunter2"})
+        self.foresees("02:00", "creates the secret dump/key", "--secret dump/key=DUMP_KEY")
         expect(self.main).not_to_contain_text("will fail")
         self.assertEqual(violations(self.page), [])
         self.page.set_viewport_size(PHONE)
@@ -70,18 +70,18 @@ class Forms(EstateTest):
     def test_a_wrong_entry_makes_nothing_and_never_echoes_the_secret(self):
         self.tolerate(400, 403, 409)
         self.forget("/secrets/half", "/jobs/half")
-        right = {"Name": "half", "Command": "true", "Expression": "", "Only on": ""}
-        right |= {"Its name": "half", "Its value": "hunter2"}
+        right = {"Name": "half", "Command": "true", "Cron expression": "", "Hosts": ""}
+        right |= {"Secret name": "half", "Secret value": "hunter2"}
         self.open("/jobs/-/new")
-        self.unfold("A new secret")
+        self.unfold("Create a secret")
         for label, text in [
             ("Name", "refund-sync"),
             ("Command", ""),
-            ("Expression", "61 * * * *"),
-            ("Only on", "host ="),
-            ("Its name", "db-password"),
-            ("Its name", "no name"),
-            ("Its value", ""),
+            ("Cron expression", "61 * * * *"),
+            ("Hosts", "host ="),
+            ("Secret name", "db-password"),
+            ("Secret name", "no name"),
+            ("Secret value", ""),
         ]:
             self.fill(right | {label: text})
             self.press("Create")
@@ -92,7 +92,7 @@ class Forms(EstateTest):
         self.fill(right)
         self.page.context.clear_cookies()
         self.press("Create")
-        self.sees("Your session has ended")
+        self.sees("Your session has expired")
         self.assertNotIn("hunter2", self.page.content())
 
     def test_a_secret_is_asked_for_again_if_its_form_is_gone(self):
@@ -102,7 +102,7 @@ class Forms(EstateTest):
         self.site.api.ok("DELETE", "/secrets/gone")
         self.fill({"Value": "hunter2"})
         self.press("Save")
-        self.sees("once more")
+        self.sees("Enter the secret's value again")
         self.assertNotIn("hunter2", self.page.content())
 
     def test_a_missing_file_is_refused_and_a_new_queue_is_named(self):
@@ -118,8 +118,8 @@ class Forms(EstateTest):
         self.control("jobs/credit-note-sync.sh").click()
         self.unfold(GENERAL)
         self.fill({"Queue": "biling"})
-        self.foresees("this makes a new queue, 'biling'")
-        self.fill({"Queue": "billing", "Only on": "host = nowhere"})
+        self.foresees("queue 'biling' does not exist yet")
+        self.fill({"Queue": "billing", "Hosts": "host = nowhere"})
         self.press("Create")
         self.is_told("nowhere")
 
@@ -128,8 +128,8 @@ class Forms(EstateTest):
         self.page = self.profile(java_script_enabled=False).new_page()
         self.become("operator")
         self.page.goto(self.site.url + "/jobs/-/new")
-        expect(self.field("Its value")).to_have_count(0)
-        self.fill({"Name": "own", "Command": "true", "Expression": "0 3 1 1 *"})
+        expect(self.field("Secret value")).to_have_count(0)
+        self.fill({"Name": "own", "Command": "true", "Cron expression": "0 3 1 1 *"})
         self.control("Preview").click()
         self.foresees("03:00", "--module billing")
         self.control("Create").click()
@@ -147,9 +147,9 @@ class Forms(EstateTest):
         made = self.apply(json.dumps(job))
         self.assertEqual(made.returncode, 0, made.stderr)
         self.assertIn("4 unchanged", self.apply(self.export("rich")).stdout)
-        self.sees("1s500ms, doubling", "10m", "512 MiB of memory")
+        self.sees("1s500ms, doubling", "10m", "512MiB")
         self.press("Edit…", "Save")
-        self.is_told("Nothing was changed.")
+        self.is_told("No changes to save.")
 
         job["environment"] = {"DB_PASSWORD": "hunter2"}
         self.apply(json.dumps(job))
@@ -169,10 +169,10 @@ class Forms(EstateTest):
         self.site.post("/jobs", name="extra", module="shop", command="true")
         self.become("viewer")
         self.open("/modules/shop")
-        expect(self.row("changed", "#handlers")).to_have_count(1)
+        expect(self.row("Modified", "#handlers")).to_have_count(1)
         row = self.row("cart-purge")
         self.sees("06:00", change["handler"], before["schedule"], before["handler"], within=row)
-        self.sees("added by hand", within=self.row("extra"))
+        self.sees("Added manually", within=self.row("extra"))
 
     def test_settings(self):
         self.tolerate(400)
@@ -181,10 +181,10 @@ class Forms(EstateTest):
         self.open("/cluster")
         self.press("Settings", "Edit limits…")
         for wrong in "0", "lots", "9TiB":
-            self.fill({"Largest result": wrong})
+            self.fill({"Max result size": wrong})
             self.press("Save")
-            self.is_wrong("Largest result")
-        self.fill({"Largest result": "48KiB"})
+            self.is_wrong("Max result size")
+        self.fill({"Max result size": "48KiB"})
         self.foresees("settings set result_bytes=48KiB")
         self.press("Save")
         self.sees("48KiB", within=self.row("result_bytes"))

@@ -26,11 +26,11 @@ class Holding(ConsoleTest):
     def test_a_click_hits_the_row_that_was_pointed_at(self):
         self.resume_button("mouse").hover()
         self.paused_queue("mouse-a")
-        self.is_held("while you point at it")
+        self.is_held("while you hover")
         self.assertEqual(violations(self.page), [])
         self.page.mouse.down()
         self.page.mouse.up()
-        self.is_told("mouse-b is resumed")
+        self.is_told("Resumed queue mouse-b")
 
     def test_growth_above_waits_until_the_pointer_leaves(self):
         button = self.resume_button("above")
@@ -50,14 +50,14 @@ class Holding(ConsoleTest):
         self.paused_queue("keys-c")
         self.sees("keys-c")
         self.site.post("/queues/keys-b:resume")
-        self.is_held("while it has the focus")
+        self.is_held("while an item has focus")
         expect(button).to_be_focused()
 
     def test_a_touch_screen_holds_the_buttons_in_view(self):
         self.page = self.profile(viewport=PHONE, has_touch=True, is_mobile=True).new_page()
         self.resume_button("touch")
         self.paused_queue("touch-a")
-        self.is_held("so that no button moves")
+        self.is_held("to keep buttons in place")
         expect(self.row("touch-a")).to_have_count(0)
         self.control("Update", self.page.locator("#held")).tap()
         self.sees("touch-a")
@@ -66,21 +66,21 @@ class Holding(ConsoleTest):
         self.site.job("ticked", queue="unserved")
         first, _, last = ids = [self.site.enqueue("ticked") for _ in range(3)]
         self.open('/executions?filter=job="ticked"')
-        self.field(f"Tick {first}").check()
-        self.field(f"Tick {last}").click(modifiers=["Shift"])
+        self.field(f"Select {first}").check()
+        self.field(f"Select {last}").click(modifiers=["Shift"])
         new = self.site.enqueue("ticked")
         self.control("1 new").click()
-        expect(self.field(f"Tick {new}")).not_to_be_checked()
+        expect(self.field(f"Select {new}")).not_to_be_checked()
         for execution in ids:
-            expect(self.field(f"Tick {execution}")).to_be_checked()
-        self.sees("3 ticked")
-        self.field("Tick all rows").check()
-        self.sees("4 ticked")
+            expect(self.field(f"Select {execution}")).to_be_checked()
+        self.sees("3 selected")
+        self.field("Select all rows").check()
+        self.sees("4 selected")
 
     def test_a_column_comes_with_its_first_value(self):
         self.site.job("quiet", queue="quiet")
         self.open("/queues?filter=quiet")
-        title = self.main.get_by_role("columnheader", name="Why they wait")
+        title = self.main.get_by_role("columnheader", name="Waiting reasons")
         expect(title).to_have_count(0)
         self.site.post("/queues/quiet:pause")
         expect(title).to_be_visible()
@@ -91,7 +91,7 @@ class Holding(ConsoleTest):
         self.addCleanup(self.site.ctl, "unfreeze")
         self.page = self.profile(timezone_id="Asia/Tokyo").new_page()
         self.open("/freezes")
-        switch, end = self.page.get_by_label("Times in"), self.row("IN FORCE").locator("time").last
+        switch, end = self.page.locator("#page-zone"), self.row("Active").locator("time").last
         expect(switch).to_have_value("Asia/Tokyo")
         expect(end).to_have_text(re.compile(" 21:00$"))
         switch.focus()
@@ -123,7 +123,7 @@ class Frame(EstateTest):
         self.assertTrue(own and own <= billing, own)
         self.assertTrue(refreshed(other) - billing)
         self.open("/schedules")
-        self.sees("Only billing", within=switch)
+        self.sees("Module: billing", within=switch)
 
     def test_a_narrowed_operator_meets_no_dead_end(self):
         job = self.site.get("/jobs", filter='module = "billing"')["jobs"][0]["name"]
@@ -142,3 +142,41 @@ class Frame(EstateTest):
         links = self.page.get_by_role("navigation", name="Pages").get_by_role("link")
         self.assertEqual(len({link.bounding_box()["y"] for link in links.all()}), 1)
         expect(links.last).to_be_in_viewport(ratio=1)
+
+    def test_the_header_of_a_phone_is_compact(self):
+        self.page.set_viewport_size(PHONE)
+        self.open("/jobs")
+        header = self.page.get_by_role("banner")
+        self.assertLess(header.bounding_box()["height"], 100)
+        controls = header.get_by_role("searchbox"), self.control("Sign out", header)
+        for control in controls:
+            expect(control).to_be_hidden()
+        self.control("Search and settings", header).click()
+        for control in *controls, header.locator("#page-theme"):
+            expect(control).to_be_visible()
+        self.assertEqual(violations(self.page), [])
+
+    def test_the_theme_overrides_the_system_and_is_remembered(self):
+        def is_dark():
+            colour = self.page.evaluate("() => getComputedStyle(document.body).backgroundColor")
+            return int(re.search(r"\d+", colour)[0]) < 128
+
+        self.open("/cluster")
+        for theme, system, expected in [
+            ("Dark", "light", True),
+            ("Light", "dark", False),
+            ("System", "dark", True),
+            ("System", "light", False),
+        ]:
+            with self.subTest(theme=theme, system=system):
+                self.page.emulate_media(color_scheme=system)
+                self.page.locator("#page-theme").select_option(label=theme)
+                self.assertEqual(is_dark(), expected)
+                self.page.reload()
+                self.assertEqual(is_dark(), expected)
+
+    def test_a_single_node_is_not_shown_as_safe(self):
+        self.open("/")
+        health = self.page.locator("#strip .health")
+        expect(health.locator(".badge.warning")).to_have_text("No redundancy")
+        expect(health.locator(".badge.done")).to_have_count(0)

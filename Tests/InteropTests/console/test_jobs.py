@@ -3,6 +3,7 @@
 import re
 from urllib.parse import quote
 
+from api_names import api_names_on
 from browser import ConsoleTest
 from nodes import eventually
 from playwright.sync_api import expect
@@ -27,25 +28,25 @@ class Jobs(ConsoleTest):
         made = job["retries"], job["labels"], job["config"]
         self.assertEqual(made, (1, {"team": "ops"}, {"depth": 2}))
 
-        self.sees("as in the cluster's settings")
+        self.sees("cluster default")
 
         self.press("Edit…")
-        self.fill({"Timeout of an attempt": "90s", "At a time": "3"})
+        self.fill({"Attempt timeout": "90s", "Max concurrent runs": "3"})
         self.press("Save")
         job = self.site.get("/jobs/sweep")
         self.assertEqual((job["timeout"], job["concurrency"]["limit"]), (90_000, 3))
         self.assertEqual((job["retries"], job["labels"], job["config"]), made)
 
         self.press("Disable…")
-        self.fill({"Why": "the broom is broken"})
+        self.fill({"Reason": "the broom is broken"})
         self.press("Disable")
-        self.sees("DISABLED", "the broom is broken")
+        self.sees("Disabled", "the broom is broken")
         self.assertEqual(self.site.get("/jobs/sweep")["disabled"]["note"], "the broom is broken")
         self.press("Enable")
         self.assertTrue(self.site.get("/jobs/sweep")["enabled"])
 
         self.press("Delete…", "Delete")
-        self.is_told("sweep is deleted.")
+        self.is_told("Deleted sweep.")
         self.assertFalse(self.site.has("/jobs/sweep"))
 
     def test_a_script_is_stored_and_shown_as_it_was_typed(self):
@@ -70,7 +71,7 @@ class Jobs(ConsoleTest):
         expect(self.field("Cores")).to_be_focused()
         self.fill({"Cores": "8"})
         self.press("Run")
-        self.sees("cloning the template", "COMPLETED")
+        self.sees("cloning the template", "Completed")
         self.assertEqual(
             self.site.get(f"/executions/{self.last_name}")["payload"],
             {"name": "db7", "cores": 8, "image": "debian-13", "backup": True, "disks": [20, 500]},
@@ -85,7 +86,7 @@ class Jobs(ConsoleTest):
             self.open(path)
             self.assertNotIn("hunter2", self.page.content())
         self.fill({"Payload": '{"pin": "***", "n": 2}'})
-        self.press("Requeue")
+        self.press("Run again")
         requeued = self.site.get(f"/executions/{self.last_name}")
         self.assertEqual(requeued["payload"], {"pin": "hunter2", "n": 2})
 
@@ -98,24 +99,60 @@ class Jobs(ConsoleTest):
 
     def test_run_with_json(self):
         self.open("/jobs/create-vm")
-        self.press("Run…", "Write the payload as JSON instead")
+        self.press("Run…", "Edit the payload as JSON")
         self.fill({"Payload": '{"name": "web1", "cores": 4}'})
-        self.unfold("Priority, labels and host")
+        self.unfold("Priority, labels and hosts")
         self.field("Priority").select_option("1")
         self.press("Run")
         execution = self.site.wait(self.last_name, "COMPLETED")
         self.assertEqual(execution["payload"], {"name": "web1", "cores": 4})
         self.assertEqual(execution["priority"], 1)
 
+    def test_run_accepts_a_bare_host_name(self):
+        self.site.job("placed")
+        self.open("/jobs/placed/run")
+        self.unfold("Priority, labels and hosts")
+        self.fill({"Hosts": "db1"})
+        self.press("Run")
+        execution = self.site.get(f"/executions/{self.last_name}")
+        self.assertEqual(execution["placement"]["required"], 'host = "db1"')
+
+    def test_an_error_names_the_field_by_its_label(self):
+        self.tolerate(400)
+        self.open("/jobs/-/new")
+        self.fill({"Name": "misplaced", "Command": "true", "Hosts": "host ="})
+        self.press("Create")
+        self.is_refused("Hosts: ")
+        self.assertEqual(api_names_on(self.page), [])
+
+    def test_a_progress_bar_shows_only_its_last_state(self):
+        gate = self.site.directory / "progress-gate"
+        script = f"printf '10%%\\r50%%\\r'; until [ -e {gate} ]; do sleep 0.1; done; echo 100%"
+        self.site.post("/jobs", name="progress", command=script)
+        self.open(f"/executions/{self.site.enqueue('progress')}")
+        lines = self.page.locator("#lines pre > span")
+        expect(lines).to_have_text([re.compile(r"\.\d{3}50%\s*$")])
+        gate.touch()
+        expect(lines).to_have_text([re.compile(r"\.\d{3}100%\s*$")])
+        self.page.reload()
+        expect(lines).to_have_text([re.compile(r"\.\d{3}100%\s*$")])
+
+    def test_the_command_and_the_executions_come_before_the_charts(self):
+        self.site.post("/jobs", name="ordered", command="echo ordered")
+        self.site.enqueue("ordered", "COMPLETED")
+        self.open("/jobs/ordered")
+        titles = ["Command", "Recent executions", "Schedules", "Recent runs", "Duration per day"]
+        expect(self.main.locator("h2")).to_have_text([*titles, "Definition"])
+
     def test_requeue_with_an_edited_payload(self):
         self.site.job("export", "complain.sh")
         failed = self.site.enqueue("export", "FAILED", payload={"rows": 412, "to": "/export"})
         self.open(f"/executions/{failed}")
-        self.press("Requeue…")
+        self.press("Run again…")
         self.fill({"Payload": self.field("Payload").input_value().replace("/export", "/spare")})
         expect(self.main.locator("del")).to_have_text([re.compile('"to": "/export"')])
         expect(self.main.locator("ins")).to_have_text([re.compile('"to": "/spare"')])
-        self.press("Requeue")
+        self.press("Run again")
         again = self.site.get(f"/executions/{self.last_name}")
         self.assertEqual(again["requeuedFrom"], failed)
         self.assertEqual(again["payload"], {"rows": 412, "to": "/spare"})
@@ -123,9 +160,9 @@ class Jobs(ConsoleTest):
     def test_cancel_and_delete(self):
         running = self.site.enqueue("patch-kernel", "RUNNING")
         self.open(f"/executions/{running}")
-        self.press("Cancel…", "Cancel the execution")
+        self.press("Cancel…", "Cancel execution")
         self.site.wait(running, "CANCELLED")
-        expect(self.page).to_have_title(re.compile("CANCELLED"))
+        expect(self.page).to_have_title(re.compile("Cancelled"))
         self.press("Delete…", "Delete")
         self.assertFalse(self.site.has(f"/executions/{running}"))
 
@@ -135,6 +172,11 @@ class Jobs(ConsoleTest):
 
         self.site.job("bystander", "complain.sh")
         bystander = self.site.enqueue("bystander", "FAILED")
+        buttons = {
+            "Requeue": ("Run all again…", "Run executions again"),
+            "Discard": ("Dismiss all…", "Dismiss failures"),
+            "Cancel": ("Cancel all…", "Cancel executions"),
+        }
         for verb, handler, state, effect in [
             ("Requeue", "complain.sh", "FAILED", lambda one: "requeuedAs" in one),
             ("Discard", "complain.sh", "FAILED", lambda one: one["id"] not in dead_letters()),
@@ -144,11 +186,11 @@ class Jobs(ConsoleTest):
                 job = self.site.job(f"to-{verb.lower()}", handler)["name"]
                 paths = [f"/executions/{self.site.enqueue(job, state)}" for _ in range(3)]
                 self.open_list(job)
-                self.press(f"{verb} all…")
+                self.press(buttons[verb][0])
                 expect(self.main.locator(".count")).to_have_text("3 executions")
                 self.assertFalse(any(effect(self.site.get(path)) for path in paths))
-                self.press(f"{verb} them")
-                self.sees("SUCCEEDED", "3 of 3")
+                self.press(buttons[verb][1])
+                self.sees("Succeeded", "3 of 3")
                 for path in paths:
                     eventually(verb, lambda path=path, effect=effect: effect(self.site.get(path)))
         self.assertIn(bystander, dead_letters())
@@ -162,7 +204,7 @@ class Jobs(ConsoleTest):
         operation = self.site.post("/schedules/unserved/nightly:backfill", range=week)["id"]
         self.open("/")
         self.press(f"…{operation[-7:]}", "Stop")
-        self.sees("CANCELLED")
+        self.sees("Cancelled")
         self.assertEqual(self.site.get(f"/operations/{operation}")["state"], "CANCELLED")
 
     def test_a_form_sent_twice_acts_once(self):
@@ -184,11 +226,11 @@ class Jobs(ConsoleTest):
             self.site.enqueue("busy", delay="3600s")
         self.site.post(f"/executions/{first}:cancel")
         expect(self.control("2 new")).to_be_visible()
-        expect(rows).to_have_text([re.compile("CANCELLED")])
+        expect(rows).to_have_text([re.compile("Cancelled")])
         expect(link).to_be_focused()
         self.assertEqual(link.bounding_box()["y"], top)
         self.control("2 new").click()
-        expect(rows).to_have_text([re.compile(s) for s in ("DELAYED", "DELAYED", "CANCELLED")])
+        expect(rows).to_have_text([re.compile(s) for s in ("Delayed", "Delayed", "Cancelled")])
 
     def test_typing_survives_a_refresh(self):
         self.site.job("typed")
@@ -196,7 +238,7 @@ class Jobs(ConsoleTest):
         self.open_list("typed")
         self.fill({"Filter": "half a tho"})
         self.site.post(f"/executions/{execution}:cancel")
-        self.sees("CANCELLED", within=self.row("typed"))
+        self.sees("Cancelled", within=self.row("typed"))
         self.page.keyboard.type("ught")
         expect(self.field("Filter")).to_have_value("half a thought")
 
@@ -219,16 +261,16 @@ class Jobs(ConsoleTest):
         keyboard = self.page.keyboard
         self.open("/")
         keyboard.press("?")
-        expect(self.page.get_by_role("heading", name="Keys")).to_be_visible()
+        expect(self.page.get_by_role("heading", name="Keyboard shortcuts")).to_be_visible()
         keyboard.press("Escape")
-        expect(self.page.get_by_role("heading", name="Keys")).to_be_hidden()
+        expect(self.page.get_by_role("heading", name="Keyboard shortcuts")).to_be_hidden()
         keyboard.press("/")
         with self.page.expect_navigation():
             keyboard.type("jammed\n")
-        self.enter("All executions with these words")
+        self.enter("View all matching executions")
         keyboard.press("j")
         expect(self.control(f"…{failed[-7:]}")).to_be_focused()
-        for name in f"…{failed[-7:]}", "Requeue…", "Requeue":
+        for name in f"…{failed[-7:]}", "Run again…", "Run again":
             self.enter(name)
         self.assertEqual(self.site.get(f"/executions/{failed}")["requeuedAs"], self.last_name)
         keyboard.type("gq")

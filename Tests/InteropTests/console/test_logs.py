@@ -97,7 +97,7 @@ class Logs(ConsoleTest):
         kept = int(self.site.wait(execution, "COMPLETED", 120)["logBytes"]) // 1024
         self.assertGreater(kept, 16_000)
         self.open(f"/executions/{execution}")
-        expect(self.page.locator("#lines pre").last).to_contain_text("dropped")
+        expect(self.page.locator("#lines pre").last).to_contain_text(re.compile("dropped|omitted"))
         expect(self.page.locator("#earlier")).to_have_count(0, timeout=120_000)
         numbers = self.page.evaluate(NUMBERS).split()
         self.assertGreaterEqual(len(numbers), kept)
@@ -128,7 +128,7 @@ class Logs(ConsoleTest):
         expect(self.page.locator("#strip data")).to_have_count(2)
         self.kill(own)
         alert = self.page.locator("#connection")
-        self.sees("This node does not answer", within=alert)
+        self.sees("This node is not responding", within=alert)
         self.sees("Writes the capacity report")
         photograph(self.page, "node-lost")
         for name in leader, other:
@@ -146,7 +146,7 @@ class Logs(ConsoleTest):
             self.site.nodes[name].send_signal(signal.SIGSTOP)
             self.addCleanup(self.site.nodes[name].send_signal, signal.SIGCONT)
         self.open("/cluster")
-        self.sees("1 of 3 up", "reaches no majority", within=self.page.get_by_role("banner"))
+        self.sees("1 of 3 up", "cannot reach a quorum", within=self.page.get_by_role("banner"))
 
     def test_pages_show_without_a_quorum(self):
         self.tolerate(503, 504)
@@ -158,11 +158,11 @@ class Logs(ConsoleTest):
         for path, text in [
             ("/jobs", "Writes the capacity report"),
             (f"/executions/{execution}", "line 2"),
-            ("/", "does not answer"),
-            ("/cluster", "DOWN"),
+            ("/", "is not responding"),
+            ("/cluster", "Down"),
         ]:
             with self.subTest(path):
                 self.assertEqual(self.open(path).status, 200)
                 self.sees(text)
-                self.sees("This node reaches no majority", within=self.page.get_by_role("banner"))
+                self.sees("This node cannot reach a quorum", within=self.page.get_by_role("banner"))
         photograph(self.page, "no-quorum")

@@ -37,7 +37,7 @@ class Overview(EstateTest):
         self.assertLess(since[:19], job["lastFailure"]["endTime"][:19])
         self.press(f"Recovered {len(site.recovered)}")
         self.assertEqual(self.keys("#attention"), [f"recovered {job}" for job in site.recovered])
-        expect(self.row("has succeeded since")).to_have_count(len(site.recovered))
+        expect(self.row("Recovered", "#attention")).to_have_count(len(site.recovered))
 
     def test_a_module_and_a_narrowed_role_get_their_own_figures(self):
         def check():
@@ -47,7 +47,7 @@ class Overview(EstateTest):
             day = self.site.get("/jobs:days", module="billing")["days"][-3]
             date = datetime.date.fromisoformat(day["startTime"][:10])
             bar = f"{date.day} {date:%b}: {int(day['completed']):,} completed"
-            expect(self.chart("Ended per day")).to_contain_text(bar)
+            expect(self.chart("Finished per day")).to_contain_text(bar)
 
         self.become("operator")
         self.open("/?range=hour")
@@ -62,7 +62,7 @@ class Overview(EstateTest):
     def test_bars_agree_with_their_axis_and_legend(self):
         self.page = self.profile(java_script_enabled=False).new_page()
         self.page.goto(self.site.url + "/")
-        chart = self.chart("Ended per day")
+        chart = self.chart("Finished per day")
         top = int(chart.locator(".y-axis span").last.inner_text().replace(",", ""))
         plot, bar = chart.locator("svg").bounding_box(), chart.locator("svg a").nth(20)
         counts = re.findall(r"(\d+) [cf]", bar.text_content().replace(",", ""))
@@ -87,18 +87,18 @@ class Overview(EstateTest):
             self.press(f"{kind.title()} {len(jobs)}")
             self.assertEqual(self.keys(), jobs[::-1])
         self.open("/jobs?page=999")
-        self.sees("No job on this page")
+        self.sees("No matching jobs on this page")
 
     def test_the_list_takes_words_or_a_filter(self):
         for text in "EXPORT Ledger", "last_state = failed AND name:ledger":
             self.open("/jobs?filter=" + quote(text))
             self.assertIn("ledger-export", self.keys())
             self.assertLess(len(self.keys()), 5)
-        bars = self.row("ledger-export").get_by_role("img", name="newest failed")
+        bars = self.row("ledger-export").get_by_role("img", name="latest failed")
         failed = [r for r in self.summary("ledger-export")["runs"] if r["state"] == "FAILED"]
         self.assertEqual(bars.locator(".mark.failed").get_attribute("d").count("M"), len(failed))
         self.open("/jobs?filter=" + quote("rsync db9:/srv > log"))
-        self.sees("No job matches.")
+        self.sees("No jobs match.")
         self.open("/jobs?filter=" + quote("colour = red"))
         expect(self.field("Filter")).to_have_value("colour = red")
         self.sees("colour", within=self.main.locator("#filter-problem"))
@@ -108,11 +108,11 @@ class Overview(EstateTest):
         listener = next(job for job in jobs if job.get("events"))
         self.open(f"/jobs/{listener['name']}")
         self.sees(f"Runs on {listener['events'][0]}")
-        expect(self.main).not_to_contain_text("only when it is asked")
+        expect(self.main).not_to_contain_text("only on demand")
         self.open("/jobs/ledger-export")
         self.sees("Failing since")
         self.assertGreater(self.chart("Duration per day").locator("circle").count(), 14)
-        self.chart("Last runs").locator("svg a").last.click()
+        self.chart("Recent runs").locator("svg a").last.click()
         newest = self.summary("ledger-export")["runs"][-1]["execution"]
         expect(self.page).to_have_url(f"{self.site.url}/executions/{newest}")
 
@@ -125,7 +125,7 @@ class Overview(EstateTest):
 class TickedJobs(ConsoleTest):
     def tick_all(self, words, action):
         self.open(f"/jobs?filter={words}")
-        self.field("Tick all rows").check()
+        self.field("Select all rows").check()
         self.press(action, within=self.main.locator(".ticks"))
 
     def test_disable_and_enable(self):
@@ -133,10 +133,10 @@ class TickedJobs(ConsoleTest):
         for job in "pump-a", "pump-b":
             self.site.job(job)
         self.tick_all("pump", "Disable…")
-        self.fill({"Why": "x" * 5000})
+        self.fill({"Reason": "x" * 5000})
         self.press("Disable 2 jobs")
-        expect(self.field("Why")).to_have_attribute("aria-invalid", "true")
-        self.fill({"Why": "a leak"})
+        expect(self.field("Reason")).to_have_attribute("aria-invalid", "true")
+        self.fill({"Reason": "a leak"})
         self.press("Disable 2 jobs")
         expect(self.page).to_have_url(self.site.url + "/jobs?filter=pump")
         expect(self.row("a leak")).to_have_count(2)
@@ -146,14 +146,14 @@ class TickedJobs(ConsoleTest):
         self.sees("1 of 2 jobs enabled", "pump-a")
         self.assertTrue(self.site.get("/jobs/pump-b")["enabled"])
         self.open("/jobs/-/run")
-        self.sees("Tick 1 to")
+        self.sees("Select between 1 and")
 
     def test_only_what_was_promised_runs_and_only_once(self):
         self.site.job("fan-a")
         self.site.job("fan-b", enabled=False)
         self.site.job("fan-c", payloadSchema={"type": "object", "required": ["speed"]})
         self.tick_all("fan-", "Run…")
-        expect(self.row("left out")).to_have_count(2)
+        expect(self.row("Skipped")).to_have_count(2)
         self.site.ctl("job", "enable", "fan-b")
         self.press_twice("Run 1 job")
         self.assertEqual([len(self.site.executions(f'job = "fan-{x}"')) for x in "abc"], [1, 0, 0])

@@ -4,6 +4,7 @@ import re
 import unittest
 from collections import defaultdict
 
+from api_names import api_names_on
 from browser import PHONE, WIDE, ConsoleTest, overflow, photograph, violations
 from nodes import ROOT, eventually
 from playwright.sync_api import expect
@@ -17,8 +18,8 @@ PAGES = [
     ("execution-failed", "/executions/{failed}", "writing 412 rows"),
     ("execution-running", "/executions/{running}", "db16: kernel 6.12.9"),
     ("execution-waiting", "/executions/{paused}", "until the tape library is repaired"),
-    ("operations", "/operations", "RUNNING"),
-    ("operation", "/operations/{operation}", "RUNNING"),
+    ("operations", "/operations", "Running"),
+    ("operation", "/operations/{operation}", "Running"),
     ("jobs", "/jobs", "waits for the new HSM"),
     ("job", "/jobs/report", "Europe/Berlin"),
     ("schedules", "/schedules", "no tapes"),
@@ -27,7 +28,7 @@ PAGES = [
     ("events", "/events", "power.restored"),
     ("event", "/events/{event}", "register-dns"),
     ("events-delayed", "/events?delayed=true", "lease.ended"),
-    ("event-delayed", "/events/{delayed}", "DELAYED"),
+    ("event-delayed", "/events/{delayed}", "Delayed"),
     ("event-types", "/event-types", "A machine is up"),
     ("event-type", "/event-types/vm.created", "register-dns"),
     ("consumers", "/consumers", "until the month is closed"),
@@ -36,23 +37,23 @@ PAGES = [
     ("notice-channels", "/notices/channels", "ops@example.org"),
     ("notice-channel", "/notices/channels/ops", "ops@example.org"),
     ("queues", "/queues", "until the tape library is repaired"),
-    ("queue", "/queues/backups", "QUEUE_PAUSED"),
+    ("queue", "/queues/backups", "Queue paused"),
     ("calendars", "/calendars", "holidays"),
     ("calendar", "/calendars/holidays", "Good Friday"),
     ("pools", "/pools", "0 of 20"),
     ("pool", "/pools/database", "Connections to db1"),
-    ("holds", "/holds", "Nothing is held"),
+    ("holds", "/holds", "No holds"),
     ("freezes", "/freezes", "a power test"),
     ("workers", "/workers", "rack=a1"),
-    ("hosts", "/hosts", "ONLINE"),
-    ("host", "/hosts/{host}", "What ran here"),
+    ("hosts", "/hosts", "Online"),
+    ("host", "/hosts/{host}", "Recent executions"),
     ("modules", "/modules", "2.4.0"),
     ("module", "/modules/datacenter", "2.3.0"),
     ("cluster", "/cluster", "3 of 3 up"),
-    ("settings", "/cluster/settings", "Largest payload"),
+    ("settings", "/cluster/settings", "Max payload size"),
     ("access", "/cluster/access", "night-shift"),
     ("secrets", "/cluster/secrets", "db/password"),
-    ("secret", "/cluster/secrets/db%2Fpassword", "the jobs of datacenter"),
+    ("secret", "/cluster/secrets/db%2Fpassword", "jobs of datacenter"),
     ("audit", "/cluster/audit", "Audit"),
 ]
 FORMS = [
@@ -77,7 +78,7 @@ FORMS = [
     ("jobs-run", "/jobs/-/run?job.report=on&job.rotate-keys=on", "Run 1 of 2 jobs"),
     ("jobs-enable", "/jobs/-/enable?job.rotate-keys=on", "will be enabled"),
     ("jobs-disable", "/jobs/-/disable?job.report=on", "will be disabled"),
-    ("job-delete", "/jobs/patch-kernel/delete", "2 of its executions run"),
+    ("job-delete", "/jobs/patch-kernel/delete", "It has 2 running"),
     ("schedule-new", "/schedules/-/new?job=report", "02:00"),
     ("schedules-pause", "/schedules/-/pause?schedule.report/nightly=on", "report/nightly"),
     ("schedules-resume", "/schedules/-/resume?schedule.report/nightly=on", "report/nightly"),
@@ -86,7 +87,7 @@ FORMS = [
     ("schedule-resume", "/schedules/backup-database/evening/resume", "clusterctl schedule resume"),
     ("schedule-trigger", "/schedules/report/nightly/trigger", "clusterctl schedule trigger"),
     ("schedule-skip", "/schedules/report/nightly/skip?due=2040-01-01T01:30:00Z", "2040"),
-    ("schedule-backfill", "/schedules/report/nightly/backfill", "due time"),
+    ("schedule-backfill", "/schedules/report/nightly/backfill", "scheduled run"),
     ("schedule-delete", "/schedules/report/nightly/delete", "clusterctl schedule delete"),
     ("event-publish", "/events/-/publish", "clusterctl event publish"),
     ("event-cancel", "/events/{delayed}/cancel", "clusterctl event cancel"),
@@ -110,7 +111,7 @@ FORMS = [
     ("notice-channel-new", "/notices/channels/-/new", "clusterctl notice channel create"),
     ("notice-channel-edit", "/notices/channels/ops/edit", "clusterctl notice channel update"),
     ("notice-channel-delete", "/notices/channels/ops/delete", "clusterctl notice channel delete"),
-    ("queue-edit", "/queues/backups/edit", "Holds at most"),
+    ("queue-edit", "/queues/backups/edit", "Max queue length"),
     ("queue-pause", "/queues/default/pause", "clusterctl queue pause default"),
     ("queue-resume", "/queues/backups/resume", "clusterctl queue resume backups"),
     ("queue-purge", "/queues/backups/purge", "1 execution"),
@@ -136,8 +137,8 @@ FORMS = [
     ("member-add", "/cluster/members/-/add", "clusterctl member add"),
     ("member-lead", "/cluster/members/n3/lead", "clusterctl leader transfer n3"),
     ("member-promote", "/cluster/members/n3/promote", "clusterctl member promote n3"),
-    ("member-remove", "/cluster/members/n3/remove", "has 2 voters"),
-    ("settings-edit", "/cluster/settings/edit?group=Times", "SIGTERM"),
+    ("member-remove", "/cluster/members/n3/remove", "have 2 voters"),
+    ("settings-edit", "/cluster/settings/edit?group=Timeouts", "SIGTERM"),
     ("secret-new", "/cluster/secrets/-/new", "clusterctl secret set"),
     ("secret-rotate", "/cluster/secrets/-/rotate", "clusterctl secret key rotate"),
     ("secret-set", "/cluster/secrets/db%2Fpassword/set", "clusterctl secret set"),
@@ -184,6 +185,8 @@ class Pages(ConsoleTest):
     def look_at(self, name, checked):
         """Photographs each variant, and runs axe in those that are `checked`."""
         faults = defaultdict(list)
+        for api_name in api_names_on(self.page):
+            faults[f"shows the API name {api_name}"].append("all")
         for variant, scheme, viewport in VARIANTS:
             self.page.emulate_media(color_scheme=scheme)
             self.page.set_viewport_size(viewport)
@@ -261,6 +264,9 @@ class Pages(ConsoleTest):
         )
         self.assertGreater(overflow(self.page), 0)
         self.assertIn("image-alt", " ".join(violations(self.page)))
+        names = ["CHILD_FAILED", "ListSecrets", "RUNNING", "keep_definition", "placement.required"]
+        self.main.evaluate("(main, names) => main.append(names.join(': '))", names)
+        self.assertEqual(api_names_on(self.page), names)
         self.page.evaluate("() => document.body.setAttribute('style', 'color: red')")
         eventually("a complaint", lambda: self.page.evaluate("() => true") and self.said)
         self.assertRaises(AssertionError, self.assert_silence)
@@ -280,8 +286,10 @@ class Pages(ConsoleTest):
 
     def test_overview_leads_to_the_reason_of_a_failure(self):
         self.open("/")
-        expect(self.heading).to_have_text("3 jobs, 1 unreachable recipient and 1 consumer need you")
-        self.press("report", within=self.row("disk quota", "#attention"))
+        expect(self.heading).to_have_text(
+            "3 jobs, 1 unreachable recipient and 1 consumer need attention"
+        )
+        self.press(f"…{self.ids['failed'][-7:]}", within=self.row("disk quota", "#attention"))
         self.sees("after 4 attempts", "disk quota", within=self.main.locator(".verdict"))
         log = self.main.get_by_role("region", name="Log lines")
         self.sees("attempt 4 of 4", within=log)
@@ -291,19 +299,40 @@ class Pages(ConsoleTest):
         self.sees("Log of attempt 2", "99 % full")
         expect(log).not_to_contain_text("writing 412 rows")
 
+    def test_a_name_opens_the_job_and_an_id_opens_the_execution(self):
+        for path, table, job, execution in [
+            ("/", "#attention", "report", "failed"),
+            ("/", "#longest", "patch-kernel", "running"),
+            ("/executions", "#executions", "report", "failed"),
+            ("/workers", "#workers", "patch-kernel", "running"),
+        ]:
+            with self.subTest(table):
+                self.open(path)
+                short = f"…{self.ids[execution][-7:]}"
+                row = self.row(short, table)
+                expect(self.control(job, row).first).to_have_attribute("href", f"/jobs/{job}")
+                target = f"/executions/{self.ids[execution]}"
+                expect(self.control(short, row)).to_have_attribute("href", target)
+
+    def test_features_are_listed_only_on_the_page_of_a_host(self):
+        self.open("/workers")
+        expect(self.main).not_to_contain_text("Features:")
+        self.open(f"/hosts/{self.ids['host']}")
+        self.sees("Features:")
+
     def test_job_limit_links_the_runs_in_front(self):
         self.open(f"/executions/{self.ids['limited']}")
-        reason = self.main.locator(".callout", has_text="JOB_LIMIT")
+        reason = self.main.locator(".callout", has_text="Job concurrency limit")
         for name in "running", "also_running":
             expect(reason.locator(f"a[href$='{self.ids[name]}']")).to_be_visible()
-        self.press("Change the limit…", within=reason)
-        expect(self.field("At a time")).to_have_value("2")
+        self.press("Change limit…", within=reason)
+        expect(self.field("Max concurrent runs")).to_have_value("2")
 
     def test_no_worker_shows_the_nearest(self):
         self.open(f"/executions/{self.ids['unserved']}")
-        reason = self.main.locator(".callout", has_text="NO_WORKER")
-        self.sees("rack-b4", "The nearest worker is rack-a1", "rack=a1", within=reason)
-        self.press("Workers", within=reason)
+        reason = self.main.locator(".callout", has_text="No matching worker")
+        self.sees("rack-b4", "The closest match is rack-a1", "rack=a1", within=reason)
+        self.press("View workers", within=reason)
         expect(self.heading).to_have_text("Workers")
 
     def test_the_address_is_the_query(self):
@@ -314,4 +343,4 @@ class Pages(ConsoleTest):
         self.fill({"Filter": "quota"})
         self.press("Filter")
         self.page.reload()
-        expect(self.main.locator("tbody tr")).to_have_text([re.compile("FAILED.*report")])
+        expect(self.main.locator("tbody tr")).to_have_text([re.compile("Failed.*report")])

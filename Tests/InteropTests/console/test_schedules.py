@@ -22,20 +22,20 @@ class Schedules(ConsoleTest):
         self.open("/schedules/-/new")
         self.field("Custom").check()
         self.fill({"Minute": "15", "Hour": "4", "Weekday": "MON"})
-        expect(self.field("Expression")).to_have_value("15 4 * * MON")
+        expect(self.field("Cron expression")).to_have_value("15 4 * * MON")
         self.sees("04:15", "Monday", within=self.main.locator(".preview"))
         expect(self.main.locator(".times li")).to_have_count(10)
-        self.fill({"Expression": "*/5 9-17 1 JAN *"})
+        self.fill({"Cron expression": "*/5 9-17 1 JAN *"})
         boxes = {"Minute": "*/5", "Hour": "9-17", "Day": "1", "Month": "JAN", "Weekday": "*"}
         for label, value in boxes.items():
             expect(self.field(label)).to_have_value(value)
-        self.fill({"Expression": "0 25 * * *"})
+        self.fill({"Cron expression": "0 25 * * *"})
         expect(self.main.locator("mark")).to_have_text("25")
 
     def test_life_of_a_schedule(self):
         path = "/schedules/report/nightly"
         self.open("/jobs/report")
-        self.press("Add a schedule…")
+        self.press("Add schedule…")
         self.field("Custom").check()
         self.fill({"Name": "nightly", "Minute": "30", "Month": "7"})
         self.press("Create")
@@ -45,21 +45,30 @@ class Schedules(ConsoleTest):
 
         self.press("Edit…")
         self.fill({"Hour": "4"})
-        self.field("If it is still running").select_option(label="Run both")
+        self.field("If the previous run is still active").select_option(label="Run both")
         self.press("Save")
         edited = self.site.get(path)
         self.assertEqual((edited["cron"], edited["overlap"]), ("30 4 * 7 *", "ALLOW"))
 
         self.press("Pause…")
-        self.fill({"Why": "the export is full"})
+        self.fill({"Reason": "the export is full"})
         self.press("Pause")
-        self.sees("PAUSED", "the export is full")
+        self.sees("Paused", "the export is full")
         self.assertEqual(self.site.get(path)["pause"]["note"], "the export is full")
         self.press("Resume")
         self.assertNotIn("pause", self.site.get(path))
 
         self.press("Delete…", "Delete")
         self.assertFalse(self.site.has(path))
+
+    def test_the_list_has_no_next_run_for_a_disabled_job(self):
+        for job in "valve-on", "valve-off":
+            self.site.job(job, schedule="0 2 1 7 *")
+        self.site.api.ok("PUT", "/jobs/valve-off/disable", {})
+        self.open("/schedules?filter=valve")
+        expect(self.row("valve-on").locator("time")).to_have_count(1)
+        expect(self.row("valve-off").locator("time")).to_have_count(0)
+        expect(self.main.locator("tbody td:nth-child(2)")).to_have_text(["valve-off", "valve-on"])
 
     def test_run_now(self):
         self.open_new("trim", payload={"keep": 7})
@@ -71,16 +80,16 @@ class Schedules(ConsoleTest):
         second = self.main.locator("#coming tbody tr").nth(1)
         due = datetime.fromisoformat(second.locator("time").get_attribute("datetime"))
         self.press("Skip…", "Skip", within=second)
-        self.sees("SKIPPED", within=second)
+        self.sees("Skipped", within=second)
         skipped = self.site.get(path)["skippedTimes"]
         self.assertEqual([datetime.fromisoformat(time) for time in skipped], [due])
-        self.press("Unskip", within=second)
+        self.press("Undo skip", within=second)
         self.assertFalse(self.site.get(path).get("skippedTimes"))
 
         self.open("/schedules")
         self.press("Next 24 hours")
         self.press("Skip…", "Skip", within=self.row("scrub/daily"))
-        self.sees("SKIPPED", within=self.row("scrub/daily"))
+        self.sees("Skipped", within=self.row("scrub/daily"))
         self.assertEqual(len(self.site.get(path)["skippedTimes"]), 1)
 
     def test_skip_keeps_the_place_in_a_long_list(self):
@@ -89,7 +98,7 @@ class Schedules(ConsoleTest):
         key = self.main.locator("#forecast tbody tr").nth(45).get_attribute("data-key")
         row = self.main.locator(f'tr[data-key="{key}"]')
         self.press("Skip…", "Skip", within=row)
-        self.sees("SKIPPED", within=row)
+        self.sees("Skipped", within=row)
         expect(row).to_be_in_viewport()
         self.site.api.ok("DELETE", "/schedules/sweep/daily")
 
@@ -99,27 +108,29 @@ class Schedules(ConsoleTest):
         self.addCleanup(self.site.api.ok, "DELETE", path)
         self.open(f"/schedules/-/coming?from={start}")
         expect(self.main).not_to_contain_text("too many")
-        self.press("Due times", within=self.row("poll/daily", "#frequent"))
-        self.sees("too many due times", "5,000 due times")
-        expect(self.control("Continue there")).to_have_attribute("href", re.compile("T01%3A23"))
+        self.press("View runs", within=self.row("poll/daily", "#frequent"))
+        self.sees("too many scheduled runs", "5,000 scheduled runs")
+        expect(self.control("Continue from there")).to_have_attribute(
+            "href", re.compile("T01%3A23")
+        )
 
     def test_backfill_in_the_viewers_zone(self):
         self.open_new("tally", cron="30 2 * 3 *")
         self.press("Backfill…")
-        self.fill({"From": "2025-03-01T02:00", "Until, not including": "2025-03-03T02:15"})
-        expect(self.main.locator(".count")).to_have_text("2 due times")
-        self.press("Run them")
-        self.sees("SUCCEEDED")
+        self.fill({"From": "2025-03-01T02:00", "Until (exclusive)": "2025-03-03T02:15"})
+        expect(self.main.locator(".count")).to_have_text("2 scheduled runs")
+        self.press("Run")
+        self.sees("Succeeded")
         dues = sorted(one["due"]["dueTime"] for one in self.site.executions('job = "tally"'))
         self.assertEqual(dues, ["2025-03-01T01:30:00Z", "2025-03-02T01:30:00Z"])
         self.open("/schedules/tally/daily")
-        expect(self.row("made up by the backfill", "#past")).to_have_count(2)
+        expect(self.row("started by backfill", "#past")).to_have_count(2)
 
     def test_a_skipped_due_time_says_why(self):
         path = self.open_new("slow", "patch.sh", cron="* * * * * *", overlap="SKIP")
         self.addCleanup(self.site.api.ok, "DELETE", path)
-        skipped = self.row("SKIPPED", "#past").first
-        self.sees("because", "was still live", within=skipped)
+        skipped = self.row("Skipped", "#past").first
+        self.sees("because", "was still active", within=skipped)
         (live,) = self.site.executions('job = "slow"')
         expect(skipped.locator(f"a[href$='{live['id']}']")).to_be_visible()
 
@@ -130,7 +141,7 @@ class Schedules(ConsoleTest):
         self.open("/")
         before = datetime.now(zone)
         self.press("Freeze…")
-        self.fill({"Why": "the switch is replaced"})
+        self.fill({"Reason": "the switch is replaced"})
         self.press("Freeze")
         (freeze,) = self.site.get("/freezes")["freezes"]
         self.addCleanup(self.site.api.ask, "POST", f"/freezes/{freeze['id']}:unfreeze", {})
@@ -145,7 +156,7 @@ class Schedules(ConsoleTest):
             self.open(path)
             words = re.compile(r"Everything is frozen until (\w+ )?06:00")
             self.sees(words, "the switch is replaced", within=banner)
-        self.sees("FROZEN")
+        self.sees("Frozen")
         self.press("Unfreeze…", "Unfreeze", within=banner)
         expect(banner).not_to_contain_text("frozen")
         self.site.wait(waiting, "COMPLETED")
@@ -158,10 +169,10 @@ class Schedules(ConsoleTest):
         event = self.site.get(f"/events/-/{self.last_name}")
         self.assertEqual((event["key"], event["payload"]), ("db9", {"address": "10.4.0.19"}))
         tree = self.main.locator(".tree")
-        self.sees("event vm.created", "COMPLETED register-dns", within=tree)
+        self.sees("event vm.created", "Completed register-dns", within=tree)
         self.press("register-dns", within=tree)
         self.assertEqual(self.site.get(f"/executions/{self.last_name}")["causation"], event["id"])
-        self.unfold("Caused by, and what followed")
+        self.unfold("Causes and effects")
         self.sees("vm.created", "db9", within=tree)
 
     def test_events_arrive_live_through_the_filter(self):
@@ -184,7 +195,7 @@ class Schedules(ConsoleTest):
         publish("power.lost", "third")
         self.sees("1 new")
         lists("second", "first")
-        self.control("Go on").click()
+        self.control("Resume").click()
         lists("third", "second", "first")
         self.fill({"Key": "second"})
         self.press("Filter")

@@ -38,7 +38,7 @@ class ListTest(EstateTest):
         self.press("Filter")
 
     def between(self, start, end):
-        self.field("Time").select_option("Between…")
+        self.field("Time").select_option("Custom range…")
         self.fill({"From": f"{start:%Y-%m-%dT%H:%M}", "Until": f"{end:%Y-%m-%dT%H:%M}"})
         self.press("Filter")
 
@@ -62,7 +62,7 @@ class Executions(ListTest):
         self.press("Completed")
         expect(self.field("Filter")).to_have_value("Payment EXPORT")
         self.lists('job = "payment-export" AND state = COMPLETED')
-        expect(self.main.get_by_role("columnheader", name="Why")).to_have_count(0)
+        expect(self.main.get_by_role("columnheader", name="Details")).to_have_count(0)
         self.open("/executions")
         start, end = midnight(3), midnight(2)
         self.search(f"state = completed and module = billing and create_time = {start:%F}")
@@ -104,7 +104,7 @@ class Executions(ListTest):
 
         def act(verb, *ids):
             for execution in ids:
-                self.field(f"Tick {execution}").check()
+                self.field(f"Select {execution}").check()
             self.press(f"{verb}…")
 
         def counts(total, *parts):
@@ -116,25 +116,25 @@ class Executions(ListTest):
             return [one for one in ids if "requeuedAs" in self.site.get(f"/executions/{one}")]
 
         self.open(f"/executions?job={job}")
-        expect(self.control("Discard all…")).to_have_count(0)
+        expect(self.control("Dismiss all…")).to_have_count(0)
         act("Cancel", done, first, second)
-        counts("2 executions", "2 DELAYED", "1 COMPLETED left out")
-        self.press("Cancel them")
+        counts("2 executions", "2 Delayed", "1 Completed (skipped)")
+        self.press("Cancel executions")
         self.is_told("Cancelled 2 of 3")
-        act("Requeue", done, first, spared)
-        counts("1 execution", "1 DELAYED left out", "1 CANCELLED", "1 COMPLETED left out")
-        self.press_twice("Requeue them")
+        act("Run again", done, first, spared)
+        counts("1 execution", "1 Delayed (skipped)", "1 Cancelled", "1 Completed (skipped)")
+        self.press_twice("Run executions again")
         self.assertEqual(requeued(), [first])
         everything = self.site.executions(f'job = "{job}"')
         self.assertEqual(len(everything), 5)
         self.site.wait(everything[0]["id"], "COMPLETED")
-        self.press("Requeue all…")
-        counts("1 execution", "1 CANCELLED", "2 COMPLETED left out")
-        self.field("Also those that completed").check()
-        counts("3 executions", "1 CANCELLED", "2 COMPLETED")
-        self.field("Also those that completed").uncheck()
-        self.press("Requeue them")
-        self.sees("SUCCEEDED", "1 of 1")
+        self.press("Run all again…")
+        counts("1 execution", "1 Cancelled", "2 Completed (skipped)")
+        self.field("Include completed executions").check()
+        counts("3 executions", "1 Cancelled", "2 Completed")
+        self.field("Include completed executions").uncheck()
+        self.press("Run executions again")
+        self.sees("Succeeded", "1 of 1")
         self.assertEqual(requeued(), [first, second])
 
     def test_an_empty_filter_requeues_nothing(self):
@@ -163,7 +163,7 @@ class Events(ListTest):
         self.between(midnight(20), midnight(18))
         names = [re.compile("analytics.marts.built"), re.compile("analytics.day.loaded")]
         expect(self.row("")).to_have_text(names * 2)
-        expect(self.control("Go on searching")).to_have_count(0)
+        expect(self.control("Continue searching")).to_have_count(0)
         self.press("Time")
         expect(self.row("")).to_have_text(names[::-1] * 2)
 
@@ -187,14 +187,14 @@ class Events(ListTest):
         self.page.locator("#module-switch summary").click()
         self.press("billing", within=self.page.locator("#module-switch"))
         expect(self.main.locator(".flow")).to_have_count(1)
-        self.unfold("The same as a table")
+        self.unfold("View as table")
         self.sees("payment-export", "send-invoices", within=self.row("billing.day.closed"))
-        self.sees("through resend", "if payload.again = true", "closes a cycle")
+        self.sees("via resend", "if payload.again = true", "closes a cycle")
         self.assertEqual(violations(self.page), [])
         photograph(self.page, "estate-graph-cycle")
         self.page.set_viewport_size(PHONE)
         self.assertEqual(overflow(self.page), 0)
-        self.press("enrich-leads job of crm")
+        self.press("enrich-leads job in crm")
         expect(self.heading).to_contain_text("enrich-leads")
 
 
@@ -212,7 +212,7 @@ class Everywhere(EstateTest):
             ("upkeep postgresql", "/modules/databases"),
         ]:
             self.assertIn(link, admin.fetch(f"/search?q={quote(text)}").links)
-        self.assertIn("Nothing was found", operator.fetch(f"/search?q={run[-7:]}").text)
+        self.assertIn("No results", operator.fetch(f"/search?q={run[-7:]}").text)
 
 
 class LongSearch(ConsoleTest):
@@ -220,7 +220,7 @@ class LongSearch(ConsoleTest):
         wanted = self.site.enqueue("rotate-keys", delay="3600s")
         self.site.post("/executions:batch", requests=[{"job": "report", "delay": "3600s"}] * 2500)
         self.open("/executions?filter=job:rotate+OR+error:rotate&time=1h")
-        self.sees("The search stopped after", "with 0 found")
+        self.sees("The search stopped after", "and found 0")
         expect(self.main.locator(".empty")).to_have_count(0)
-        self.press("Go on searching")
+        self.press("Continue searching")
         self.sees(wanted[-7:])

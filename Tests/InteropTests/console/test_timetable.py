@@ -12,9 +12,14 @@ from playwright.sync_api import expect
 JOB = "refund-sync"
 
 
+def titles(paths):
+    """Returns the names that lists show for these schedules."""
+    return [path.removesuffix("/default") for path in paths]
+
+
 class Builder(EstateTest):
     def writes(self, expression):
-        expect(self.field("Expression")).to_have_value(expression)
+        expect(self.field("Cron expression")).to_have_value(expression)
 
     def test_weekdays_at_half_past_four_by_keyboard(self):
         self.open("/schedules/-/new")
@@ -49,11 +54,11 @@ class Builder(EstateTest):
     def test_the_builder_follows_and_keeps_what_it_cannot_show(self):
         self.open("/schedules/-/new")
         chosen = self.main.locator(".cron-builder :checked:enabled + span")
-        self.fill({"Expression": "5 23 * * tue,6-7"})
+        self.fill({"Cron expression": "5 23 * * tue,6-7"})
         expect(chosen).to_have_text(["Weekly", "Tue", "Sat", "Sun"])
         expect(self.field("Time")).to_have_value("23:05")
         for text in "*/7 * * * *", "0 2 1 * MON", "0 2 * * 5#2", "9 0 2 * * *", "@every 2d":
-            self.fill({"Expression": text})
+            self.fill({"Cron expression": text})
             expect(chosen).to_have_text(["Custom"])
             self.field("Custom").press("ArrowLeft")
             self.writes("5 23 1 * *")
@@ -67,14 +72,14 @@ class Builder(EstateTest):
         made = self.site.post("/schedules", job=JOB, name="later", interval=interval, **more)
         self.addCleanup(self.site.api.ok, "DELETE", path)
         self.open(path)
-        self.sees("every 90 minutes", "1m30s", "Counted from")
+        self.sees("every 90 minutes", "1m30s", "Interval anchor")
         self.press("Edit…", "Save")
-        self.is_told("Nothing was changed")
+        self.is_told("No changes to save")
 
         self.press("Edit…")
         self.main.locator("details").evaluate_all("(all) => all.forEach((d) => (d.open = true))")
-        self.fill({"Minutes between runs": "45", "Not after": "2042-07-01T02:00", "Jitter": "soon"})
-        self.fill({"Made up within": "2h"})
+        self.fill({"Minutes between runs": "45", "End time": "2042-07-01T02:00", "Jitter": "soon"})
+        self.fill({"Catch-up window": "2h"})
         self.field("Enabled").uncheck()
         self.tolerate(400, 409, 412)
         self.press("Save")
@@ -91,7 +96,7 @@ class Builder(EstateTest):
 
         self.press("Edit…")
         self.field("Once").check()
-        self.fill({"Once at": "2040-02-01T09:00"})
+        self.fill({"Run once at": "2040-02-01T09:00"})
         self.field("Daily").check()
         self.field("Once").check()
         self.press("Save")
@@ -114,9 +119,9 @@ class Lists(EstateTest):
         self.open("/schedules")
         self.press("Schedule", "Next page")
         self.sees(f"51 to 100 of {len(paths)} schedules")
-        expect(self.main.locator("tbody td:nth-child(2)")).to_have_text(paths[50:100])
+        expect(self.main.locator("tbody td:nth-child(2)")).to_have_text(titles(paths[50:100]))
         self.press("Failing 40")
-        expect(self.main.locator("tbody tr")).to_have_count(40)
+        expect(self.main.locator("tbody .badge.failed")).to_have_text(["Failing"] * 40)
         self.open("/schedules?filter=02:00+Every+day")
         nightly = sum(one.get("cron") == "0 2 * * *" for one in everything)
         expect(self.row("at 02:00 every day")).to_have_count(nightly)
@@ -131,7 +136,7 @@ class Lists(EstateTest):
 
         def act(button):
             for path in paths:
-                self.field(f"Tick {path}").check()
+                self.field(f"Select {path}").check()
             self.press(button, within=self.main.locator(".ticks"))
 
         def notes():
@@ -139,8 +144,8 @@ class Lists(EstateTest):
 
         self.open("/schedules?filter=15+month")
         act("Pause…")
-        self.sees("Pause 2 schedules", "is paused already", *paths)
-        self.fill({"Why": "audit"})
+        self.sees("Pause 2 schedules", "is already paused", *paths)
+        self.fill({"Reason": "audit"})
         self.press("Pause")
         self.assertEqual(notes(), ["earlier", "audit", "audit"])
         act("Resume…")
@@ -155,18 +160,18 @@ class Lists(EstateTest):
         hours = Counter(datetime.fromisoformat(item["dueTime"]).hour for item in items)
         self.open("/schedules/-/coming")
         expect(self.main.locator(".picker")).not_to_contain_text("UTC")
-        self.fill({"Begin at": f"{start.astimezone(ZoneInfo('Europe/Berlin')):%FT%R}"})
+        self.fill({"Start time": f"{start.astimezone(ZoneInfo('Europe/Berlin')):%FT%R}"})
         self.press("Show")
-        self.sees(f"{len(items)} due times from", "50 frequent schedules")
-        counts = [re.compile(f":00 {hours[hour % 24]} due") for hour in range(12, 36)]
+        self.sees(f"{len(items)} scheduled runs from", "50 frequent schedules")
+        counts = [re.compile(f":00 {hours[hour % 24]} scheduled") for hour in range(12, 36)]
         expect(self.main.locator("#timeline nav a")).to_have_text(counts)
 
         listed = self.main.locator("#forecast td.wide a")
         paths = listed.all_inner_texts()
-        while self.control("Later").count():
-            self.press("Later")
+        while self.control("Next page").count():
+            self.press("Next page")
             paths += listed.all_inner_texts()
-        self.assertCountEqual(paths, [item["schedule"] for item in items])
+        self.assertCountEqual(paths, titles(item["schedule"] for item in items))
 
     def test_two_at_night_is_one_click_away_and_skip_names_it(self):
         self.page = self.profile(timezone_id="UTC").new_page()
@@ -176,8 +181,8 @@ class Lists(EstateTest):
         path, due = first.get_attribute("data-key").split()
         self.addCleanup(self.site.post, f"/schedules/{path}:skip", undo=True)
         self.press("Skip…", within=first)
-        self.sees(f"The run of {path.partition('/')[0]}", re.compile(r"due at \w+ 02:00"))
+        self.sees(f"The run of {path.partition('/')[0]}", re.compile(r"scheduled for \w+ 02:00"))
         self.assertFalse(self.site.get(f"/schedules/{path}").get("skippedTimes"))
         self.press("Skip")
-        self.sees("SKIPPED", within=first)
+        self.sees("Skipped", within=first)
         self.assertEqual(self.site.get(f"/schedules/{path}")["skippedTimes"], [due])

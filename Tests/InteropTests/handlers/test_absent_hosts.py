@@ -45,8 +45,8 @@ class AbsentHosts(NodeCase):
             running = self.ctl("execution", "list", "--host", "db1", "-o", "name")
             self.assertEqual(running.stdout.split(), [execution])
             workers = self.page("/workers")
-            self.assertIn("Hosts that are away", workers)
-            self.assertGreaterEqual(workers.count("</svg>AWAY"), 2, "its worker and its host")
+            self.assertIn("Offline hosts", workers)
+            self.assertGreaterEqual(workers.count("</svg>Offline"), 2, "its worker and its host")
             self.assertIn(f"/executions/{execution}/abandon", self.page("/hosts/db1"))
             self.assertIn("abandon", self.ctl("host", "forget", "db1", status=65).stderr)
 

@@ -123,13 +123,13 @@ class Alerts(Surfaces, unittest.TestCase):
     def test_the_overview_has_a_row_for_each_alert(self):
         page, alerts = self.page("/", self.admin), self.alerts()
         self.assertIn(
-            "4 jobs, 1 host, 1 unreachable recipient, 1 consumer and 1 token need you", page
+            "4 jobs, 1 host, 1 unreachable recipient, 1 consumer and 1 token need attention", page
         )
         rows = self.rows(page)
         self.assertCountEqual(rows, alerts)
         for subject, alert in alerts.items():
             self.assertIn(alert["nextStep"], rows[subject])
-            self.assertIn(STATES.get(subject, ""), rows[subject])
+            self.assertIn(STATES.get(subject, "").title(), rows[subject])
         self.assertIn(f"/executions/{alerts['hangs']['health']['execution']}/cancel", rows["hangs"])
         self.assertIn("/consumers/cmdb/skip", rows["cmdb"])
         self.assertNotIn("<b>no disk", page)
@@ -140,7 +140,7 @@ class Alerts(Surfaces, unittest.TestCase):
             self.assertRegex(listed, rf"(?m)^{job} .* {state.lower()} ")
             self.assertRegex(self.ctl("job", "get", job), rf"health +{state.lower()}")
             page = html.unescape(self.page(f"/jobs/{job}", self.admin))
-            self.assertIn(state, page)
+            self.assertIn(state.title(), page)
             if job in STATES:
                 self.assertIn(alerts[job]["nextStep"], page)
                 tab = self.page(f"/jobs?only={state.lower()}", self.admin)
@@ -181,16 +181,16 @@ class Alerts(Surfaces, unittest.TestCase):
 class NoAlerts(Surfaces, unittest.TestCase):
     def test_a_pause_is_only_mentioned_and_an_alert_ends_with_its_cause(self):
         self.start()
-        self.assertIn("Nothing needs you", self.page("/"))
+        self.assertIn("Nothing needs attention", self.page("/"))
         self.assertIn("ALERTS  none", self.ctl("status"))
 
         self.ctl("consumer", "create", "cmdb", "--events", "vm.*", "--lagging-after", "1ms")
         self.ctl("event", "publish", "vm.created")
         eventually("the consumer lags", lambda: "cmdb" in self.alerts())
-        self.assertIn("1 consumer needs you", self.page("/"))
+        self.assertIn("1 consumer needs attention", self.page("/"))
         self.assertNotIn("delivered ", self.ctl("consumer", "get", "cmdb"))
         self.ctl("consumer", "follow", "cmdb", "-n", 1)
-        self.assertIn("Nothing needs you", self.page("/"))
+        self.assertIn("Nothing needs attention", self.page("/"))
         self.assertIn("lastDeliveryTime", self.ctl("consumer", "get", "cmdb", "-o", "json"))
 
         self.ctl("job", "create", "report", "--command", "true")

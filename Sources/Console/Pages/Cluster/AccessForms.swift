@@ -2,32 +2,35 @@ import Gateway
 import Messages
 import Units
 
-/// Gives and takes roles and tokens.
+/// The forms that grant and revoke roles and tokens.
 enum AccessForms {
   static func grant(_ visit: RequestContext) async throws -> Form {
     let roles = Access.Role.grantable.reversed().map { (value: $0.word, label: $0.name) }
     let narrowings = [
-      ("modules", "Modules"), ("queues", "Queues"), ("names", "Names, with * for any text"),
+      ("modules", "Modules"), ("queues", "Queues"), ("names", "Names (* is a wildcard)"),
     ]
     let fields =
       [
-        Field("principal", "Principal", hint: "The name of a person or program.").required,
+        Field("principal", "Principal", hint: "The name of a user or service.").required,
         Field("role", "Role", .choice(roles), "VIEWER"),
         Field(
-          "lifetime", "A new token, valid for so many days", .number, "90",
-          hint: "Empty makes no token."),
+          "lifetime", "Token lifetime in days", .number, "90",
+          hint: "Leave empty to grant the role without creating a token."),
         Field(
           "fixed_expiry", "Fixed expiry", .checkbox,
-          hint: "Otherwise a worker's token is renewed while the worker is connected."),
+          hint: "If this is off, a worker's token is renewed while the worker is connected."),
       ]
-      + narrowings.map { Field($0, $1, hint: "With commas between them.").under("Only over some") }
+      + narrowings.map {
+        Field($0, $1, hint: "Separate values with commas.").under("Limit the scope")
+      }
     var form = Form("Grant a role", fields, visit, back: .access)
-    form.about = "It replaces the principal's binding of the same role."
+    form.about = "If the principal already has this role, its scope is replaced."
     form.command = CLICommand("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
       .options("name", form.values.list("names")).option("days", form["lifetime"]).flag("new-token")
       .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
-    // The command gives a principal without a token one in any case.
+    // The command always creates a token for a principal that has none, so it would not be
+    // equivalent.
     if UInt16(form.values.text("lifetime")) ?? 0 == 0 { form.command = nil }
     return form.submits("Grant") { values in
       let binding = Binding(
@@ -51,16 +54,19 @@ enum AccessForms {
   static func rotate(_ visit: RequestContext) async throws -> Form {
     let token = try await token(visit)
     let overlaps = [
-      ("0s", "No longer"), ("1h", "For an hour"), ("24h", "For a day"), ("168h", "For a week"),
+      ("0s", "Immediately"), ("1h", "In 1 hour"), ("24h", "In 1 day"), ("168h", "In 1 week"),
     ]
     let fields = [
-      Field("overlap", "The old token still serves", .choice(overlaps), "1h"),
+      Field("overlap", "Old token expires", .choice(overlaps), "1h"),
       Field(
-        "lifetime", "The new one is valid for so many days", .number,
-        hint: "Empty is as long as the old one was."),
+        "lifetime", "New token lifetime in days", .number,
+        hint: "Default: the lifetime of the old token."),
     ]
-    var form = Form("Rotate a token of \(token.principal)", fields, visit, back: .access)
-    form.about = "\(HTML.code(token.id)) gets a new secret. Its sign-ins end with the old one."
+    var form = Form("Rotate token of \(token.principal)", fields, visit, back: .access)
+    form.about = """
+      \(HTML.code(token.id)) is replaced by a new token. Its console sessions end when the old \
+      token expires.
+      """
     form.command = CLICommand("access rotate", token.id).option("overlap", form["overlap"])
       .option("days", form["lifetime"])
     return form.submits("Rotate") { values in
@@ -74,7 +80,7 @@ enum AccessForms {
     }
   }
 
-  /// Draws a secret, sends the request with its hash, and shows the secret.
+  /// Generates a token, sends the request with its hash, and shows the token.
   private static func issue(
     _ method: Messages.Method, to principal: String, _ visit: RequestContext,
     request: (Bytes) -> some WireMessage
@@ -86,13 +92,12 @@ enum AccessForms {
         method, request(token.hash.bytes), form: visit.input[Form.keyName], isDrawn: true)
     } catch let problem as HTTPProblem where problem.failure.reason == .idempotencyKeyReused {
       return .done(
-        "That form has made its token already. If you do not have it, revoke it.", at: .access)
+        "This form has already created a token. If you did not copy it, revoke it.", at: .access)
     }
     let shown: HTML = """
-      <div class="form"><h1>The token of \(principal)</h1>\
-      <p>Copy it now. It is shown only this once: the cluster keeps just its hash.</p>\
-      <pre class="command" id="secret">\(token.secret)</pre>\
-      <p>\(HTML.link("Back to Access", .access))</p></div>
+      <div class="form"><h1>New token for \(principal)</h1><p>Copy the token now. It cannot be \
+      shown again, because the cluster stores only its hash.</p><pre class="command" \
+      id="secret">\(token.secret)</pre><p>\(HTML.link("Back to Access", .access))</p></div>
       """
     return .show(Page("New token", refresh: 0, [shown]))
   }
@@ -108,9 +113,12 @@ enum AccessForms {
 
   static func revoke(_ visit: RequestContext) async throws -> Form {
     let token = try await token(visit)
-    var form = Form("Revoke a token of \(token.principal)", [], visit, back: .access)
-    form.about = "\(HTML.code(token.id)) stops working at once, with its open streams."
-    if token.parent.isEmpty { form.about += " So do the sign-ins that were made with it." }
+    var form = Form("Revoke token of \(token.principal)", [], visit, back: .access)
+    form.about =
+      "\(HTML.code(token.id)) stops working immediately, and its open streams are closed."
+    if token.parent.isEmpty {
+      form.about += " Console sessions that were started with it also end."
+    }
     form.destroys = true
     form.command = CLICommand("access revoke").option("id", token.id)
     return form.submits("Revoke", done: "Revoked.") { _ in
@@ -127,7 +135,7 @@ enum AccessForms {
       throw Failure.notFound("binding", visit.name)
     }
     var form = Form(
-      "Take the role \(binding.role.name) from \(binding.principal)", [], visit, back: .access)
+      "Remove role \(binding.role.name) from \(binding.principal)", [], visit, back: .access)
     form.about = "The principal keeps its tokens and its other roles."
     (form.destroys, form.version) = (true, binding.version)
     form.command = CLICommand("access revoke").option("binding", binding.name)
@@ -138,7 +146,8 @@ enum AccessForms {
     }
   }
 
-  /// The API reads tokens and bindings only as lists, so the address names their principal.
+  /// Returns a filter for the principal in the URL. The API can read tokens and bindings only as
+  /// lists.
   private static func owner(_ visit: RequestContext) -> String {
     FilterText.term("principal", visit.input["of"])
   }

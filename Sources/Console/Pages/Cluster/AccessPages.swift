@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/cluster/access` and `/cluster/audit`: who may do what, and who did what.
+/// `/cluster/access` and `/cluster/audit`: roles, tokens and the audit log.
 enum AccessPages {
   static func access(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "principal")
@@ -16,7 +16,7 @@ enum AccessPages {
         pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter),
       visit)
     var roles = Table(
-      "bindings", ["Principal", "Role", .init("Over", .wide), .init("Granted", .minor), .actions])
+      "bindings", ["Principal", "Role", .init("Scope", .wide), .init("Granted", .minor), .actions])
     for binding in bindings.bindings {
       let remove = Link.access / "bindings" / binding.id / "remove"
       roles.add(
@@ -28,9 +28,10 @@ enum AccessPages {
         ])
     }
     var proofs = Table(
-      "tokens", ["Principal", "Id", .init("Kind", .wide), .init("Ends", .named), .actions])
+      "tokens", ["Principal", "ID", .init("Type", .wide), .init("Expires", .named), .actions])
     for token in tokens.tokens {
-      let word = token.renewable ? "renewable token" : token.parent.isEmpty ? "token" : "sign-in"
+      let word =
+        token.renewable ? "renewable token" : token.parent.isEmpty ? "token" : "console session"
       let kind: HTML =
         token.subject.isEmpty ? .text(word) : "certificate \(HTML.code(token.subject))"
       let revoke = Link.access / "tokens" / token.id / "revoke"
@@ -47,8 +48,8 @@ enum AccessPages {
     let open = HTML.callout(
       .warning,
       """
-      Access control is off: whoever reaches a node may do anything. Grant everybody a role, then run \
-      <code>clusterctl access enable</code>.
+      Access control is off, so anyone who can reach a node has full access. Grant a role to \
+      each user and service, then run <code>clusterctl access enable</code>.
       """)
     return Page(
       "Access", refresh: 5,
@@ -57,13 +58,13 @@ enum AccessPages {
           actions: [visit.button("Grant a role…", .access / "grant", for: .admin, isMain: true)],
           visit),
         visit.identity.accessEnabled ? "" : open,
-        listing.box(example: "A part of a principal's name"),
+        listing.box(example: "Search by principal"),
         .section(
           "Roles",
-          roles.html(ifEmpty: listing.nothing("role", otherwise: "Nobody has one yet."))
+          roles.html(ifEmpty: listing.nothing("role", otherwise: "No roles have been granted."))
             + listing.pager(bindings.nextPageToken, parameter: "page.roles")),
         .section(
-          "Tokens", proofs.html(ifEmpty: listing.nothing("token", otherwise: "There are none yet."))
+          "Tokens", proofs.html(ifEmpty: listing.nothing("token", otherwise: "No tokens yet."))
         ),
         listing.pager(tokens.nextPageToken),
       ])
@@ -76,35 +77,38 @@ enum AccessPages {
       ListAuditEventsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
     var table = Table(
       "audit", changes: .held,
-      ["Time", "Who", "Did", .init("To", .wide), "Outcome", .init("From", .minor)])
+      [
+        "Time", "Principal", "Action", .init("Resource", .wide), "Result",
+        .init("Client address", .minor),
+      ])
     for event in list.events {
-      func narrowing(_ field: String, _ value: String) -> HTML {
+      func narrowing(_ field: String, _ value: String, label: String) -> HTML {
         .link(
-          value,
+          label,
           Link.audit.with(
             "filter", FilterText.all([listing.filter, FilterText.term(field, value)])))
       }
       table.add(
         event.id,
         [
-          .exactTime(event.time), narrowing("principal", event.principal),
-          narrowing("method", event.method),
+          .exactTime(event.time), narrowing("principal", event.principal, label: event.principal),
+          narrowing("method", event.method, label: DisplayName.method(event.method)),
           .line(
             .excerpt(event.subject), .muted(.excerpt(event.note)),
             event.count > 1 ? "\(event.count) times" : nil),
           event.code == 0
-            ? Badge.html("done", .done)
-            : Badge.html(event.reason.isEmpty ? "refused" : event.reason, .warning),
+            ? Badge.html("Succeeded", .done)
+            : Badge.html(event.reason.isEmpty ? "Rejected" : event.reason, .warning),
           .muted(.excerpt(event.peer)),
         ])
     }
     let nothing = listing.nothing(
-      "event", otherwise: "None yet. Changes are recorded while access control is on.")
+      "event", otherwise: "No audit events yet. Changes are recorded while access control is on.")
     return Page(
       "Audit", refresh: 2,
       [
         ClusterPage.heading(visit),
-        listing.box(example: "A part of a principal's name, or code != 0 for refusals"),
+        listing.box(example: "Search by principal, or filter: code != 0 for failed requests"),
         table.html(ifEmpty: nothing), listing.pager(list.nextPageToken, list.note),
       ])
   }

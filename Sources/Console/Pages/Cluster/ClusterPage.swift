@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/cluster`: is it safe?
+/// `/cluster`: the members and the health of the cluster.
 enum ClusterPage {
   static let members = Link.cluster / "members"
 
@@ -20,9 +20,9 @@ enum ClusterPage {
     var table = Table(
       "members",
       [
-        "Member", "Role", "Address", .init("Remarks", .wide), .init("Lag", .number),
+        "Member", "Role", "Address", .init("Details", .wide), .init("Lag", .number),
         .init("Disk free", .number),
-        .init("Up for", .number), .init("Release", .minor), .actions,
+        .init("Uptime", .number), .init("Version", .minor), .actions,
       ])
     for member in status.members {
       let hasStatistics = member.up && member.uptime != nil
@@ -39,11 +39,17 @@ enum ClusterPage {
     }
     let spare =
       status.leader.isEmpty
-      ? "Without a majority of the voters there is no leader, and nothing is written or started."
+      ? """
+      A majority of the voters is unavailable, so there is no leader. No changes are saved \
+      and no jobs start.
+      """
       : status.tolerates == 0
-        ? "The loss of one more voter stops the cluster."
-        : "It outlives the loss of \(status.tolerates.of("voter"))."
-    let add = visit.overCluster.button("Add a member…", members / "-" / "add", for: .admin)
+        ? "The cluster stops if one more voter fails."
+        : """
+        The cluster keeps running if \(status.tolerates.of("voter")) \
+        \(status.tolerates == 1 ? "fails" : "fail" as String).
+        """
+    let add = visit.overCluster.button("Add member…", members / "-" / "add", for: .admin)
     return Page(
       "Cluster",
       [
@@ -54,7 +60,7 @@ enum ClusterPage {
         .section(
           "Details",
           .facts([
-            ("Cluster", .code(status.cluster)),
+            ("Cluster ID", .code(status.cluster)),
             ("Term", .text(status.term.grouped)),
             ("Leader since", .time(status.leaderSinceTime)),
             ("Committed entries", .text(status.committed.grouped)),
@@ -78,15 +84,15 @@ enum ClusterPage {
       let others = status.members.filter(\.up).map(\.address).joined(separator: ",")
       let line =
         "clusterd --name \(member.name) --listen \(member.address) --data DIR --join \(others)"
-      return "Start it: \(HTML.code(line))"
+      return "Start the node with \(HTML.code(line))"
     }
     let isLow = member.disk == .low || member.disk == .critical
     return .line(
-      member.name == status.node ? .muted("serves this page") : nil,
+      member.name == status.node ? .muted("serving this page") : nil,
       member.up ? nil : member.seenTime.map { "last seen \(HTML.time($0))" },
-      isLow ? Badge.html("disk \(member.disk.word)", .warning) : nil,
-      member.draining ? "is stopping" : nil,
-      member.snapshotPercent > 0 ? "gets a snapshot, \(member.snapshotPercent) %" : nil,
+      isLow ? Badge.html("Disk space \(member.disk.word.lowercased())", .warning) : nil,
+      member.draining ? "shutting down" : nil,
+      member.snapshotPercent > 0 ? "receiving a snapshot (\(member.snapshotPercent)%)" : nil,
       member.workers > 0
         ? .muted(.text(member.workers.of("worker slot"))) : nil)
   }

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// Changes of the members and of the leader. Each is refused if the members have changed since the form
-/// was shown.
+/// The forms that change the members or the leader. A membership change is rejected if the members
+/// have changed since the form was shown.
 enum MemberForms {
   private static func form(_ title: String, _ fields: [Field] = [], _ visit: RequestContext)
     async throws
@@ -17,9 +17,9 @@ enum MemberForms {
 
   static func transfer(_ visit: RequestContext) async throws -> Form {
     var form = Form("Make \(visit.name) the leader", [], visit, back: .cluster)
-    form.about = "Writes wait for some milliseconds. Running executions go on."
+    form.about = "Writes pause for a few milliseconds. Running executions are not affected."
     form.command = CLICommand("leader transfer", visit.name)
-    return form.submits("Transfer", done: "\(visit.name) leads.") { _ in
+    return form.submits("Transfer", done: "\(visit.name) is now the leader.") { _ in
       try await visit.perform(
         Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: visit.name))
     }
@@ -27,17 +27,20 @@ enum MemberForms {
 
   static func add(_ visit: RequestContext) async throws -> Form {
     let fields = [
-      Field("name", "Name", hint: "Such as n4.").required,
-      Field("address", "Address", hint: "HOST:PORT, as the other nodes reach it.").required,
-      Field("learner", "Keep it without a vote until it is promoted", .checkbox),
+      Field("name", "Name", hint: "For example, n4.").required,
+      Field(
+        "address", "Address", hint: "The HOST:PORT at which the other nodes can reach this node."
+      ).required,
+      Field("learner", "Add as a non-voting learner until it is promoted", .checkbox),
     ]
-    var form = try await form("Add a member", fields, visit)
+    var form = try await form("Add member", fields, visit)
     form.about =
-      "The cluster lets this node in when it asks, and gives it a vote once it has caught up."
+      "The cluster accepts this node when it joins, and makes it a voter once it has caught up."
     form.command = CLICommand("member add", form["name"], form["address"]).flag(
       "learner", if: form.values.flag("learner")
     ).flag("no-wait")
-    return form.submits("Add", done: "It is announced. Its row shows how to start it.") { values in
+    return form.submits("Add", done: "Member added. Its row shows the command that starts it.") {
+      values in
       try await visit.perform(
         Methods.ClusterService.addMember,
         AddMemberRequest(
@@ -48,10 +51,10 @@ enum MemberForms {
   }
 
   static func promote(_ visit: RequestContext) async throws -> Form {
-    var form = try await form("Give \(visit.name) a vote", [], visit)
-    form.about = "It counts for the majority from then on."
+    var form = try await form("Promote \(visit.name) to voter", [], visit)
+    form.about = "The node will count toward the quorum."
     form.command = CLICommand("member promote", visit.name)
-    return form.submits("Promote", done: "\(visit.name) is promoted.") { values in
+    return form.submits("Promote", done: "Promoted \(visit.name).") { values in
       try await visit.perform(
         Methods.ClusterService.promoteMember,
         PromoteMemberRequest(member: visit.name, expectedConfigurationIndex: values.version))
@@ -59,9 +62,10 @@ enum MemberForms {
   }
 
   static func remove(_ visit: RequestContext) async throws -> Form {
-    var form = try await form("Remove the member \(visit.name)", [], visit)
+    var form = try await form("Remove member \(visit.name)", [], visit)
     let status = try await visit.status()
-    form.about = "It leaves for good. To come back, it has to join with an empty data directory."
+    form.about =
+      "The node is removed permanently. To rejoin, it must start with an empty data directory."
     form.destroys = true
     form.command = CLICommand("member remove", visit.name)
     try await form.tryOut(visit) { _ in
@@ -71,12 +75,11 @@ enum MemberForms {
       let voters = status.members.filter { $0.voter && $0.name != visit.name }
       let spare = max(0, voters.count(where: \.up) - (voters.count / 2 + 1))
       return """
-        <p>Afterwards the cluster has \(voters.count.of("voter")), and may lose \
-        <b>\(spare == 0 ? "none" : String(spare))</b>.</p>\
-        \(if: visit.name == status.node, "<p>It serves this page: go on at another node.</p>")
+        <p>The cluster will have \(voters.count.of("voter")) and \
+        <b>\(spare == 0 ? "no redundancy" : "tolerate " + spare.of("node failure"))</b>.</p>\(if: visit.name == status.node, "<p>This node is serving the console. Switch to another node afterwards.</p>")
         """
     }
-    return form.submits("Remove", done: "\(visit.name) is removed.") { values in
+    return form.submits("Remove", done: "Removed \(visit.name).") { values in
       try await visit.perform(
         Methods.ClusterService.removeMember,
         RemoveMemberRequest(member: visit.name, expectedConfigurationIndex: values.version))

@@ -4,13 +4,16 @@ import Units
 extension Secret: EditableResource {
   static let noun = "secret"
   static let home = Link.secrets
-  static let nameHint = "Such as db/password."
+  static let nameHint = "For example, db/password."
 
   var deletion: HTML {
-    "Its value is lost.\(if: !users.isEmpty, " These fail without it: \(users.joined(separator: ", ")).")"
+    """
+    The value cannot be \
+    recovered.\(if: !users.isEmpty, " These will fail without it: \(users.joined(separator: ", ")).")
+    """
   }
 
-  var editing: HTML { "Attempts that have its value already keep it." }
+  var editing: HTML { "Attempts that have already received the value keep it." }
 
   private var isForJobs: Bool {
     get { !noJobs }
@@ -20,13 +23,15 @@ extension Secret: EditableResource {
   static func rows(for stored: Secret?) -> [FormRow<Secret>] {
     [
       .lines(
-        "modules", \.modules, "module", "Modules that may use it",
-        hint: "One a line. Without any, every job may.", text: { $0 }, parse: { $0.trimmed }
+        "modules", \.modules, "module", "Allowed modules",
+        hint: "Enter one per line. If this is empty, every job can use the secret.", text: { $0 },
+        parse: { $0.trimmed }
       ).repeated(clearedBy: "all-modules"),
       .flag(
-        "no_jobs", \.isForJobs, "jobs", "Jobs get it", hint: "Hooks and notices do not need this."),
+        "no_jobs", \.isForJobs, "jobs", "Available to jobs",
+        hint: "Hooks and notifications can use the secret even if this is off."),
       .text("description", \.description, "description", "Description", .lines(2)),
-      .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+      .labels("labels", \.labels, "label", "Labels", hint: "Enter one KEY=VALUE per line."),
     ]
   }
 

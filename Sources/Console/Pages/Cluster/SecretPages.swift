@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// `/cluster/secrets`: which secrets are there, who uses them, and do all nodes have the key?
+/// `/cluster/secrets`: the secrets, their users, and the encryption keys on each node.
 enum SecretPages {
   private static let value = Field(
     "value", "Value", .secret,
-    hint: "One line, which is never shown again. For a file, use the command below."
+    hint: "A single line, which is never shown again. To store a file, use the command below."
   ).required
 
   static func list(_ visit: RequestContext) async throws -> Page {
@@ -17,7 +17,11 @@ enum SecretPages {
     let keys: SecretKeys = try await visit.read(
       Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
     var table = Table(
-      "secrets", ["Secret", "For", .init("About", .wide), .init("Changed", .minor), "Last use"])
+      "secrets",
+      [
+        "Secret", "Available to", .init("Description", .wide), .init("Updated", .minor),
+        "Last used",
+      ])
     for secret in listing.sorted(list.secrets, more: list.nextPageToken, by: \.name) {
       table.add(
         secret.name,
@@ -28,15 +32,15 @@ enum SecretPages {
     }
     let actions = [
       visit.button("New secret…", .secrets / "-" / "new", for: .admin, isMain: true),
-      visit.button("Rotate the key…", .secrets / "-" / "rotate", for: .admin),
+      visit.button("Rotate key…", .secrets / "-" / "rotate", for: .admin),
     ]
     return Page(
       "Secrets", refresh: 5,
       [
         ClusterPage.heading(actions: actions, visit), .warnings(keys.warnings),
-        listing.box(example: "A part of the name, or labels.team = billing"),
-        table.html(ifEmpty: listing.nothing("secret", otherwise: "There are no secrets yet.")),
-        listing.pager(list.nextPageToken), .section("Keys", holders(keys)),
+        listing.box(example: "Search by name, or filter: labels.team = billing"),
+        table.html(ifEmpty: listing.nothing("secret", otherwise: "No secrets yet.")),
+        listing.pager(list.nextPageToken), .section("Encryption keys", holders(keys)),
       ])
   }
 
@@ -44,14 +48,14 @@ enum SecretPages {
     let secret = try await Secret.find(visit)
     let uses = Link.audit.with("filter", FilterText.term("subject", secret.name))
     let details = HTML.facts([
-      ("For", audience(secret)),
+      ("Available to", audience(secret)),
       (
-        "Named by",
+        "Used by",
         secret.users.isEmpty ? .muted("nothing") : .text(secret.users.joined(separator: ", "))
       ),
-      ("Last use", .line(.time(secret.resolveTime), .link("all uses and changes", uses))),
-      ("Version", .text(String(secret.version))), ("Changed", .time(secret.updateTime)),
-      ("Key", .code(secret.key)), ("Labels", .labels(secret.labels)),
+      ("Last used", .line(.time(secret.resolveTime), .link("View audit log", uses))),
+      ("Version", .text(String(secret.version))), ("Updated", .time(secret.updateTime)),
+      ("Encryption key", .code(secret.key)), ("Labels", .labels(secret.labels)),
     ])
     return Page(
       "Secret \(secret.name)", refresh: 5,
@@ -59,13 +63,13 @@ enum SecretPages {
         .heading(
           "\(HTML.link("Secret", .secrets)) \(secret.name)",
           about: .excerpt(secret.description, bytes: 4_000),
-          actions: [visit.button("New value…", secret.link / "set", for: .admin)]
+          actions: [visit.button("Update value…", secret.link / "set", for: .admin)]
             + secret.editButtons(visit)),
         .section("Details", details),
       ])
   }
 
-  /// The value is no row, so that it never gets into the command line.
+  /// The value is not a `FormRow`, so that it never appears in the equivalent command.
   static func create(_ visit: RequestContext) async throws -> Form {
     let rows = Secret.rows(for: nil)
     let name = Field("name", "Name", hint: Secret.nameHint).required
@@ -82,8 +86,10 @@ enum SecretPages {
 
   static func set(_ visit: RequestContext) async throws -> Form {
     let stored = try await Secret.find(visit)
-    var form = Form("New value for \(stored.name)", [value], visit, back: stored.link)
-    (form.about, form.version) = ("Attempts that start afterwards get it.", stored.version)
+    var form = Form("Update value of \(stored.name)", [value], visit, back: stored.link)
+    (form.about, form.version) = (
+      "Attempts that start from now on receive the new value.", stored.version
+    )
     form.command = CLICommand("secret set", stored.name)
     return form.submits("Save", done: "Saved.") { values in
       try await Secret(name: stored.name, value: values.bytes("value")).update(
@@ -92,25 +98,25 @@ enum SecretPages {
   }
 
   static func rotate(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Rotate the key", [], visit, back: .secrets)
+    var form = Form("Rotate encryption key", [], visit, back: .secrets)
     form.about = """
-      Seals all secrets with the last key of the key file. First add one with \
-      \(HTML.code("clusterctl secret key new FILE")), and copy the file to every node.
+      Re-encrypts all secrets with the last key in the key file. Before you continue, add a key \
+      with \(HTML.code("clusterctl secret key new FILE")) and copy the file to every node.
       """
     form.command = CLICommand("secret key rotate")
-    return form.submits("Rotate", done: "The last key seals all secrets.") { _ in
+    return form.submits("Rotate", done: "All secrets are now encrypted with the newest key.") { _ in
       try await visit.perform(Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest())
     }
   }
 
   private static func audience(_ secret: Secret) -> HTML {
-    guard !secret.modules.isEmpty else { return secret.noJobs ? "no job" : "every job" }
+    guard !secret.modules.isEmpty else { return secret.noJobs ? "no jobs" : "all jobs" }
     let modules = HTML(secret.modules.map { .link($0, .module($0)) }, separator: ", ")
-    return secret.noJobs ? "the hooks of \(modules)" : "the jobs of \(modules)"
+    return secret.noJobs ? "hooks of \(modules)" : "jobs of \(modules)"
   }
 
   private static func holders(_ all: SecretKeys) -> HTML {
-    var table = Table("key-files", ["Node", .init("Keys in its file", .wide)])
+    var table = Table("key-files", ["Node", .init("Keys in key file", .wide)])
     for node in all.nodes {
       let keys = node.keys.map { id -> HTML in
         "\(HTML.code(id))\(if: all.keys.contains { $0.id == id }, " (in use)")"

@@ -1,14 +1,14 @@
 import Messages
 import Units
 
-/// `/cluster/settings`: the limits and the retention that all nodes share.
+/// `/cluster/settings`: the limits and retention rules of the whole cluster.
 enum SettingsPages {
   typealias Row = FormRow<Settings>
 
   static let link = Link.cluster / "settings"
 
   private static let groups = [
-    ("Retention", retention), ("Limits", limits), ("Times", times), ("Protection", protection),
+    ("Retention", retention), ("Limits", limits), ("Timeouts", times), ("Security", protection),
   ]
   static let rows = groups.flatMap { $1.under($0) }
 
@@ -25,7 +25,7 @@ enum SettingsPages {
       return .section(title, aside: edit, table.html)
     }
     let author = HTML.author(of: Pause(author: stored.author, startTime: stored.updateTime))
-    let about: HTML = author.isEmpty ? "" : "The settings were last changed \(author)."
+    let about: HTML = author.isEmpty ? "" : "Settings were last changed \(author)."
     let changes = try await changes(visit)
     return Page(
       "Settings", refresh: 5, [ClusterPage.heading(about: about, visit)] + sections + [changes])
@@ -35,7 +35,9 @@ enum SettingsPages {
     let history: ListSettingsHistoryResponse? = try await visit.readIfServed(
       Methods.SettingsService.listSettingsHistory, ListSettingsHistoryRequest(pageSize: 21))
     guard let history, history.settings.count > 1 else { return "" }
-    var table = Table("settings-changes", ["When", .init("By", .minor), "Setting", "From", "To"])
+    var table = Table(
+      "settings-changes",
+      ["Time", .init("Changed by", .minor), "Setting", "Old value", "New value"])
     for (later, earlier) in zip(history.settings, history.settings.dropFirst()) {
       for (new, old) in rows.map({ ($0.field(later), $0.field(earlier)) })
       where new.initial != old.initial {
@@ -57,15 +59,15 @@ enum SettingsPages {
       field.opensGroup = field.group == visit.input["group"]
       return field
     }
-    var form = Form("Edit the settings", fields, visit, back: link)
+    var form = Form("Edit settings", fields, visit, back: link)
     form.about = """
-      Write spans as 90s or 7d, and sizes as 512MiB. An empty field goes back to its default. \
-      A shorter retention deletes what is beyond it.
+      Enter durations like 90s or 7d, and sizes like 512MiB. Clear a field to restore its \
+      default. Reducing a retention limit deletes the data beyond the new limit.
       """
     (form.version, form.command) = (stored.version, command(form.values))
     return form.submits("Save") { values in
       // An empty mask would mean every field.
-      guard !values.changed.isEmpty else { return .done("Nothing was changed.", at: link) }
+      guard !values.changed.isEmpty else { return .done("No changes to save.", at: link) }
       try await visit.perform(
         Methods.SettingsService.updateSettings,
         UpdateSettingsRequest(
@@ -80,7 +82,9 @@ enum SettingsPages {
       let isZero =
         (try? values.size(name)) == 0 || (try? values.duration(name)).map { $0.milliseconds } == 0
       guard isZero else { continue }
-      throw .field(name, .fieldInvalid, "zero would stand for the default: write more, or nothing")
+      throw .field(
+        name, .fieldInvalid,
+        "zero is not allowed: enter a larger value, or clear the field to use the default")
     }
     return settings
   }
@@ -97,7 +101,10 @@ enum SettingsPages {
   }
 
   private static func value(_ field: Field) -> HTML {
-    let unset = ["retention.cancelled.age": "as failed ones", "retention.keep_last": "usually 3"]
+    let unset = [
+      "retention.cancelled.age": "same as failed executions",
+      "retention.keep_last": "3 in most cases",
+    ]
     switch field.kind {
     case .checkbox: return field.initial.isEmpty ? "no" : "yes"
     case _ where field.initial.isEmpty: return .muted(.text(unset[field.name] ?? "not set"))
@@ -111,43 +118,52 @@ enum SettingsPages {
     rule("retention.completed", \.retention.orEmpty.completed, "completed executions"),
     rule("retention.failed", \.retention.orEmpty.failed, "failed executions"),
     rule("retention.cancelled", \.retention.orEmpty.cancelled, "cancelled executions"),
-    [.count("retention.keep_last", \.retention.orEmpty.keepLast, "", "Always keep a job's newest")],
+    [
+      .count(
+        "retention.keep_last", \.retention.orEmpty.keepLast, "",
+        "Min executions kept per job and outcome")
+    ],
     rule("event_retention", \.eventRetention, "events"),
     [.duration("audit_age", \.auditAge, "", "Keep audit events for")],
     [.duration("idempotency_age", \.idempotencyAge, "", "Keep idempotency keys for")],
   ].flatMap { $0 }
 
   private static let limits: [Row] = [
-    .size("payload_bytes", \.payloadBytes, "", "Largest payload"),
-    .size("result_bytes", \.resultBytes, "", "Largest result"),
-    .size("event_bytes", \.eventBytes, "", "Largest event"),
-    .size("log_bytes_per_attempt", \.logBytesPerAttempt, "", "Largest log of an attempt"),
-    .number("queue_depth", \.queueDepth, "", "Most executions in a queue"),
-    .number("jobs", \.jobs, "", "Most jobs"),
-    .number("schedules", \.schedules, "", "Most schedules"),
-    .number("consumers", \.consumers, "", "Most consumers"),
-    .number("sessions", \.sessions, "", "Most workers"),
-    .number("idempotency_keys", \.idempotencyKeys, "", "Most idempotency keys"),
-    .number("chain_depth", \.chainDepth, "", "Longest chain of events and executions"),
-    .number("chain_budget", \.chainBudget, "", "Most executions from one cause"),
-    .number("flow_depth", \.flowDepth, "", "Most levels of children"),
-    .number("flow_width", \.flowWidth, "", "Most children, steps or hosts of one parent"),
+    .size("payload_bytes", \.payloadBytes, "", "Max payload size"),
+    .size("result_bytes", \.resultBytes, "", "Max result size"),
+    .size("event_bytes", \.eventBytes, "", "Max event size"),
+    .size("log_bytes_per_attempt", \.logBytesPerAttempt, "", "Max log size per attempt"),
+    .number("queue_depth", \.queueDepth, "", "Max executions per queue"),
+    .number("jobs", \.jobs, "", "Max jobs"),
+    .number("schedules", \.schedules, "", "Max schedules"),
+    .number("consumers", \.consumers, "", "Max consumers"),
+    .number("sessions", \.sessions, "", "Max workers"),
+    .number("idempotency_keys", \.idempotencyKeys, "", "Max idempotency keys"),
+    .number("chain_depth", \.chainDepth, "", "Max length of an event chain"),
+    .number("chain_budget", \.chainBudget, "", "Max executions per event chain"),
+    .number("flow_depth", \.flowDepth, "", "Max flow depth"),
+    .number("flow_width", \.flowWidth, "", "Max children, steps or hosts per parent"),
   ]
 
   private static let times: [Row] = [
-    .duration("session_ttl", \.sessionTtl, "", "A silent worker is lost after"),
-    .duration("kill_grace", \.killGrace, "", "Between SIGTERM and SIGKILL"),
-    .duration("lateness", \.lateness, "", "New schedules miss a due time after"),
-    .duration("catch_up_window", \.catchUpWindow, "", "New schedules catch up as far back as"),
+    .duration("session_ttl", \.sessionTtl, "", "Worker heartbeat timeout"),
+    .duration("kill_grace", \.killGrace, "", "Grace period between SIGTERM and SIGKILL"),
+    .duration("lateness", \.lateness, "", "Default delay before a scheduled run is missed"),
+    .duration("catch_up_window", \.catchUpWindow, "", "Default catch-up window for schedules"),
   ]
 
   private static let protection: [Row] = [
-    .flag("confine_roles", \.confineRoles, "", "Keep narrowed roles to their events and queues"),
-    .flag("events_must_be_declared", \.eventsMustBeDeclared, "", "Refuse events without a type"),
-    .flag("no_default_masking", \.noDefaultMasking, "", "Leave tokens and passwords in logs"),
+    .flag(
+      "confine_roles", \.confineRoles, "", "Restrict scoped roles to their own events and queues"),
+    .flag(
+      "events_must_be_declared", \.eventsMustBeDeclared, "", "Reject events without a declared type"
+    ),
+    .flag(
+      "no_default_masking", \.noDefaultMasking, "",
+      "Disable default masking of tokens and passwords"),
     .lines(
-      "redaction_rules", \.redactionRules, "", "Also mask in all logs",
-      hint: "Regular expressions, one a line.", text: { $0 }, parse: { $0 }),
+      "redaction_rules", \.redactionRules, "", "Additional patterns to mask in all logs",
+      hint: "Enter one regular expression per line.", text: { $0 }, parse: { $0 }),
   ]
 
   private static func rule(_ path: String, _ rule: any Row.Path<Retention.Rule?>, _ noun: String)
@@ -155,8 +171,8 @@ enum SettingsPages {
   {
     [
       .duration("\(path).age", \.[rule: rule].age, "", "Keep \(noun) for"),
-      .number("\(path).count", \.[rule: rule].count, "", "Most \(noun)"),
-      .size("\(path).bytes", \.[rule: rule].bytes, "", "Most space for \(noun)"),
+      .number("\(path).count", \.[rule: rule].count, "", "Max number of \(noun)"),
+      .size("\(path).bytes", \.[rule: rule].bytes, "", "Max size of \(noun)"),
     ]
   }
 }

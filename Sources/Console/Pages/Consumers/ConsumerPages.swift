@@ -2,16 +2,18 @@ import Gateway
 import Messages
 import Units
 
-/// `/consumers`: who is behind, and why?
+/// `/consumers`: the consumers, their lag and their dead letters.
 enum ConsumerPages {
   private static let alerts = "dead_letters > 0 OR lost > 0"
   private static let maxOnOverview = 8
   private static let reasons = [
-    "HELD": "The cluster is held after a restore.", "JOB_MISSING": "Its job does not exist.",
-    "QUEUE_FULL": "The queue of its job is full.",
-    "DEAD_LETTERS_FULL": "It has no room for more dead letters. Requeue or discard some.",
-    "IN_FLIGHT_LIMIT": "It waits for acknowledgements.",
-    "WINDOW_FULL": "Too many events wait behind others that are not acknowledged.",
+    "HELD": "The cluster is on hold after a restore.",
+    "JOB_MISSING": "The consumer's job does not exist.",
+    "QUEUE_FULL": "The queue of the consumer's job is full.",
+    "DEAD_LETTERS_FULL":
+      "The consumer has reached its limit of dead letters. Redeliver or discard some of them.",
+    "IN_FLIGHT_LIMIT": "The consumer is waiting for acknowledgements.",
+    "WINDOW_FULL": "Too many events are waiting behind unacknowledged events.",
   ]
 
   static func list(_ visit: RequestContext) async throws -> Page {
@@ -23,7 +25,7 @@ enum ConsumerPages {
       "consumers",
       [
         "Consumer", "State", .init("Events", .wide), .init("Lag", .number),
-        .init("Oldest", .number),
+        .init("Oldest pending", .number),
         .init("In flight", .number), .init("Dead letters", .number), .init("Lost", .number),
         .actions,
       ])
@@ -42,7 +44,10 @@ enum ConsumerPages {
     return Consumer.listPage(
       "Consumers", tabs: EventsPage.tabs(.consumers), listing, table, next: list.nextPageToken,
       example: "lag > 1000",
-      ifEmpty: "None yet. A consumer gets each of its events until it acknowledges it.", visit)
+      ifEmpty: """
+        No consumers yet. A consumer receives each matching event until it acknowledges the \
+        event.
+        """, visit)
   }
 
   static func one(_ visit: RequestContext) async throws -> Page {
@@ -56,11 +61,11 @@ enum ConsumerPages {
     ]
     let statistics = HTML.facts([
       ("Lag", lag(consumer)),
-      ("Oldest", .duration(consumer.oldestPendingTime.map { visit.now - $0 })),
+      ("Oldest pending", .duration(consumer.oldestPendingTime.map { visit.now - $0 })),
       (consumer.job.isEmpty ? "Last event fetched" : "Last run enqueued", lastDelivery(consumer)),
       ("In flight", .text(consumer.inFlight.grouped)),
       ("Acknowledged", .text(consumer.acknowledged.grouped)),
-      ("Delivered again", .text(consumer.redeliveries.grouped)),
+      ("Redelivered", .text(consumer.redeliveries.grouped)),
       ("Coalesced", consumer.coalesced == 0 ? nil : .text(consumer.coalesced.grouped)),
       ("Dead letters", .text(consumer.deadLetters.grouped)),
     ])
@@ -78,7 +83,7 @@ enum ConsumerPages {
       ])
   }
 
-  /// Those with dead letters come first.
+  /// Returns the consumers with dead letters or lost events. Those with dead letters come first.
   static func withAlerts(_ visit: RequestContext) async throws -> [Consumer] {
     let list: ListConsumersResponse? = try await visit.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 200, filter: alerts))
@@ -86,10 +91,10 @@ enum ConsumerPages {
     return all.filter { $0.deadLetters > 0 } + all.filter { $0.deadLetters == 0 }
   }
 
-  /// Their section of the overview.
+  /// Returns the overview's section about these consumers.
   static func attention(_ withAlerts: [Consumer], _ visit: RequestContext) -> HTML {
     var table = Table(
-      "troubled", ["Consumer", .init("Why", .wide), .init("Lag", .number), .actions])
+      "troubled", ["Consumer", .init("Problem", .wide), .init("Lag", .number), .actions])
     for one in withAlerts.prefix(maxOnOverview) {
       let hasDead = one.deadLetters > 0
       table.add(
@@ -103,7 +108,7 @@ enum ConsumerPages {
     }
     return .section(
       "Consumers",
-      aside: .link("All with dead letters or losses", Link.consumers.with("filter", alerts)),
+      aside: .link("View all", Link.consumers.with("filter", alerts)),
       table.isEmpty ? "" : table.html)
   }
 
@@ -121,13 +126,14 @@ enum ConsumerPages {
           consumer: consumer.name),
         visit)
     } catch let problem as HTTPProblem where problem.failure.code == .permissionDenied {
-      // A role may cover the consumer's name, and not its events.
+      // A role may cover the consumer's name but not its events.
       return .section("Dead letters", .failure(problem.failure))
     }
     var table = Table(
       "dead-letters", changes: .held,
       [
-        "Event", .init("Key", .minor), .init("Why", .wide), .init("Deliveries", .number), "Since",
+        "Event", .init("Key", .minor), .init("Reason", .wide), .init("Deliveries", .number),
+        "Since",
         .actions,
       ])
     let passwords = try await visit.eventPasswords()
@@ -137,7 +143,8 @@ enum ConsumerPages {
         String(event.offset),
         [
           .link("\(event.name) #\(event.offset)", .event(event.id)), .excerpt(event.key, bytes: 40),
-          .line(.excerpt(letter.reason, bytes: 400), passwords.excerpt(of: event)),
+          .line(
+            .excerpt(DisplayName.reason(letter.reason), bytes: 400), passwords.excerpt(of: event)),
           .text(letter.deliveries.grouped), .time(letter.time),
           remedies(consumer, "offset = \(event.offset)", visit),
         ])
@@ -146,8 +153,8 @@ enum ConsumerPages {
       "Dead letters",
       aside: table.isEmpty ? "" : remedies(consumer, listing.filter, extent: " all", visit),
       HTML([
-        listing.box(example: #"Words of the reason, or payload.rack = "b4""#),
-        table.html(ifEmpty: listing.nothing("dead letter", otherwise: "There is none.")),
+        listing.box(example: #"Search by reason, or filter: payload.rack = "b4""#),
+        table.html(ifEmpty: listing.nothing("dead letter", otherwise: "No dead letters.")),
         listing.pager(list.nextPageToken),
       ]))
   }
@@ -157,9 +164,9 @@ enum ConsumerPages {
   )
     -> HTML
   {
-    let buttons = ["Requeue", "Discard"].map {
+    let buttons = [("Redeliver", "requeue"), ("Discard", "discard")].map { label, path in
       visit.over(name: consumer.name).button(
-        "\($0)\(extent)…", (consumer.link / $0.lowercased()).with("filter", filter))
+        "\(label)\(extent)…", (consumer.link / path).with("filter", filter))
     }
     return HTML(buttons, separator: " ")
   }
@@ -170,23 +177,29 @@ enum ConsumerPages {
     let first = HTML.duration(backoff.delay ?? .seconds(1))
     let waits = HTML.line(
       backoff.backoff == .fixed
-        ? first : "\(first), doubled up to \(HTML.duration(backoff.maxDelay ?? .minutes(5)))",
-      backoff.jitterPercent == 0 ? nil : "±\(backoff.jitterPercent) %")
+        ? first : "\(first), increasing up to \(HTML.duration(backoff.maxDelay ?? .minutes(5)))",
+      backoff.jitterPercent == 0 ? nil : "±\(backoff.jitterPercent)%")
     let order = HTML.line(
       Consumer.orders.first { $0.key == consumer.mode }.map { .text($0.value) },
-      consumer.coalesce ? "only the newest waiting event of a key" : nil)
+      consumer.coalesce ? "only the latest pending event for each key" : nil)
     let (done, delivered) = (consumer.acknowledgedOffset, consumer.deliveredOffset)
     let position: HTML =
-      "done up to offset \(done)\(if: delivered > done, ", delivered up to \(delivered)")"
+      """
+      acknowledged up to offset \(done)\(if: delivered > done, ", delivered up to \(delivered)")
+      """
     return .facts([
-      ("Events", .selection(consumer.filter)), ("Order", order),
+      ("Events", .selection(consumer.filter)), ("Ordering", order),
       ("Job", .link(consumer.job, .job(consumer.job))), ("Position", position),
-      ("Oldest kept until", .time(consumer.cutTime)),
-      ("Most in flight", limit(consumer.maxInFlight)),
-      ("Most deliveries", limit(consumer.maxDeliveries)),
-      ("Acknowledge within", consumer.job.isEmpty ? .duration(consumer.acknowledgeTimeout) : nil),
-      ("After a rejection", waits), ("Returns of a chain", limit(consumer.reenter)),
-      ("Lagging after", .duration(consumer.laggingAfter)), ("Labels", .labels(consumer.labels)),
+      ("Oldest pending event expires", .time(consumer.cutTime)),
+      ("Max events in flight", limit(consumer.maxInFlight)),
+      ("Max delivery attempts", limit(consumer.maxDeliveries)),
+      (
+        "Acknowledgement timeout",
+        consumer.job.isEmpty ? .duration(consumer.acknowledgeTimeout) : nil
+      ),
+      ("Retry delay", waits), ("Max re-entries", limit(consumer.reenter)),
+      ("Lag alert threshold", .duration(consumer.laggingAfter)),
+      ("Labels", .labels(consumer.labels)),
       ("Created", .author(of: Pause(author: consumer.creator, startTime: consumer.createTime))),
     ])
   }
@@ -205,12 +218,12 @@ enum ConsumerPages {
     guard consumer.lagging else { return "" }
     let age = HTML.duration(consumer.oldestPendingTime.map { visit.now - $0 })
     return .callout(
-      .warning, "\(badge(consumer)) Its oldest event has not been handled for \(age).",
+      .warning, "\(badge(consumer)) The oldest pending event has been waiting for \(age).",
       actions: skipButton(consumer.name, visit))
   }
 
   static func skipButton(_ name: String, _ visit: RequestContext) -> HTML {
-    visit.over(name: name).button("Skip to the end…", .consumer(name) / "skip")
+    visit.over(name: name).button("Skip to latest…", .consumer(name) / "skip")
   }
 
   /// Earlier releases did not record the time, so a missing time does not always mean "never".
@@ -221,7 +234,11 @@ enum ConsumerPages {
 
   private static func losses(_ consumer: Consumer) -> HTML {
     consumer.lost == 0
-      ? "" : "Retention has removed \(consumer.lost.of("event")) that it had not acknowledged."
+      ? ""
+      : """
+      \(consumer.lost.of("event")) expired before the consumer acknowledged \
+      \(consumer.lost == 1 ? "it" : "them" as String).
+      """
   }
 
   private static func badge(_ consumer: Consumer) -> HTML {

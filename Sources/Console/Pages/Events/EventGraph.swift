@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Who publishes which events, and which jobs these start.
+/// A graph of the publishers of events and the jobs that those events trigger.
 struct EventGraph {
   enum Kind: String { case job, hook, module, event, pattern }
 
@@ -29,7 +29,7 @@ struct EventGraph {
 
   private(set) var edges: [Edge] = []
   private(set) var jobs: [String: JobSummary] = [:]
-  /// What the graph leaves out, in sentences.
+  /// Warnings about the parts that the graph omits.
   private(set) var omissions: Set<String> = []
 
   var nodes: [Node] { EventGraph.nodes(of: edges) }
@@ -46,8 +46,10 @@ struct EventGraph {
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: EventGraph.maxRecords))
     if !modules.nextPageToken.isEmpty || consumers?.nextPageToken.isEmpty == false {
       omissions.insert(
-        "Only the newest \(modules.modules.count.of("module")) and "
-          + "\((consumers?.consumers.count ?? 0).of("consumer")) were read.")
+        """
+        The graph includes only the newest \(modules.modules.count.of("module")) and \
+        \((consumers?.consumers.count ?? 0).of("consumer")).
+        """)
     }
     let consumed = (consumers?.consumers ?? []).flatMap(EventGraph.edges)
     let declared = modules.modules.flatMap(EventGraph.edges) + consumed
@@ -102,13 +104,18 @@ struct EventGraph {
 
   private mutating func add(_ edge: Edge) {
     if edges.count == EventGraph.maxEdges {
-      omissions.insert("At most \(EventGraph.maxEdges) arrows are drawn. Choose a module above.")
+      omissions.insert(
+        """
+        The graph is limited to \(EventGraph.maxEdges) arrows. Choose a module above to see the \
+        rest.
+        """)
     } else if !edges.contains(edge) {
       edges.append(edge)
     }
   }
 
-  /// Adds who publishes what a module listens to, and who listens to what it publishes.
+  /// Adds the publishers of the events that a module listens to, and the listeners of the events
+  /// that it publishes.
   private mutating func addNeighbors(from all: [Edge]) {
     let (heard, published) = (
       edges.map(\.from).filter(\.isEvent), edges.map(\.to).filter(\.isEvent)
@@ -125,7 +132,7 @@ struct EventGraph {
   private mutating func summarize(_ nodes: [Node], _ visit: RequestContext) async throws {
     let terms = nodes.filter { $0.kind == .job && jobs[$0.name] == nil }
       .map { FilterText.term("name", $0.name) }
-    // So many of the longest names fit into a filter.
+    // This many names of the maximum length fit in one filter.
     let batch = 28
     for start in stride(from: 0, to: terms.count, by: batch) {
       let list: SummarizeJobsResponse? = try await visit.readIfServed(
@@ -134,13 +141,13 @@ struct EventGraph {
           pageSize: UInt32(batch), filter: terms[start...].prefix(batch).joined(separator: " OR ")))
       for job in list?.jobs ?? [] { jobs[job.name] = job }
       if list?.note?.stoppedEarly == true {
-        omissions.insert("There are too many jobs to show the state of each.")
+        omissions.insert("There are too many jobs to show the state of every job.")
       }
     }
   }
 
-  /// A manifest says only that its module publishes an event. The chains of the listeners' last runs
-  /// show which job does, and that job then stands for the module.
+  /// Finds the job that publishes each event. A manifest names only the module, so the job is taken
+  /// from the traces of the listeners' latest runs, and then replaces the module in the graph.
   private mutating func addPublishers(_ visit: RequestContext) async throws {
     let all = nodes
     var (seen, traces) = (Set<String>(), 0)
@@ -150,7 +157,7 @@ struct EventGraph {
       }
       guard traces < EventGraph.maxTraces else {
         omissions.insert(
-          "Only \(traces) runs were read, so some events lack the job that publishes.")
+          "Only \(traces) runs were examined, so the publishing job is missing for some events.")
         return
       }
       traces += 1
@@ -169,7 +176,7 @@ struct EventGraph {
     }
   }
 
-  /// Without a module's arrow where one of its jobs or hooks has the same.
+  /// The edges to draw. A module's edge is omitted if one of its jobs or hooks has the same edge.
   var shownEdges: [Edge] {
     edges.filter { edge in
       edge.from.kind != .module
@@ -177,7 +184,7 @@ struct EventGraph {
     }
   }
 
-  /// Of a job or a hook.
+  /// Returns the module of a job or a hook.
   func module(of node: Node) -> String {
     switch node.kind {
     case .job: jobs[node.name]?.module ?? ""

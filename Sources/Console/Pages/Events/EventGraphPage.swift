@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/events/-/graph`: which events start which jobs, as pictures and as a table.
+/// `/events/-/graph`: which events trigger which jobs, as diagrams and as a table.
 struct EventGraphPage {
   private typealias Node = EventGraph.Node
 
@@ -12,14 +12,15 @@ struct EventGraphPage {
     let page = EventGraphPage(graph: try await EventGraph(visit), visit: visit)
     let parts = GraphLayout.parts(of: page.graph.shownEdges)
     let nothing: HTML = """
-      <p class="empty">No event starts a job\(if: !visit.module.isEmpty, " of \(visit.module)"). A \
-      \(HTML.link("module", .modules))'s listener or a \(HTML.link("consumer", .consumers)) with a job \
-      would be drawn here.</p>
+      <p class="empty">No event triggers a \
+      job\(if: !visit.module.isEmpty, " in \(visit.module)"). The listeners of \
+      \(HTML.link("modules", .modules)) and \(HTML.link("consumers", .consumers)) that run a \
+      job appear here.</p>
       """
     return Page(
-      "What starts what", refresh: Page.slowRefresh,
+      "Event graph", refresh: Page.slowRefresh,
       [
-        .heading("What starts what"), EventsPage.tabs(.eventGraph),
+        .heading("Event graph"), EventsPage.tabs(.eventGraph),
         .warnings(page.graph.omissions.sorted()), parts.isEmpty ? nothing : page.html(parts),
       ])
   }
@@ -28,19 +29,16 @@ struct EventGraphPage {
     let edges = parts.flatMap(\.edges)
     let starts = edges.filter { $0.to.kind == .job }
     return """
-      <p class="about">\(Set(starts.map(\.to)).count.of("job")) started by \
-      \(Set(starts.map(\.from)).count.of("event")). \
-      Which job publishes an event is taken from recent runs.\
-      \(if: edges.contains { !$0.condition.isEmpty }, " A dashed arrow has a condition.")\
-      \(if: parts.contains { !$0.closingEdges.isEmpty }, " An arrow that leads back closes a cycle.")</p>\
-      \(HTML.fold("The same as a table", table(parts)))\(parts.map(picture))
+      <p class="about">\(Set(starts.map(\.to)).count.of("job")) triggered by \
+      \(Set(starts.map(\.from)).count.of("event")). Publishers are inferred from recent \
+      runs.\(if: edges.contains { !$0.condition.isEmpty }, " A dashed arrow has a condition.")\(if: parts.contains { !$0.closingEdges.isEmpty }, " An arrow that points back closes a cycle.")</p>\(HTML.fold("View as table", table(parts)))\(parts.map(picture))
       """
   }
 
   private func picture(_ part: GraphLayout) -> HTML {
     let name = part.nodes.first(where: \.isEvent)?.name ?? ""
     return GraphPicture.frame(
-      "Around \(name)", key: name, part.nodes.map { part[$0] },
+      "Graph for \(name)", key: name, part.nodes.map { part[$0] },
       arrows: part.edges.map { arrow($0, in: part) },
       boxes: part.nodes.map { box($0, at: part[$0]) })
   }
@@ -58,8 +56,8 @@ struct EventGraphPage {
   private func box(_ node: Node, at cell: GraphLayout.Cell) -> HTML {
     let state = state(of: node)
     let module = node.kind == .job ? graph.module(of: node) : ""
-    let kind = node.kind == .pattern ? "any such event" : node.kind.rawValue
-    let about = (state.isEmpty ? "" : state + " ") + kind + (module.isEmpty ? "" : " of " + module)
+    let kind = node.kind == .pattern ? "event pattern" : node.kind.rawValue
+    let about = (state.isEmpty ? "" : state + " ") + kind + (module.isEmpty ? "" : " in " + module)
     return """
       <a href="\(link(node))" class="\(node.isEvent ? "signal" : "actor")" data-state="\(state)" \
       \(GraphPicture.position(cell))>\
@@ -82,14 +80,15 @@ struct EventGraphPage {
   }
 
   private func table(_ parts: [GraphLayout]) -> HTML {
-    var table = Table("starts", ["Event", .init("Comes from", .named), .init("Starts", .named)])
+    var table = Table(
+      "starts", ["Event", .init("Published by", .named), .init("Triggers", .named)])
     for part in parts {
       func item(_ node: Node, _ edge: EventGraph.Edge) -> HTML {
         let kind = node.kind == .job ? "" : node.kind.rawValue + " "
         let consumer = HTML.link(edge.consumer, .consumer(edge.consumer))
         let line = HTML.line(
           "\(kind)\(HTML.link(node.name, link(node)))", .text(state(of: node)),
-          consumer.isEmpty ? nil : "through \(consumer)",
+          consumer.isEmpty ? nil : "via \(consumer)",
           edge.condition.isEmpty ? nil : "if <code>\(HTML.excerpt(edge.condition))</code>",
           part.closingEdges.contains(edge) ? "closes a cycle" : nil)
         return "<div>\(line)</div>"
@@ -99,7 +98,7 @@ struct EventGraphPage {
         let targets = HTML(part.edges.filter { $0.from == event }.map { item($0.to, $0) })
         table.add(
           event.name,
-          [.link(event.name, link(event)), sources, targets.isEmpty ? .muted("no job") : targets])
+          [.link(event.name, link(event)), sources, targets.isEmpty ? .muted("no jobs") : targets])
       }
     }
     return table.html

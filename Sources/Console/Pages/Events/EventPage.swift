@@ -2,7 +2,7 @@ import HummingbirdCore
 import Messages
 import Units
 
-/// `/events/ID`: what caused it, and what followed.
+/// `/events/ID`: one event, with its causes and effects.
 enum EventPage {
   static func render(_ visit: RequestContext) async throws -> Page {
     let event = try await find(visit)
@@ -20,7 +20,7 @@ enum EventPage {
           about: .line(.exactTime(event.time), isWaiting ? nil : "offset \(event.offset.grouped)")),
         isWaiting
           ? delay
-          : .section("Caused by, and what followed", try await Trace.html(of: event.id, visit)),
+          : .section("Causes and effects", try await Trace.html(of: event.id, visit)),
         .section("Payload", payload.html(download: .event(event.id) / "payload")),
         .section(
           "Details",
@@ -41,12 +41,12 @@ enum EventPage {
 
   static func publish(_ visit: RequestContext) async throws -> Form {
     let fields = [
-      Field("name", "Name", hint: "Such as vm.created.").required, Field("key", "Key"),
-      Field("payload", "Payload", .lines(6), hint: "JSON, or nothing."),
-      Field("not_before_time", "Not before", .moment, hint: "Empty is at once."),
+      Field("name", "Name", hint: "For example, vm.created.").required, Field("key", "Key"),
+      Field("payload", "Payload", .lines(6), hint: "Optional JSON."),
+      Field("not_before_time", "Delay until", .moment, hint: "Leave empty to publish immediately."),
     ]
-    var form = Form("Publish an event", fields, visit, back: .events)
-    form.about = "Each listener for its name gets an execution."
+    var form = Form("Publish event", fields, visit, back: .events)
+    form.about = "Each listener for this event starts an execution."
     form.command = CLICommand("event publish", form["name"]).option("key", form["key"])
       .option("payload", form.values.text("payload")).option(
         "not-before", form.values.stamp("not_before_time"))
@@ -58,19 +58,21 @@ enum EventPage {
         Methods.EventService.publishEvents, PublishEventsRequest(events: [draft]))
       let item = answer.items.first
       return .done(
-        item?.offset == 0 ? "It waits for its time." : "Published.", at: .event(item?.id ?? ""))
+        item?.offset == 0 ? "The event will be published at the chosen time." : "Published.",
+        at: .event(item?.id ?? ""))
     }
   }
 
   static func cancel(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Cancel the delayed event", [], visit, back: .event(visit.name))
-    form.about = "\(HTML.id(visit.name, .event(visit.name))) is removed, and never published."
+    var form = Form("Cancel delayed event", [], visit, back: .event(visit.name))
+    form.about =
+      "Event \(HTML.id(visit.name, .event(visit.name))) is deleted and will not be published."
     form.destroys = true
     form.command = CLICommand("event cancel", visit.name)
-    return form.submits("Cancel it") { _ in
+    return form.submits("Cancel event") { _ in
       try await visit.perform(
         Methods.EventService.cancelEvent, CancelEventRequest(event: visit.name))
-      return .done("The event is cancelled.", at: .delayedEvents)
+      return .done("Event cancelled.", at: .delayedEvents)
     }
   }
 

@@ -1,19 +1,20 @@
 import Messages
 import Units
 
-/// What the address of the list of events asks for.
+/// The query in the URL of the events list.
 struct EventQuery {
   private static let fields = [
     "name", "source", "key", "system", "time", "headers", "labels", "offset", "payload",
     "createdAt",
   ]
   private static let maxRounds = 8
-  /// The node reads so many events at a time anyway.
+  /// The search for an offset stops at this precision, because the node reads this many events at a
+  /// time anyway.
   private static let seekPrecision: UInt64 = 1_000
 
   private let input: Parameters
   private let job: String
-  /// The typed text as a filter.
+  /// The typed text, converted to a filter.
   let typed: String
   let time: TimeWindow
 
@@ -25,7 +26,7 @@ struct EventQuery {
       search.isFilter
       ? search.filter(offset: bar.offset)
       : FilterText.words(search.words, in: ["name", "source", "key"])
-    // The runtime's events about a job have its name as their key.
+    // System events about a job have the job's name as their key.
     let (source, key) = (
       FilterText.term("source", bar.jobName), FilterText.term("key", bar.jobName)
     )
@@ -37,17 +38,17 @@ struct EventQuery {
   var isDelayed: Bool { input["delayed"] == "true" }
   var isOldestFirst: Bool { input["order"] == "time" }
 
-  /// Whoever names events wants them, also if they are the runtime's.
+  /// Whether system events are listed. A search by name includes them automatically.
   var includesSystem: Bool { input["system"] == "true" || !name.isEmpty && !name.hasPrefix("*") }
 
-  /// In the terms that subscriptions and replays know, which have no module.
+  /// The query as a filter for subscriptions and replays, which cannot select by module.
   var selection: EventFilter {
     EventFilter(
       names: name.isEmpty ? [] : [name], source: input["source"].trimmed, key: input["key"].trimmed,
       predicate: FilterText.all([job, typed]), includeSystem: includesSystem)
   }
 
-  /// Those of the controls.
+  /// The filter terms from the page's controls.
   var terms: [String] {
     [
       FilterText.term("source", selection.source), FilterText.term("key", selection.key), job,
@@ -55,8 +56,9 @@ struct EventQuery {
     ] + time.terms("time")
   }
 
-  /// Offsets around the chosen times, as filter terms: the node seeks by offset, but not by time. Later
-  /// pages get them from their address, since a page token belongs to its filter.
+  /// Returns filter terms for the offsets around the chosen times, because the node can seek by
+  /// offset but not by time. Later pages take them from the URL, because a page token is valid only
+  /// with the same filter.
   func offsets(_ visit: RequestContext) async throws -> String {
     guard input["page"].isEmpty else { return input["page.offsets"] }
     guard !isDelayed, time.problem == nil else { return "" }
@@ -83,7 +85,7 @@ struct EventQuery {
     while before + EventQuery.seekPrecision < after {
       let middle = before + (after - before) / 2
       let list = try await first(from: middle)
-      // A narrowed role may see nothing nearby. The bounds so far still hold.
+      // A scoped role may see no events near this offset. The current bounds are still valid.
       if list.events.isEmpty, !list.nextPageToken.isEmpty { break }
       if let found = list.events.first?.time, found < time {
         before = middle
@@ -94,7 +96,8 @@ struct EventQuery {
     return (before, after)
   }
 
-  /// Most events are the runtime's, so one call may find few others. It goes on for a moment.
+  /// Reads one page of events. Most events are system events, so a single call may find few others;
+  /// the search then continues for a short time.
   func read(_ listing: inout Listing, _ visit: RequestContext) async throws -> ListEventsResponse {
     var list = ListEventsResponse(nextPageToken: listing.pageToken)
     let deadline = Instant.now + .milliseconds(150)
@@ -110,7 +113,7 @@ struct EventQuery {
       list.events = earlier.events + list.events
       if let note = earlier.note {
         list.note?.scanned += note.scanned
-        // The stream goes on from where the first call began.
+        // The live stream must continue from the offset at which the first call began.
         list.lastOffset = earlier.lastOffset
       }
       guard list.note?.stoppedEarly == true, Instant.now < deadline else { break }

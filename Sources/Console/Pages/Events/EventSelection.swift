@@ -14,26 +14,26 @@ extension FormRow where Record: EventSelection {
     [
       list(
         "filter.names", \.filter.orEmpty.names, "events", "Events",
-        hint: "Names or patterns, such as vm.*, host.down. Empty is all."),
+        hint: "Event names or patterns, such as vm.*, host.down. Default: all events."),
       text(
         "filter.predicate", \.filter.orEmpty.predicate, "filter", "Filter",
-        hint: "Such as payload.size > 10."),
+        hint: "For example, payload.size > 10."),
     ]
   }
 
   static var origin: [FormRow] {
     [
-      text("filter.source", \.filter.orEmpty.source, "source", "Only from the source"),
-      text("filter.key", \.filter.orEmpty.key, "key", "Only with the key"),
+      text("filter.source", \.filter.orEmpty.source, "source", "Source"),
+      text("filter.key", \.filter.orEmpty.key, "key", "Key"),
       flag(
         "filter.include_system", \.filter.orEmpty.includeSystem, "system",
-        "Also the runtime's own events"),
+        "Include system events"),
     ]
   }
 }
 
 extension HTML {
-  /// Its names, each a link to the events that it selects, and its conditions.
+  /// Renders an event filter: its names, each linked to the matching events, and its conditions.
   static func selection(_ filter: EventFilter?) -> HTML {
     let filter = filter.orEmpty
     let all = Link.events.with("source", filter.source).with("key", filter.key)
@@ -46,8 +46,7 @@ extension HTML {
       filter.predicate,
     ])
     return """
-      \(names)\(if: more > 0, " and \(more) more")\(if: filter.includeSystem, ", also the runtime's own")\
-      \(if: !condition.isEmpty, " where <code>\(excerpt(condition, bytes: 400))</code>")
+      \(names)\(if: more > 0, " and \(more) more")\(if: filter.includeSystem, ", including system events")\(if: !condition.isEmpty, " where <code>\(excerpt(condition, bytes: 400))</code>")
       """
   }
 }

@@ -4,36 +4,42 @@ import Units
 extension EventType: EditableResource {
   static let noun = "event type"
   static let home = Link.eventTypes
-  static let nameHint = "An event's name, or a pattern such as vm.* or vm.**."
+  static let nameHint = "An event name, or a pattern such as vm.* or vm.**."
 
   var deletion: HTML {
     """
-    Its schema and its retention stop applying. Its \(count.of("stored event")) may then be removed \
-    sooner or later than before.
+    The type's schema and retention rules no longer apply. Its \(count.of("stored event")) may \
+    then expire earlier or later than before.
     """
   }
 
-  var editing: HTML { "A schema applies to new events; a retention also to those that are stored." }
+  var editing: HTML {
+    "The schema applies only to new events. Retention rules also apply to stored events."
+  }
 
   static func rows(for stored: EventType?) -> [FormRow<EventType>] {
     let general: [FormRow<EventType>] = [
       .text("description", \.description, "description", "Description", .lines(2)),
-      .text("owner", \.owner, "owner", "Owner", hint: "Whom to ask about it."),
+      .text(
+        "owner", \.owner, "owner", "Owner",
+        hint: "The person or team to contact about these events."),
       .json(
-        "schema", \.schema, "schema", "Schema of the payload", 8,
-        hint: "JSON Schema. An event that does not satisfy it is refused."),
-      .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+        "schema", \.schema, "schema", "Payload schema", 8,
+        hint: "A JSON Schema. Events that do not match it are rejected."),
+      .labels("labels", \.labels, "label", "Labels", hint: "Enter one KEY=VALUE per line."),
     ]
     let retention: [FormRow<EventType>] = [
       .duration(
-        "retention.age", \.retention.orEmpty.age, "keep", "Keep events for", hint: "Such as 7d."),
-      .number("retention.count", \.retention.orEmpty.count, "keep-count", "Most events"),
-      .number("retention.bytes", \.retention.orEmpty.bytes, "keep-size", "Most bytes"),
+        "retention.age", \.retention.orEmpty.age, "keep", "Keep events for",
+        hint: "For example, 7d."),
+      .number("retention.count", \.retention.orEmpty.count, "keep-count", "Max number of events"),
+      .number("retention.bytes", \.retention.orEmpty.bytes, "keep-size", "Max size in bytes"),
       .flag(
-        "consumers_win", \.consumersWin, "consumers-win", "Keep events while a consumer needs them"),
+        "consumers_win", \.consumersWin, "consumers-win",
+        "Keep events until all consumers have processed them"),
       .number(
-        "hard_cap_bytes", \.hardCapBytes, "hard-cap", "Hard cap in bytes",
-        hint: "If consumers keep this much, publishing is refused."),
+        "hard_cap_bytes", \.hardCapBytes, "hard-cap", "Hard limit in bytes",
+        hint: "If this much data is kept for consumers, new events are rejected."),
     ]
     return general + retention.under("Retention")
   }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/event-types`: which events are there, who emits them, and who listens?
+/// `/event-types`: the event types, with their publishers and listeners.
 enum EventTypePages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
@@ -12,8 +12,8 @@ enum EventTypePages {
     var table = Table(
       "types",
       [
-        "Type", .init("Owner", .minor), .init("About", .wide), .init("Stored", .number),
-        .init("Emitters", .number), .init("Listeners", .number), .init("Consumers", .number),
+        "Type", .init("Owner", .minor), .init("Description", .wide), .init("Stored", .number),
+        .init("Publishers", .number), .init("Listeners", .number), .init("Consumers", .number),
       ])
     let types = listing.sorted(list.eventTypes, more: list.nextPageToken, by: \.name)
     for type in types.filter({ !$0.isBuiltIn }) + types.filter(\.isBuiltIn) {
@@ -28,7 +28,8 @@ enum EventTypePages {
     }
     return EventType.listPage(
       "Event types", tabs: EventsPage.tabs(.eventTypes), listing, table, next: list.nextPageToken,
-      example: "system = false", ifEmpty: "There is none that you may see.", visit)
+      example: "system = false", ifEmpty: "There are no event types that your role can view.", visit
+    )
   }
 
   static func one(_ visit: RequestContext) async throws -> Page {
@@ -40,7 +41,7 @@ enum EventTypePages {
     }
     let emitters = links(type.emitters) { .module(String($0.prefix { $0 != "/" })) }
     let users = HTML.facts([
-      ("Emitters", type.system ? "the runtime" : emitters),
+      ("Publishers", type.system ? "Carillon" : emitters),
       ("Listeners", links(type.listeners, Link.job)),
       ("Consumers", links(type.consumers, Link.consumer)),
     ])
@@ -48,20 +49,23 @@ enum EventTypePages {
       .link(type.count.of("event"), events(type)), .text(ByteCount(type.bytes).description))
     let retention = HTML.line(
       type.retention?.words.map(HTML.text)
-        ?? .muted("as a wider type or the cluster's settings say"),
-      type.consumersWin ? "longer while a consumer needs them" : nil)
+        ?? .muted("inherited from a broader type or the cluster settings"),
+      type.consumersWin ? "extended until all consumers have processed them" : nil)
     let details = HTML.facts([
       ("Owner", owner(type)), ("Declared by", visit.link(module: type.module)),
-      ("Stored", type.isBuiltIn ? .link("not counted", events(type)) : stored), ("Kept", retention),
-      ("Hard cap", type.hardCapBytes == 0 ? nil : .text(ByteCount(type.hardCapBytes).description)),
-      ("Labels", .labels(type.labels)), ("Changed", .time(type.updateTime)),
+      ("Stored", type.isBuiltIn ? .link("view events", events(type)) : stored),
+      ("Retention", retention),
+      (
+        "Hard limit", type.hardCapBytes == 0 ? nil : .text(ByteCount(type.hardCapBytes).description)
+      ),
+      ("Labels", .labels(type.labels)), ("Updated", .time(type.updateTime)),
     ])
     let publish = visit.over(name: type.name).button(
       "Publish…", (.events / "-" / "publish").with("name", type.name), for: .publisher)
     let actions =
       (type.system || type.name.contains("*") ? [] : [publish]) + type.editButtons(visit)
     let declare = visit.overCluster.button(
-      "Give it a retention…", (.eventTypes / "-" / "new").with("name", type.name))
+      "Set retention…", (.eventTypes / "-" / "new").with("name", type.name))
     return Page(
       "Event type \(type.name)", refresh: 2,
       [
@@ -70,15 +74,16 @@ enum EventTypePages {
           about: .excerpt(type.description, bytes: 4_000),
           actions: type.isBuiltIn ? [declare] : actions),
         .warnings(type.warnings),
-        .columns(.section("Who emits and who listens", users), .section("Details", details)),
+        .columns(.section("Publishers and subscribers", users), .section("Details", details)),
         .section(
-          "Schema of the payload",
-          type.schema.isEmpty ? #"<p class="empty">It has none.</p>"# : Payload(type.schema).html()),
+          "Payload schema",
+          type.schema.isEmpty
+            ? #"<p class="empty">This type has no schema.</p>"# : Payload(type.schema).html()),
       ])
   }
 
   private static func owner(_ type: EventType) -> HTML {
-    type.isBuiltIn ? .muted("the runtime") : .excerpt(type.owner, bytes: 60)
+    type.isBuiltIn ? .muted("Carillon") : .excerpt(type.owner, bytes: 60)
   }
 
   private static func events(_ type: EventType) -> Link {
@@ -87,6 +92,6 @@ enum EventTypePages {
 }
 
 extension EventType {
-  /// One of the runtime's events, for which nobody has created a type.
+  /// Whether this is a system event for which no type has been created.
   fileprivate var isBuiltIn: Bool { id.isEmpty }
 }

@@ -3,11 +3,11 @@ import HummingbirdCore
 import Messages
 import Units
 
-/// `/events`: the newest events, and those that come.
+/// `/events`: the latest events, updated live.
 enum EventsPage {
-  /// Of a burst, the newest so many are sent.
+  /// The maximum number of events that are sent from one burst. The newest are kept.
   private static let maxAtOnce = 50
-  /// A stream looks up what so many chains have started, each time that it sends.
+  /// The maximum number of chains for which a stream looks up the triggered jobs in one update.
   private static let maxLiveChains = 8
 
   private static func table(_ changes: Table.Changes) -> Table {
@@ -16,7 +16,7 @@ enum EventsPage {
       [
         Table.Column("Time", .plain).sorted(by: "time", descendingFirst: true), "Event",
         .init("Source", .minor), .init("Key", .minor), .init("Payload", .wide),
-        .init("Started", .named),
+        .init("Triggered", .named),
       ])
   }
 
@@ -47,7 +47,7 @@ enum EventsPage {
     let isNewest =
       listing.pageToken.isEmpty && !listing.isRefused && !query.isOldestFirst
       && query.time.end == nil && query.time.start ?? .epoch <= visit.now
-    // A subscription cannot select a module, so that list is fetched again.
+    // A subscription cannot filter by module, so such a list is refreshed by polling.
     let isLive = isNewest && query.module.isEmpty
     var table = table(isLive ? .streamed : .shown)
     table.order = (query.isOldestFirst ? "time" : "time desc", visit.here.firstPage)
@@ -56,11 +56,11 @@ enum EventsPage {
     let follow = Link(segments: ["events", "-", "follow"], query: visit.here.query)
     let stream: HTML =
       isLive ? #" data-follow="\#(follow)" data-position="\#(list.lastOffset)""# : ""
-    let own = HTML.link("Show the runtime's own too", visit.here.firstPage.with("system", "true"))
+    let own = HTML.link("Include system events", visit.here.firstPage.with("system", "true"))
     let nothing: HTML =
       listing.isRefused
       ? listing.nothing("event", otherwise: "")
-      : "No such event so far. \(if: !query.includesSystem && query.module.isEmpty, own)"
+      : "No matching events yet. \(if: !query.includesSystem && query.module.isEmpty, own)"
     return Page(
       "Events", refresh: isNewest && !isLive ? Page.slowRefresh : 0,
       top + [
@@ -86,11 +86,11 @@ enum EventsPage {
       ])
   }
 
-  /// Links between the pages that the navigation has under Events.
+  /// Returns the tabs of the Events section.
   static func tabs(_ current: Link, delayed: UInt64 = 0) -> HTML {
     let all: [(HTML, Link)] = [
       ("Published", .events), ("Delayed\(if: delayed > 0, " \(delayed.grouped)")", .delayedEvents),
-      ("Types", .eventTypes), ("Consumers", .consumers), ("What starts what", .eventGraph),
+      ("Types", .eventTypes), ("Consumers", .consumers), ("Graph", .eventGraph),
     ]
     return .tabs("Events", all.map { ($0, $1, $1 == current) })
   }
@@ -103,7 +103,8 @@ enum EventsPage {
     var table = Table(
       "delayed",
       [
-        "Due", "Event", .init("Source", .minor), .init("Key", .minor), .init("Payload", .wide),
+        "Delayed until", "Event", .init("Source", .minor), .init("Key", .minor),
+        .init("Payload", .wide),
         .actions,
       ])
     for event in events {
@@ -116,7 +117,7 @@ enum EventsPage {
           visit.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"),
         ])
     }
-    return table.html(ifEmpty: "No such event waits for its time.")
+    return table.html(ifEmpty: "No matching delayed events.")
   }
 
   static func follow(_ visit: RequestContext) async throws -> Response {
@@ -136,7 +137,7 @@ enum EventsPage {
       for event in events { rows += table.row(event.id, cells(event, passwords, started)) }
       if items.count > maxAtOnce {
         let remark = HTML.muted(
-          "about \((items.count - maxAtOnce).grouped) more came too fast to show")
+          "about \((items.count - maxAtOnce).grouped) more events arrived too quickly to show")
         rows += table.row("", ["", "", "", "", remark, ""])
       }
       return [LiveStream.Piece(markup: rows, position: position)]
@@ -167,11 +168,12 @@ enum EventsPage {
       ? bar.text("module", "Module", example: "Any module")
       : bar.choice("module", "Module", [("", "Any module")] + names.map { ($0, $0) })
     let system: HTML = """
-      <label><input type="checkbox" name="system" value="true"\
-      \(if: visit.input["system"] == "true", " checked")> Also the runtime's own</label>
+      <label><input type="checkbox" name="system" \
+      value="true"\(if: visit.input["system"] == "true", " checked")> Include system \
+      events</label>
       """
     return bar.html(
-      .events, listing, example: "Words of a name, source or key, or payload.size > 10",
+      .events, listing, example: "Search by name, source or key, or filter: payload.size > 10",
       kept: ["delayed", "order"],
       [
         bar.job, query.time.html, #"<hr aria-hidden="true">"#,

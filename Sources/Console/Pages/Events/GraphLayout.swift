@@ -1,4 +1,5 @@
-/// Puts a connected graph on a grid. Arrows lead to the right, except those that close a cycle.
+/// Lays out a connected graph on a grid. Arrows point to the right, except those that close a
+/// cycle.
 struct GraphLayout {
   typealias Node = EventGraph.Node
   typealias Edge = EventGraph.Edge
@@ -9,14 +10,14 @@ struct GraphLayout {
   }
 
   let edges: [Edge]
-  /// In the order of reading: each chain to its end.
+  /// The nodes in reading order, which follows each chain to its end.
   private(set) var nodes: [Node] = []
   private(set) var closingEdges: Set<Edge> = []
   private var cells: [Node: Cell] = [:]
 
   subscript(node: Node) -> Cell { cells[node] ?? Cell() }
 
-  /// One for each connected part, by the name of its first event.
+  /// Returns a layout for each connected component, sorted by the name of its first event.
   static func parts(of edges: [Edge]) -> [GraphLayout] {
     var (rest, parts) = (edges, [GraphLayout]())
     for start in EventGraph.nodes(of: edges) where start.isEvent {
@@ -37,7 +38,7 @@ struct GraphLayout {
     let leaving = Dictionary(grouping: edges.sorted { $0.to.name < $1.to.name }, by: \.from)
     let (all, targets) = (EventGraph.nodes(of: edges), Set(edges.map(\.to)))
     var (finished, parents) = ([Node](), [Node: Node]())
-    // A depth-first search. A cycle that nothing leads into begins at an event.
+    // A depth-first search. A cycle without an incoming edge starts at an event.
     for root in all.filter({ !targets.contains($0) }) + all.filter(\.isEvent)
     where cells[root] == nil {
       var path = [(node: root, rest: leaving[root, default: []][...])]
@@ -64,7 +65,7 @@ struct GraphLayout {
     }
     var freeRows: [Int: Int] = [:]
     for node in nodes {
-      // A source stands right before its nearest target.
+      // A source is placed directly before its nearest target.
       let next = targets.contains(node) ? nil : leaving[node]?.map { self[$0.to].column }.min()
       let column = next.map { $0 - 1 } ?? self[node].column
       let row = max(freeRows[column] ?? 0, parents[node].map { self[$0].row } ?? 0)

@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// `/events/-/replay`: says how many events it would give, and then runs as an operation.
+/// `/events/-/replay`: counts the matching events, and then replays them as an operation.
 enum ReplayForm {
   private typealias Row = FormRow<ReplayEventsRequest>
 
   private static let rows = Row.namesAndPredicate + Row.origin.under("Source and key")
 
-  /// The form with a selection filled in.
+  /// Returns a link to the form with the filter filled in.
   static func link(for filter: EventFilter) -> Link {
     Link.replay.with("filter.names", filter.names.joined(separator: ", "))
       .with("filter.predicate", filter.predicate).with("filter.source", filter.source)
@@ -17,25 +17,27 @@ enum ReplayForm {
 
   static func fields(now: Instant) -> [Field] {
     let main = [
-      Field("consumer", "Into the consumer"),
-      Field("job", "Or into the job", hint: "A job that is no listener needs Events below."),
+      Field("consumer", "Target consumer"),
+      Field(
+        "job", "Or target job", hint: "If the job is not a listener, also fill in Events below."),
       Field("range.start_time", "From", .moment, FormValues.text(of: now - .hours(1))),
-      Field("range.end_time", "Until, not including", .moment, hint: "Empty is up to the newest."),
-      Field("rate", "Events a second", .number, hint: "Empty is no limit."),
+      Field("range.end_time", "Until (exclusive)", .moment, hint: "Default: the latest event."),
+      Field("rate", "Max events per second", .number, hint: "Default: no limit."),
     ]
     let offsets = [
-      Field("first_offset", "First offset", .number, hint: "With it, the times do not count."),
+      Field(
+        "first_offset", "First offset", .number, hint: "If this is set, the times are ignored."),
       Field("last_offset", "Last offset", .number),
     ]
     return main + rows.map { $0.field(ReplayEventsRequest()) }
-      + offsets.map { $0.under("Offsets instead of times") }
+      + offsets.map { $0.under("Select by offset instead of time") }
   }
 
   static func make(_ visit: RequestContext) async throws -> Form {
     var form = Form("Replay events", fields(now: visit.now), visit, back: .events)
     form.about = """
-      One consumer or job gets the stored events that it selects again, marked as replayed. Events and \
-      Filter narrow them further.
+      Delivers stored events again to one consumer or job, marked as replayed. The target \
+      receives only events that it subscribes to. Use Events and Filter to narrow them further.
       """
     form.command = command(form.values)
     form = try await BulkForms.counted(form, "Replay", of: "event", visit) { values, isDryRun in
@@ -44,7 +46,7 @@ enum ReplayForm {
       return try await visit.write(Methods.EventService.replayEvents, request)
     }
     if (form["consumer"] + form["job"]).isEmpty {
-      form.preview = .muted("Name a consumer or a job to see how many events it would get.")
+      form.preview = .muted("Enter a consumer or a job to see how many events it would receive.")
     }
     return form
   }
@@ -53,11 +55,13 @@ enum ReplayForm {
     var request = try rows.read(values, into: ReplayEventsRequest())
     let (consumer, job) = (values.text("consumer"), values.text("job"))
     guard consumer.isEmpty != job.isEmpty else {
-      throw .field("consumer", .fieldInvalid, "name either a consumer or a job")
+      throw .field("consumer", .fieldInvalid, "enter either a consumer or a job")
     }
     request.into = job.isEmpty ? .consumer(consumer) : .job(job)
     if let permits: UInt32 = try values.number("rate") {
-      guard permits > 0 else { throw .field("rate", .fieldInvalid, "write 1 or more, or nothing") }
+      guard permits > 0 else {
+        throw .field("rate", .fieldInvalid, "enter 1 or more, or leave the field empty")
+      }
       request.rate = RateLimit(permits: permits, period: .seconds(1))
     }
     let last: UInt64? = try values.number("last_offset")
@@ -65,14 +69,15 @@ enum ReplayForm {
       // In the request, a last offset of 0 would mean the newest event.
       (request.firstOffset, request.lastOffset) = (max(1, first), last ?? 0)
       guard last ?? .max >= request.firstOffset else {
-        throw .field("last_offset", .fieldInvalid, "it is before the first offset")
+        throw .field(
+          "last_offset", .fieldInvalid, "the last offset must not be before the first offset")
       }
     } else if last != nil {
-      throw .field("first_offset", .fieldInvalid, "a last offset needs a first one")
+      throw .field("first_offset", .fieldInvalid, "enter a first offset, or clear the last offset")
     } else if let start = try values.moment("range.start_time") {
       request.range = TimeRange(startTime: start, endTime: try values.moment("range.end_time"))
     } else {
-      throw .field("range.start_time", .fieldInvalid, "give a time or a first offset")
+      throw .field("range.start_time", .fieldInvalid, "enter a start time or a first offset")
     }
     return request
   }

@@ -1,10 +1,11 @@
 import Messages
 import Units
 
-/// The executions that events have started. Only the traces of their chains have them.
+/// The executions that events have triggered. They are available only from the traces of the
+/// events' chains.
 struct StartedJobs {
   private var links: [String: [HTML]] = [:]
-  /// The roots of the chains that were read to their end.
+  /// The roots of the chains that were read completely.
   private var known: Set<String> = []
 
   init(by events: [Event], maxChains: Int, _ visit: RequestContext) async throws {
@@ -23,7 +24,7 @@ struct StartedJobs {
   func html(_ event: Event) -> HTML {
     let all = links[event.id] ?? []
     let rest =
-      !known.contains(event.root) ? "look up" : all.count > 3 ? "\(all.count - 3) more" : ""
+      !known.contains(event.root) ? "view" : all.count > 3 ? "\(all.count - 3) more" : ""
     return HTML(all.prefix(3) + [.link(rest, .event(event.id))], separator: ", ")
   }
 }

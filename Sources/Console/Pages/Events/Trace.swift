@@ -1,13 +1,14 @@
 import Messages
 import Units
 
-/// The tree of causes around an event or an execution.
+/// The tree of causes and effects around an event or an execution.
 enum Trace {
-  /// Empty if it stands alone.
+  /// Returns nothing if the record has no causes or effects.
   static func html(of id: String, _ visit: RequestContext) async throws -> HTML {
     let trace: TraceEventResponse? = try await visit.readIfServed(
       Methods.EventService.traceEvent, TraceEventRequest(id: id, limit: 100))
-    // That an execution has started or ended, its own step says.
+    // Events about an execution's start or end are omitted, because the execution's own entry shows
+    // its state.
     let parents = Set(trace?.nodes.map(\.parent) ?? [])
     var nodes = (trace?.nodes ?? []).filter { node in
       guard case .event(let event) = node.kind, event.name.hasPrefix("execution.") else {
@@ -16,7 +17,8 @@ enum Trace {
       return node.id == id || parents.contains(node.id)
     }
     guard let trace, nodes.count > 1 else { return "" }
-    // A trace does not describe its root if that is a delayed event, or the node is older.
+    // A trace does not describe its root if the root is a delayed event or the node runs an older
+    // release.
     if nodes[0].kind == nil,
       let root: Event = try await visit.readIfServed(
         Methods.EventService.getEvent, GetEventRequest(event: nodes[0].id))
@@ -24,11 +26,14 @@ enum Trace {
       nodes[0].kind = .event(TraceEventResponse.TracedEvent(name: root.name, key: root.key))
     }
     let more: HTML =
-      "<p>\(HTML.muted("\(trace.more.grouped) more. A step further down shows its own."))</p>"
+      """
+      <p>\(HTML.muted("\(trace.more.grouped) more not shown. Open an entry to see its effects."))</p>
+      """
     return #"<div class="tree">\#(tree(nodes, around: id))</div>\#(if: trace.more > 0, more)"#
   }
 
-  /// Parents come before their children, so the nodes are taken from the end: no recursion, no cycle.
+  /// Builds the tree from the last node to the first. Parents precede their children, so this needs
+  /// no recursion and cannot loop.
   static func tree(_ nodes: [TraceEventResponse.Node], around id: String) -> HTML {
     var children: [String: HTML] = [:]
     var roots = HTML()
@@ -55,10 +60,10 @@ enum Trace {
     case .execution(let execution) where !execution.job.isEmpty:
       """
       \(Badge.html(state: execution.state)) \(HTML.link(execution.job, .execution(node.id))) \
-      \(HTML.muted(.line(.duration(execution.duration), .excerpt(execution.error))))
+      \(HTML.muted(.line(.duration(execution.duration), .excerpt(DisplayName.error(execution.error)))))
       """
     case .stopped(let why): Badge.html(why, .warning)
-    default: .muted("a step that you may not see, or that is not kept any more")
+    default: .muted("an entry that was deleted or that your role cannot view")
     }
   }
 }

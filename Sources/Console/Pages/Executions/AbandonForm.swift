@@ -1,9 +1,9 @@
 import Messages
 import Units
 
-/// Ends an attempt whose worker is gone.
+/// The form that ends an attempt whose worker is gone.
 enum AbandonForm {
-  /// Empty unless the execution's worker has stopped answering.
+  /// Returns nothing unless the execution's worker has stopped responding.
   static func button(_ execution: Execution, _ visit: RequestContext) -> HTML {
     guard execution.workerLostTime != nil else { return "" }
     return visit.over(execution).button("Abandon…", Link.execution(execution.id) / "abandon")
@@ -14,38 +14,43 @@ enum AbandonForm {
     return .callout(
       .warning,
       """
-      The worker \(execution.runner) has not answered since \(HTML.time(since)). The execution stays RUNNING \
-      until the worker returns or its lease ends, even if it is cancelled. If the host is down, abandon the \
-      attempt.
+      Worker \(execution.runner) has not responded since \(HTML.time(since)). The execution \
+      counts as running until the worker reconnects or its lease expires, even if you cancel \
+      it. If the host is down, abandon the attempt.
       """, actions: button(execution, visit))
   }
 
   static func make(_ visit: RequestContext) async throws -> Form {
     let execution = try await visit.execution()
     var fields = [
-      Field("reason", "Why", hint: "It is stored with the attempt and in the audit log."),
+      Field("reason", "Reason", hint: "Stored with the attempt and in the audit log."),
       Field("cancel", "Also cancel the execution, so that it does not run again", .checkbox),
-      // If another attempt has begun since the form was shown, the cluster refuses the request.
+      // The cluster rejects the request if another attempt has started since the form was shown.
       Field.hidden("attempt", String(execution.attempt)),
     ]
     if execution.workerLostTime == nil {
-      fields.append(Field("force", "Abandon it although its worker is in contact", .checkbox))
+      fields.append(
+        Field("force", "Abandon the attempt even though its worker is connected", .checkbox))
     }
     var form = Form(
-      "Abandon an attempt of \(execution.job)", fields, visit, back: .execution(execution.id))
+      "Abandon attempt of \(execution.job)", fields, visit, back: .execution(execution.id))
     form.about =
       execution.state != .running
-      ? "\(HTML.execution(execution.id)) is \(execution.badge), so it has no running attempt to abandon."
+      ? """
+      Execution \(HTML.execution(execution.id)) has no running attempt to abandon. Its state \
+      is \(execution.badge).
+      """
       : """
-      Attempt \(execution.attempt) of \(HTML.execution(execution.id)) ends as LOST, and the cluster ignores \
-      whatever \(execution.runner) reports about it later. <b>Its process may still be running.</b> The \
-      execution then runs again, unless it is cancelled or its job forbids that.
+      Attempt \(execution.attempt) of \(HTML.execution(execution.id)) is marked as lost, and \
+      the cluster ignores any later report about it from \(execution.runner). <b>Its process \
+      may still be running.</b> The execution then runs again, unless it is cancelled or its \
+      job does not retry lost attempts.
       """
     form.destroys = true
     form.command =
       CLICommand("execution abandon", execution.id).option("reason", form["reason"])
       .flag("cancel", if: form.values.flag("cancel")).flag("force", if: form.values.flag("force"))
-    return form.submits("Abandon the attempt", done: "The attempt is abandoned.") { values in
+    return form.submits("Abandon attempt", done: "Attempt abandoned.") { values in
       try await visit.perform(
         Methods.ExecutionService.abandonExecution,
         AbandonExecutionRequest(
@@ -57,6 +62,6 @@ enum AbandonForm {
 }
 
 extension Execution {
-  /// The name of its worker, as a link to that worker's host.
+  /// The worker's name, linked to the worker's host.
   var runner: HTML { .link(worker, workerHost.isEmpty ? .workers : .host(workerHost)) }
 }

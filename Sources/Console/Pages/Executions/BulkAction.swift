@@ -1,13 +1,24 @@
 import Messages
 import Units
 
-/// Requeues, cancels or discards many executions: those that a filter matches, or ticked ones.
+/// Reruns, cancels or dismisses many executions, which are either selected or matched by a filter.
 enum BulkAction: String, CaseIterable, Sendable {
   case requeue, cancel, discard
 
   private static let maxTicked = 200
 
-  var verb: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
+  /// The label of the button for selected rows.
+  var verb: String { self == .requeue ? "Run again" : self == .cancel ? "Cancel" : "Dismiss" }
+
+  /// The label of the button for all matching executions.
+  var verbForAll: String { self == .requeue ? "Run all again" : verb + " all" }
+
+  /// The title of the form, and the label of its button.
+  private var title: String {
+    self == .requeue
+      ? "Run executions again" : self == .cancel ? "Cancel executions" : "Dismiss failures"
+  }
+
   var link: Link { .executions / "-" / rawValue }
 
   private var states: [Execution.State] {
@@ -18,7 +29,8 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
   }
 
-  /// Later pages may have other states than this one, unless the filter asks for a state.
+  /// Returns whether the action may apply to any execution in the list. Later pages may have other
+  /// states, unless the filter selects a state.
   func mayApply(toAnyOf list: ListExecutionsResponse, filter: String) -> Bool {
     if list.executions.contains(where: { states.contains($0.state) }) { return true }
     let terms = FilterText.terms(of: filter)
@@ -29,9 +41,9 @@ enum BulkAction: String, CaseIterable, Sendable {
   func matching(_ visit: RequestContext) async throws -> Form {
     var form = form(
       [Field("filter", "Filter").required], visit, back: .executions(where: visit.input["filter"]))
-    if self == .requeue { form.about += " Those that were requeued before are left out." }
+    if self == .requeue { form.about += " Executions that were already run again are skipped." }
     let typed = TypedSearch(form["filter"]).filter()
-    // An empty filter stays empty, so that the node refuses it.
+    // An empty filter must stay empty, so that the node rejects it.
     let spares = self == .requeue && leavesOut(.completed, form.values) && !typed.isEmpty
     let filter = FilterText.all([typed, spares ? "state != COMPLETED" : ""])
     form.command = command([], form.values).option("filter", filter)
@@ -47,7 +59,7 @@ enum BulkAction: String, CaseIterable, Sendable {
       }
       return summary(total, parts)
     }
-    return form.submits(verb + " them") { values in
+    return form.submits(title) { values in
       let operation = try await start(Selection(filter: filter), values, isDryRun: false, visit)
       return .done("", at: .operation(operation.id))
     }
@@ -56,8 +68,8 @@ enum BulkAction: String, CaseIterable, Sendable {
   func ticked(_ visit: RequestContext) async throws -> Form {
     let ids = visit.input.ticked("id")
     guard (1...BulkAction.maxTicked).contains(ids.count) else {
-      var form = Form(verb + " executions", [], visit, back: .executions)
-      form.about = "Tick 1 to \(BulkAction.maxTicked) rows of the list."
+      var form = Form(title, [], visit, back: .executions)
+      form.about = "Select between 1 and \(BulkAction.maxTicked) executions in the list."
       return form
     }
     var found: [Execution] = []
@@ -69,15 +81,22 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
     var form = form([], visit, back: .executions)
     let chosen = found.filter { !leavesOut($0.state, form.values) }
-    // The node skips what it cannot cancel or discard, and a repeated form has to send the same ids.
+    // The node skips executions that it cannot cancel or dismiss, and a resubmitted form must send
+    // the same IDs.
     let selection = Selection(ids: (self == .requeue ? chosen : found).map(\.id))
     if !chosen.isEmpty { form.command = command(chosen.map(\.id), form.values) }
     try await form.tryOut(visit) { values in
       var total =
         chosen.isEmpty ? Operation() : try await start(selection, values, isDryRun: true, visit)
       let again = self == .requeue ? chosen.count { !$0.requeuedAs.isEmpty } : 0
-      if again > 0 { total.warnings.append("Requeued before, and would run once more: \(again).") }
-      if found.count < ids.count { total.warnings.append("Gone: \(ids.count - found.count).") }
+      if again > 0 {
+        total.warnings.append(
+          "\(again.of("execution")) already had a rerun and will run once more.")
+      }
+      if found.count < ids.count {
+        total.warnings.append(
+          "\((ids.count - found.count).of("selected execution")) could not be found.")
+      }
       let parts = (BulkAction.cancel.states + BulkAction.requeue.states).map { state in
         part(Operation(total: UInt64(found.count { $0.state == state })), state, values)
       }
@@ -85,35 +104,46 @@ enum BulkAction: String, CaseIterable, Sendable {
       for one in chosen { table.add(one.id, [one.badge, .text(one.job), .execution(one.id)]) }
       return summary(total, parts) + (table.isEmpty ? "" : table.html)
     }
-    return form.submits(verb + " them") { values in
+    return form.submits(title) { values in
       guard !selection.ids.isEmpty else {
         throw Failure.field(
-          self == .requeue ? "completed" : "id", .fieldInvalid, "all ticked rows are left out")
+          self == .requeue ? "completed" : "id", .fieldInvalid,
+          "the action applies to none of the selected executions")
       }
       let done = try await start(selection, values, isDryRun: false, visit).done
-      let past = self == .requeue ? "Requeued" : self == .cancel ? "Cancelled" : "Discarded"
-      return .done("\(past) \(done) of \(ids.count.of("ticked execution")).", at: .executions)
+      let past = self == .requeue ? "Reran" : self == .cancel ? "Cancelled" : "Dismissed"
+      return .done("\(past) \(done) of \(ids.count.of("selected execution")).", at: .executions)
     }
   }
 
   private func form(_ fields: [Field], _ visit: RequestContext, back: Link) -> Form {
     let options = [
       Field(
-        "completed", "Also those that completed", .checkbox,
-        hint: "They do their work and publish their events once more."),
-      Field("keep_definition", "Use the jobs as they were then, not as they are", .checkbox),
+        "completed", "Include completed executions", .checkbox,
+        hint: "They will repeat their work and publish their events again."),
+      Field("keep_definition", "Only if the job definition is unchanged", .checkbox),
     ]
     var form = Form(
-      verb + (self == .discard ? " dead letters" : " executions"),
+      title,
       fields + (self == .requeue ? options : []), visit, back: back)
     form.destroys = self == .cancel
     form.about =
       switch self {
-      case .requeue: "Each that has ended without success gets a new execution with all its tries."
+      case .requeue:
+        """
+        Creates a new execution, with a full set of retries, for each execution that did not \
+        succeed.
+        """
       case .cancel:
-        "Those that wait end at once. Running handlers get SIGTERM, and SIGKILL if they do not end."
+        """
+        Waiting executions are cancelled immediately. Running processes receive SIGTERM, \
+        followed by SIGKILL if they do not exit.
+        """
       case .discard:
-        "They leave the list of dead letters and the overview, and stay as ended executions."
+        """
+        The failures are acknowledged and removed from the overview. The executions stay in the \
+        history.
+        """
       }
     return form
   }
@@ -125,8 +155,8 @@ enum BulkAction: String, CaseIterable, Sendable {
   private func part(_ count: Operation, _ state: Execution.State, _ values: FormValues) -> HTML {
     guard count.total > 0 else { return "" }
     return """
-      <li>\(if: count.counting, "at least ")\(count.total.grouped) \(Badge.html(state))\
-      \(if: leavesOut(state, values), " left out")</li>
+      <li>\(if: count.counting, "at least ")\(count.total.grouped) \
+      \(Badge.html(state))\(if: leavesOut(state, values), " (skipped)")</li>
       """
   }
 

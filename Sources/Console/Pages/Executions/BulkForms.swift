@@ -1,14 +1,18 @@
 import Messages
 import Units
 
-/// Actions on all that a filter matches. Each says how many that are, and then runs as an operation.
+/// Actions on everything that a filter matches. Each form shows the number of matches, and then
+/// runs as an operation.
 enum BulkForms {
   private static let filter = Field("filter", "Filter")
 
   static func purge(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Purge the queue \(visit.name)", [filter], visit, back: .queue(visit.name))
+    var form = Form("Purge queue \(visit.name)", [filter], visit, back: .queue(visit.name))
     form.about =
-      "Cancels what waits in it, or only what the filter matches. Running executions go on."
+      """
+      Cancels all waiting executions in the queue, or only those that match the filter. Running \
+      executions are not affected.
+      """
     form.destroys = true
     form.command = CLICommand("queue purge", visit.name).option("filter", form["filter"])
     return try await counted(form, "Purge", visit) { values, isDryRun in
@@ -20,12 +24,16 @@ enum BulkForms {
 
   static func reprioritize(_ visit: RequestContext) async throws -> Form {
     var form = Form(
-      "Change priorities in \(visit.name)", [filter, .priority(1)], visit, back: .queue(visit.name))
+      "Change priority in queue \(visit.name)", [filter, .priority(1)], visit,
+      back: .queue(visit.name))
     form.about =
-      "Gives the priority to what waits in the queue, or only to what the filter matches."
+      """
+      Sets the priority of all waiting executions in the queue, or only of those that match the \
+      filter.
+      """
     form.command = CLICommand("queue reprioritize", visit.name).option("filter", form["filter"])
       .option("priority", form["priority"])
-    return try await counted(form, "Change", visit) { values, isDryRun in
+    return try await counted(form, "Change priority", visit) { values, isDryRun in
       try await visit.write(
         Methods.QueueService.reprioritizeQueue,
         ReprioritizeQueueRequest(
@@ -46,7 +54,7 @@ enum BulkForms {
         \(HTML.warnings(count.warnings))
         """
     }
-    return form.submits(verb + " them") { values in
+    return form.submits(verb) { values in
       .done("", at: .operation(try await start(values, false).id))
     }
   }
@@ -54,7 +62,7 @@ enum BulkForms {
 
 extension Field {
   static func priority(_ initial: UInt32) -> Field {
-    let names = [1: "1, first", 5: "5, usual", 9: "9, last"]
+    let names = [1: "1 (highest)", 5: "5 (default)", 9: "9 (lowest)"]
     let choices = (1...9).map { (value: String($0), label: names[$0] ?? String($0)) }
     return Field("priority", "Priority", .choice(choices), String(initial == 0 ? 5 : initial))
   }

@@ -6,15 +6,22 @@ extension Execution.State {
 }
 
 extension Waiting {
-  /// Where the API's sentence has a time, this one has it in the viewer's zone.
+  /// Renders the reason. Reasons that include a time are worded here, so that the time appears in
+  /// the page's zone.
   func html(bytes maximum: Int) -> HTML {
     switch reason {
-    case .notBefore where untilTime != nil: "not before \(HTML.time(untilTime))"
+    case .notBefore where untilTime != nil: "Delayed until \(HTML.time(untilTime))"
     case .window where untilTime != nil:
-      "<code>WINDOW</code> its queue is closed until \(HTML.time(untilTime))"
+      "<b>\(DisplayName.of(reason.word))</b> until \(HTML.time(untilTime))"
     case .frozen:
-      "<code>FROZEN</code> until \(untilTime.map { HTML.time($0) } ?? "somebody unfreezes it")"
-    default: "\(HTML.code(reason.word)) \(HTML.excerpt(detail, bytes: maximum))"
+      """
+      <b>\(DisplayName.of(reason.word))</b> until \
+      \(untilTime.map { HTML.time($0) } ?? "someone ends the freeze")
+      """
+    default:
+      """
+      <b>\(DisplayName.of(reason.word))</b>\(if: !detail.isEmpty, ": ")\(HTML.excerpt(DisplayName.message(detail), bytes: maximum))
+      """
     }
   }
 }
@@ -24,67 +31,59 @@ extension Execution {
     cancelling && state == .running ? Badge.html("CANCELLING", .waiting) : Badge.html(state)
   }
 
-  /// How long it ran, has run, or has waited.
+  /// Returns how long the execution ran, has been running, or has been waiting.
   func age(at now: Instant) -> TimeSpan? {
     if state.hasEnded { return duration }
     return (state == .running ? startTime : state == .pending ? dueTime : nil).map { now - $0 }
   }
 
-  /// Why it is in its state, for a row.
+  /// The reason for the execution's state, short enough for a table row.
   var why: HTML {
     if let waiting {
       return waiting.html(bytes: 160)
     }
-    if workerLostTime != nil { return "its worker has stopped answering" }
+    if workerLostTime != nil { return "Worker is not responding" }
     if state == .running, let progress {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
     }
-    let next: HTML? = requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(requeuedAs))"
+    let next: HTML? = requeuedAs.isEmpty ? nil : "run again as \(HTML.execution(requeuedAs))"
     return .line(state == .completed ? nil : ending(bytes: 160), next)
   }
 
-  /// The last attempt's error, after what the cluster has concluded.
+  /// Returns the reason why the execution ended, followed by the last attempt's error.
   func ending(bytes maximum: Int) -> HTML {
-    let conclusion: HTML =
-      switch endReason {
-      // The number of attempts says that.
-      case "OUT_OF_RETRIES": ""
-      case "TOTAL_TIMEOUT":
-        "<code>TOTAL_TIMEOUT</code> its time, with waits and retries, did not suffice"
-      case "FINAL_EXIT_CODE": "<code>FINAL_EXIT_CODE</code> no retry follows its exit code"
-      case "POISONED":
-        "<code>POISONED</code> too many attempts lost their worker or ran out of memory"
-      case "ATTEMPT_LOST":
-        "<code>ATTEMPT_LOST</code> its attempt was cut off, and its job forbids another"
-      default: .code(endReason)
-      }
-    return .line(conclusion, .excerpt(error, bytes: maximum))
+    // The number of attempts already shows that the retries ran out.
+    let conclusion = endReason == "OUT_OF_RETRIES" ? "" : DisplayName.of(endReason)
+    return .line(.text(conclusion), .excerpt(DisplayName.error(error), bytes: maximum))
   }
 
-  /// The retries and timeouts that its request has set.
+  /// The retry and timeout settings that the request overrode.
   var ownRules: HTML {
     let facts = JobRow.facts(of: Job(retry: retry, timeouts: timeouts), JobRow.all)
     return HTML(facts.map { label, value -> HTML in "\(label): \(value ?? "")" }, separator: "<br>")
   }
 
-  /// What brought it about.
+  /// A phrase that says what started the execution.
   var source: HTML {
-    // A requeued run keeps the scheduled time of the run that it repeats.
+    // A rerun keeps the scheduled time of the run that it repeats.
     if let due, origin != .requeue {
-      return "schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))"
+      return "Started by schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))"
     }
     switch origin {
-    case .boot: return "the boot of its host"
-    case .requeue: return "requeue of \(HTML.execution(requeuedFrom))"
-    case .event: return "event \(HTML.id(causation, .event(causation)))"
-    case .handler: return "execution \(HTML.execution(causation))"
-    default: return creator.isEmpty || creator == "anonymous" ? "a call" : .excerpt(creator)
+    case .boot: return "Started at host boot"
+    case .requeue: return "Rerun of \(HTML.execution(requeuedFrom))"
+    case .event: return "Started by event \(HTML.id(causation, .event(causation)))"
+    case .handler: return "Started by execution \(HTML.execution(causation))"
+    default:
+      let isAnonymous = creator.isEmpty || creator == "anonymous"
+      return "Started manually\(if: !isAnonymous, " by \(HTML.excerpt(creator))")"
     }
   }
 }
 
 extension RequestContext {
-  /// Roles go by the queue of its job, which need not be its own.
+  /// Narrows the roles to those that cover an execution. Roles apply to the job's queue, which may
+  /// differ from the execution's queue.
   func over(_ execution: Execution) -> RequestContext {
     over(module: execution.module.isEmpty ? nil : execution.module, queue: nil, name: execution.job)
   }
@@ -106,8 +105,9 @@ extension RequestContext {
       ))
   }
 
-  /// Lists do not say why an execution waits. One of each job and queue is asked, for up to eight, and
-  /// stands for the others unless its reason is its own place in the line.
+  /// Adds the waiting reasons, which lists omit. It reads one execution for each of up to eight
+  /// combinations of job and queue, and reuses that reason for the others, except for the position
+  /// in the queue.
   func withReasons(_ executions: [Execution]) async throws -> [Execution] {
     var (executions, reasons) = (executions, [[String]: Waiting?]())
     for index in executions.indices where executions[index].state == .pending {
@@ -115,7 +115,7 @@ extension RequestContext {
       if let known = reasons[key] {
         executions[index].waiting =
           known?.reason == .behind
-          ? Waiting(reason: .behind, detail: "others are before it") : known
+          ? Waiting(reason: .behind, detail: "other executions are ahead of this one") : known
       } else if reasons.count < 8 {
         let one: Execution? = try await readIfServed(
           Methods.ExecutionService.getExecution,

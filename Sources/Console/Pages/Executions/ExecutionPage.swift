@@ -2,7 +2,7 @@ import HummingbirdCore
 import Messages
 import Units
 
-/// `/executions/ID`: the verdict in one sentence, then the log.
+/// `/executions/ID`: the outcome in one sentence, followed by the log.
 enum ExecutionPage {
   static func render(_ visit: RequestContext) async throws -> Page {
     let execution = try await visit.execution(withPayload: true)
@@ -20,7 +20,7 @@ enum ExecutionPage {
     }
     let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
-      "\(execution.job) \(execution.state.word)",
+      "\(execution.job): \(DisplayName.of(execution.state.word))",
       refresh: (execution.state.hasEnded ? 2 : 1)
         * (flow.members.count > HostGrid.maxCells ? 5 : 1),
       [
@@ -32,7 +32,7 @@ enum ExecutionPage {
         hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
         .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
-        .fold("Caused by, and what followed", try await Trace.html(of: execution.id, visit)),
+        .fold("Causes and effects", try await Trace.html(of: execution.id, visit)),
         .fold("Details", details(execution, visit)),
         .fold("Attempt \(attempt)", report(execution.attempts.first { $0.number == attempt })),
       ])
@@ -55,15 +55,15 @@ enum ExecutionPage {
       execution.attempt == 0 ? "before it started" : "after " + execution.attempt.of("attempt")
     let sentence: HTML =
       switch execution.state {
-      case .completed: "in \(age)\(if: execution.attempt > 1, ", at attempt \(execution.attempt)")"
+      case .completed: "in \(age)\(if: execution.attempt > 1, ", on attempt \(execution.attempt)")"
       case .running: "for \(age) \(execution.why)"
       case .pending: "for \(age)"
       case .blocked where execution.children > 0:
-        "with \(execution.childrenOpen.grouped) of \(execution.children.grouped) to go"
+        "with \(execution.childrenOpen.grouped) of \(execution.children.grouped) remaining"
       case .blocked: "since \(HTML.time(execution.createTime))"
       case .delayed: execution.why
       case _ where execution.isOnlyParent:
-        execution.error.isEmpty ? reason : .excerpt(execution.error, bytes: 300)
+        execution.error.isEmpty ? reason : .excerpt(DisplayName.error(execution.error), bytes: 300)
       default: "\(tries)\(if: !reason.isEmpty, ": \(reason)")"
       }
     return
@@ -71,17 +71,17 @@ enum ExecutionPage {
   }
 
   private static func story(_ execution: Execution) -> HTML {
-    var due: HTML = "Due \(HTML.exactTime(execution.dueTime))"
+    var due: HTML = "Scheduled for \(HTML.exactTime(execution.dueTime))"
     if let start = execution.attempts.first?.startTime, let time = execution.dueTime {
       due += ", started \(HTML.duration(start - time)) later"
     }
     let missed = execution.due?.standsFor ?? 0
     return .line(
       due, execution.worker.isEmpty ? nil : "on \(execution.runner)",
-      execution.parent.isEmpty ? "from \(execution.source)" : execution.indexInFlow,
+      execution.parent.isEmpty ? "\(execution.source)" : execution.indexInFlow,
       execution.approval?.verdict,
-      missed > 1 ? "stands for \(missed.of("due time"))" : nil,
-      execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))")
+      missed > 1 ? "covers \(missed.of("scheduled run"))" : nil,
+      execution.requeuedAs.isEmpty ? nil : "run again as \(HTML.execution(execution.requeuedAs))")
   }
 
   private static func attempts(_ execution: Execution, shown: UInt32, _ visit: RequestContext)
@@ -102,24 +102,24 @@ enum ExecutionPage {
     let error = execution.attempts.first { $0.number == shown }?.error ?? ""
     let remark: HTML =
       error.isEmpty || error == execution.error && execution.state.hasEnded
-      ? "" : "<p>Attempt \(shown): \(HTML.excerpt(error, bytes: 2_000))</p>"
+      ? "" : "<p>Attempt \(shown): \(HTML.excerpt(DisplayName.error(error), bytes: 2_000))</p>"
     return .tabs("Attempts", tabs) + remark
   }
 
-  /// What the worker has reported about an attempt besides its outcome.
+  /// Returns the details that the worker reported about an attempt.
   private static func report(_ attempt: Attempt?) -> HTML {
     func size(_ bytes: UInt64) -> HTML? { bytes == 0 ? nil : .text(ByteCount(bytes).description) }
     guard let attempt else { return "" }
     let facts: [(String, HTML?)] = [
       ("Host", attempt.host.isEmpty ? nil : .link(attempt.host, .host(attempt.host))),
-      ("Reason", .excerpt(attempt.reason)),
+      ("Reason", .excerpt(DisplayName.reason(attempt.reason))),
       ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
-      ("Version of the handler", .excerpt(attempt.handlerVersion)),
-      ("The handler ran", attempt.handlerDuration.map { .duration($0) }),
+      ("Handler version", .excerpt(attempt.handlerVersion)),
+      ("Handler duration", attempt.handlerDuration.map { .duration($0) }),
       ("CPU time", attempt.cpuTime.map { .duration($0) }),
-      ("Peak memory", size(attempt.peakMemoryBytes)), ("Log", size(attempt.logBytes)),
-      ("Dropped from the log", size(attempt.logDroppedBytes)),
-      ("Not enforced", HTML(attempt.unenforced.map { .text($0) }, separator: "; ")),
+      ("Peak memory", size(attempt.peakMemoryBytes)), ("Log size", size(attempt.logBytes)),
+      ("Log output omitted", size(attempt.logDroppedBytes)),
+      ("Limits not enforced", HTML(attempt.unenforced.map { .text($0) }, separator: "; ")),
     ]
     return .facts(facts)
   }
@@ -130,17 +130,17 @@ enum ExecutionPage {
       ("Queue", visit.link(queue: execution.queue)),
       ("Priority", "\(execution.priority)"),
       ("Handler", .code(execution.handler)),
-      ("Only on", .code(execution.placement?.required ?? "")),
-      ("Preferably on", .code(execution.placement?.preferred ?? "")),
+      ("Hosts", .code(execution.placement?.required ?? "")),
+      ("Preferred hosts", .code(execution.placement?.preferred ?? "")),
       ("Module", visit.link(module: execution.module)),
-      ("Version of the job", "\(execution.jobVersion)"),
+      ("Job version", "\(execution.jobVersion)"),
       (
         "Attempts",
         "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"
       ),
-      ("Unlike its job", execution.ownRules), ("Late from", .exactTime(execution.finishByTime)),
-      ("Error", .excerpt(execution.error, bytes: 16 << 10)),
-      ("Cancelled because", .excerpt(execution.cancelReason, bytes: 4 << 10)),
+      ("Overrides", execution.ownRules), ("Late after", .exactTime(execution.finishByTime)),
+      ("Error", .excerpt(DisplayName.error(execution.error), bytes: 16 << 10)),
+      ("Cancellation reason", .excerpt(DisplayName.reason(execution.cancelReason), bytes: 4 << 10)),
       ("Exit code", last?.exitCode.map { "\($0)" }),
       (
         "Labels",
@@ -153,10 +153,10 @@ enum ExecutionPage {
       ("Fairness key", .code(execution.fairnessKey)),
       ("Pools", PoolPages.links(execution.pools)),
       ("Created", .exactTime(execution.createTime)),
-      ("Created by", .excerpt(execution.creator)), ("Ended", .exactTime(execution.endTime)),
-      ("Log", .text(ByteCount(execution.logBytes).description)),
+      ("Created by", .excerpt(execution.creator)), ("Finished", .exactTime(execution.endTime)),
+      ("Log size", .text(ByteCount(execution.logBytes).description)),
       (
-        "Dropped from the log",
+        "Log output omitted",
         execution.logDroppedBytes == 0 ? nil : .text(execution.logDroppedBytes.of("byte"))
       ),
       ("Trace", .code(execution.trace?.traceparent ?? "")),

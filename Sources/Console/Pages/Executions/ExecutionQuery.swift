@@ -1,13 +1,13 @@
 import Messages
 import Units
 
-/// What the address of the list of executions asks for.
+/// The query in the URL of the executions list.
 struct ExecutionQuery {
   struct View {
     let key: String
     let title: String
     let term: String
-    /// The names of the counts that add up to it.
+    /// The names of the API's counts whose sum is the view's total.
     var counts: [String] = []
   }
 
@@ -16,7 +16,7 @@ struct ExecutionQuery {
     View(key: "running", title: "Running", term: "state = RUNNING", counts: ["RUNNING"]),
     View(key: "waiting", title: "Waiting", term: FilterText.waiting, counts: ["WAITING"]),
     View(key: "blocked", title: "Blocked", term: "state = BLOCKED"),
-    View(key: "dead", title: "Dead letters", term: "dead_letter = true"),
+    View(key: "dead", title: "Unacknowledged failures", term: "dead_letter = true"),
     View(
       key: "failed", title: "Failed", term: FilterText.unsuccessful,
       counts: ["FAILED", "TIMEOUT", "EXPIRED"]),
@@ -32,9 +32,9 @@ struct ExecutionQuery {
 
   let search: TypedSearch
   let time: TimeWindow
-  /// The typed text as a filter.
+  /// The typed text, converted to a filter.
   let typed: String
-  /// Those of the controls.
+  /// The filter terms from the page's controls.
   let terms: [String]
   let isOldestFirst: Bool
 
@@ -56,13 +56,13 @@ struct ExecutionQuery {
     isOldestFirst = visit.input["order"] == "create_time"
   }
 
-  /// "In the name or in the error" has no index. Most words are in only one of the two, and each of
-  /// these has one.
+  /// Converts words to a filter. Job names and errors each have an index, but a search in both
+  /// cannot use one. Most words occur in only one of the two, so this checks which.
   private static func filter(for words: [String], _ visit: RequestContext) async throws -> String {
     var (terms, namesJobs) = ([String](), false)
     for word in words {
       let (part, inError) = (word.lowercased(), FilterText.term("error", word, ":"))
-      // Twenty of the longest names fit into a filter.
+      // Twenty names of the maximum length fit in one filter.
       let list: ListJobsResponse = try await visit.read(
         Methods.JobService.listJobs,
         ListJobsRequest(pageSize: 20, filter: FilterText.term("name", part.prefix(bytes: 256), ":"))

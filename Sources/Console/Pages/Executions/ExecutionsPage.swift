@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// `/executions`: the address is the query, and the actions take it.
+/// `/executions`: the list of executions. The URL holds the query, and bulk actions use the same
+/// query.
 enum ExecutionsPage {
   static func render(_ visit: RequestContext) async throws -> Page {
     let query = try await ExecutionQuery(visit)
@@ -24,10 +25,10 @@ enum ExecutionsPage {
       name: "id", actions: possible.map { ($0.verb + "…", $0.link / "ticked") },
       kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
     var actions = [visit.button("Operations", .operations, for: .viewer)]
-    // An action on all executions is never meant, and the API refuses it.
+    // Bulk actions need a filter, because the API rejects an action on all executions.
     if listing.filter != visit.moduleTerm {
       actions += possible.map {
-        visit.button($0.verb + " all…", $0.link.with("filter", listing.filter))
+        visit.button($0.verbForAll + "…", $0.link.with("filter", listing.filter))
       }
     }
     let bar = SearchBar(visit.input)
@@ -42,7 +43,7 @@ enum ExecutionsPage {
         ),
         bar.html(
           .executions, listing,
-          example: #"Words of a job's name or an error, or labels.vm = "db1""#,
+          example: #"Search job names and errors, or filter: labels.vm = "db1""#,
           kept: ["state", "order"],
           [bar.job, bar.text("host", "Host", example: "Any host"), query.time.html]),
         query.search.isFilter && !listing.isRefused ? terms(query.typed, at: first) : "",
@@ -60,33 +61,33 @@ enum ExecutionsPage {
     let first = visit.here.firstPage
     if listing.isRefused, query.search.isFilter, query.time.problem == nil {
       let quoted = first.with("filter", "\"\(listing.typed)\"")
-      return "Correct the filter, or \(HTML.link("look for this text in errors", quoted))."
+      return "Fix the filter, or \(HTML.link("search for this text in errors", quoted))."
     }
     if listing.isRefused || listing.filter.isEmpty || !visit.module.isEmpty {
       return listing.nothing(
-        "execution", otherwise: "Nothing has run yet. \(HTML.link("Run a job", .jobs))")
+        "execution", otherwise: "No executions yet. \(HTML.link("Run a job", .jobs))")
     }
     let wider = HTML.link(
-      "Search ids, workers and the rest", Link("search").with("q", listing.typed))
-    let hint: HTML = "Words are looked for in names of jobs and in errors. \(wider). "
+      "Search everywhere", Link("search").with("q", listing.typed))
+    let hint: HTML = "This search covers job names and errors. \(wider). "
     return """
-      No \(if: !listing.pageToken.isEmpty, "further ")execution matches. \
-      \(if: !query.search.isFilter && !listing.typed.isEmpty, hint)\
-      \(if: !visit.input["job"].isEmpty, "Job takes a whole name. ")\(HTML.link("Show all", .executions))
+      No \(if: !listing.pageToken.isEmpty, "more ")matching executions. \
+      \(if: !query.search.isFilter && !listing.typed.isEmpty, hint)\(if: !visit.input["job"].isEmpty, "The Job field needs the full name. ")\(HTML.link("Show all", .executions))
       """
   }
 
-  /// The links of a row narrow `filter`, on `page`.
+  /// Returns a table of executions. The filter links in a row add their condition to `filter`, and
+  /// point to `page`.
   static func table(
     _ executions: [Execution], within filter: String = "", at page: Link = .executions,
     showsJob: Bool = true, changes: Table.Changes = .shown, _ visit: RequestContext
   ) -> Table {
-    let title = executions.allSatisfy(\.why.isEmpty) ? "Labels" : "Why"
+    let title = executions.allSatisfy(\.why.isEmpty) ? "Labels" : "Details"
     var columns: [Table.Column] = [
       "State", "Execution", .init(title, .wide), .init("Attempts", .minor),
       .init("Worker", .minor),
       Table.Column("Created", .plain).sorted(by: "create_time", descendingFirst: true),
-      .init("For", .number),
+      .init("Duration", .number),
     ]
     if showsJob { columns.insert("Job", at: 1) }
     var table = Table("executions", changes: changes, columns)
@@ -107,17 +108,19 @@ enum ExecutionsPage {
       ]
       if showsJob {
         let only: HTML = """
-          <a class="narrow" href="\(list.with("job", execution.job))" title="Only this job" \
-          aria-label="Only \(execution.job)"><svg aria-hidden="true"><use href="#i-only"/></svg></a>
+          <a class="narrow" href="\(list.with("job", execution.job))" title="Filter by this \
+          job" aria-label="Filter by \(execution.job)"><svg aria-hidden="true"><use \
+          href="#i-only"/></svg></a>
           """
-        cells.insert("\(HTML.link(execution.job, .execution(execution.id))) \(only)", at: 1)
+        cells.insert("\(HTML.job(execution.job)) \(only)", at: 1)
       }
       table.add(execution.id, cells, canTick: visit.over(execution).may(.operator))
     }
     return table
   }
 
-  /// The counts are those of the cluster, so they are shown only where nothing else narrows the list.
+  /// Returns the state tabs. Their counts cover the whole cluster, so they are shown only if no
+  /// other filter applies.
   private static func views(
     _ query: ExecutionQuery, _ listing: Listing, _ counts: [Count], status: ClusterStatus?,
     at page: Link
@@ -140,13 +143,13 @@ enum ExecutionsPage {
       })
   }
 
-  /// Each term of a longer filter, as a link that takes it away.
+  /// Returns a chip for each term of a compound filter. Clicking a chip removes its term.
   private static func terms(_ filter: String, at page: Link) -> HTML {
     let terms = FilterText.terms(of: filter)
     guard terms.count > 1 else { return "" }
     let chips = terms.map { term -> HTML in
       let without = page.with("filter", FilterText.all(terms.filter { $0 != term }))
-      return #"<a class="chip" href="\#(without)" title="Take this term away">\#(term) ×</a> "#
+      return #"<a class="chip" href="\#(without)" title="Remove this condition">\#(term) ×</a> "#
     }
     return #"<p class="terms">\#(chips)</p>"#
   }

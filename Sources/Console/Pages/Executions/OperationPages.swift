@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/operations`: long work on many executions or events.
+/// `/operations`: long-running bulk actions on executions or events.
 enum OperationPages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "subject")
@@ -9,7 +9,7 @@ enum OperationPages {
       Methods.OperationService.listOperations,
       ListOperationsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
     let nothing = listing.nothing(
-      "operation", otherwise: "None yet. An action on all executions that a filter matches is one.")
+      "operation", otherwise: "No operations yet. Bulk actions, backfills and replays appear here.")
     return Page(
       "Operations",
       [
@@ -21,7 +21,10 @@ enum OperationPages {
   static func table(_ operations: [Operation]) -> Table {
     var table = Table(
       "operations",
-      ["State", "Operation", .init("What", .wide), "Done", .init("By", .minor), "Started"])
+      [
+        "State", "Operation", .init("Description", .wide), "Progress", .init("Started by", .minor),
+        "Started",
+      ])
     for operation in operations {
       table.add(
         operation.id,
@@ -39,7 +42,7 @@ enum OperationPages {
     let operation = try await find(visit)
     let isRunning = operation.state == .running
     let filter = operation.selection?.filter ?? ""
-    // Dead letters of executions have no subject.
+    // An operation on the dead letters of executions has no subject.
     let consumer = [.requeue, .discard].contains(operation.kind) ? operation.subject : ""
     let isOnEvents = operation.kind == .replay || !consumer.isEmpty
     let errors = ([operation.error].compactMap { $0 } + operation.itemErrors).map(\.message)
@@ -48,7 +51,7 @@ enum OperationPages {
       \(progress(operation))</p>
       """
     return Page(
-      "Operation \(operation.state.word)", refresh: isRunning ? 1 : 5,
+      "Operation: \(DisplayName.of(operation.state.word))", refresh: isRunning ? 1 : 5,
       [
         .heading(
           .title("Operation", .operations, id: operation.id),
@@ -57,25 +60,32 @@ enum OperationPages {
         verdict, .warnings(errors),
         .facts([
           ("Consumer", .link(consumer, .consumer(consumer))),
-          ("Filter", isOnEvents ? .code(filter) : .link(filter, .executions(where: filter))),
+          (
+            "Filter",
+            isOnEvents
+              ? .code(filter)
+              : filter.isEmpty ? "" : .link(markup: .code(filter), .executions(where: filter))
+          ),
           ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
           ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
           (
-            "Time left",
+            "Time remaining",
             isRunning && operation.kind != .backfill ? .duration(operation.estimate) : nil
           ),
           ("Started", "\(HTML.time(operation.createTime)) by \(HTML.excerpt(operation.creator))"),
-          ("Ended", .time(operation.endTime)), ("Stopped by", .excerpt(operation.cancelledBy)),
+          ("Finished", .time(operation.endTime)), ("Stopped by", .excerpt(operation.cancelledBy)),
         ]),
       ])
   }
 
   static func stop(_ visit: RequestContext) async throws -> Form {
     let operation = try await find(visit)
-    var form = Form("Stop the operation", [], visit, back: .operation(operation.id))
-    form.about = "\(purpose(operation)). What is done stays done."
+    var form = Form("Stop operation", [], visit, back: .operation(operation.id))
+    form.about = "\(purpose(operation)). Work that is already done is not rolled back."
     form.command = CLICommand("operation cancel", operation.id)
-    return form.submits("Stop", done: "Stopped. What is done stays done.") { _ in
+    return form.submits(
+      "Stop", done: "Operation stopped. Work that was already done is not rolled back."
+    ) { _ in
       try await visit.perform(
         Methods.OperationService.cancelOperation, CancelOperationRequest(operation: operation.id))
     }
@@ -91,12 +101,13 @@ enum OperationPages {
       return .excerpt(operation.description, bytes: 1_000)
     }
     return """
-      make up \(operation.subject) from \(HTML.time(range.startTime)) until \(HTML.time(range.endTime))
+      Backfill \(operation.subject) from \(HTML.time(range.startTime)) until \
+      \(HTML.time(range.endTime))
       """
   }
 
   private static func progress(_ operation: Operation) -> HTML {
-    if operation.counting { return "counting: \(operation.total.grouped) so far" }
+    if operation.counting { return "Counting: \(operation.total.grouped) so far" }
     let bar = HTML.progress(
       operation.done + operation.skipped + operation.failed, of: operation.total)
     let count: HTML = "\(operation.done.grouped) of \(operation.total.grouped)"

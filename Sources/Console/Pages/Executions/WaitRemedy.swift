@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// Why an execution waits, with what stands in its way and the button that ends the wait.
+/// Explains why an execution is waiting, shows what blocks it, and offers a button that resolves
+/// the cause.
 enum WaitRemedy {
 
   static func callout(_ execution: Execution, _ visit: RequestContext) async throws -> HTML {
@@ -19,29 +20,29 @@ enum WaitRemedy {
     case .approval: return ApprovalPages.buttons(execution, visit)
     case .predecessor:
       return visit.button(
-        "Its predecessor", .execution(execution.waiting?.on.first ?? ""), for: .viewer)
-    case .queuePaused: return overQueue.post("Resume the queue", queue / "resume")
+        "View predecessor", .execution(execution.waiting?.on.first ?? ""), for: .viewer)
+    case .queuePaused: return overQueue.post("Resume queue", queue / "resume")
     case .jobDisabled where !execution.module.isEmpty && execution.waiting?.subject == .module:
       return visit.over(module: execution.module).button(
-        "Module", .module(execution.module), for: .viewer)
-    case .jobDisabled: return overJob.post("Enable the job", job / "enable")
-    case .jobLimit: return overJob.button("Change the limit…", job / "edit")
-    case .queueLimit: return overQueue.button("Change the limit…", queue / "edit")
-    case .noWorker, .noCapacity: return visit.button("Workers", .workers, for: .viewer)
-    case .behind: return overQueue.button("Queue", queue, for: .viewer)
-    case .window: return overQueue.button("Change the windows…", queue / "edit")
-    case .parents: return visit.button("Its flow", .execution(execution.parent), for: .viewer)
-    case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
+        "View module", .module(execution.module), for: .viewer)
+    case .jobDisabled: return overJob.post("Enable job", job / "enable")
+    case .jobLimit: return overJob.button("Change limit…", job / "edit")
+    case .queueLimit: return overQueue.button("Change limit…", queue / "edit")
+    case .noWorker, .noCapacity: return visit.button("View workers", .workers, for: .viewer)
+    case .behind: return overQueue.button("View queue", queue, for: .viewer)
+    case .window: return overQueue.button("Edit windows…", queue / "edit")
+    case .parents: return visit.button("View parent", .execution(execution.parent), for: .viewer)
+    case .frozen: return visit.button("View freezes", .freezes, for: .viewer)
     case .keyLimit, .rate:
       return execution.waiting?.subject == .queue
-        ? overQueue.button("Change the limit…", queue / "edit")
-        : overJob.button("Change the limit…", job / "edit")
+        ? overQueue.button("Change limit…", queue / "edit")
+        : overJob.button("Change limit…", job / "edit")
     case .pool:
       return visit.button(
-        "Pool", execution.waiting?.on.first.map { .pools / $0 } ?? .pools, for: .viewer)
-    // The hold after a restore has no end.
+        "View pool", execution.waiting?.on.first.map { .pools / $0 } ?? .pools, for: .viewer)
+    // The hold after a restore has no end time, and is not on the Holds page.
     case .held where execution.waiting?.untilTime != nil:
-      return visit.button("Holds", .holds, for: .viewer)
+      return visit.button("View holds", .holds, for: .viewer)
     default: return ""
     }
   }
@@ -56,13 +57,13 @@ enum WaitRemedy {
       let links = front.executions.map { one -> HTML in
         "\(HTML.execution(one.id)) (\(HTML.duration(one.age(at: visit.now))))"
       }
-      return links.isEmpty ? "" : "<p>In front: \(HTML(links, separator: ", "))</p>"
+      return links.isEmpty ? "" : "<p>Currently running: \(HTML(links, separator: ", "))</p>"
     }
     switch reason {
     case .queuePaused:
       let queue: Queue? = try await visit.readIfServed(
         Methods.QueueService.getQueue, GetQueueRequest(queue: execution.queue))
-      // The reason has the note.
+      // The waiting reason already includes the note.
       let pause = queue?.pause.map { Pause(author: $0.author, startTime: $0.startTime) }
       return pause.map { "<p>Paused \(HTML.author(of: $0))</p>" } ?? ""
     case .jobDisabled:
@@ -72,22 +73,22 @@ enum WaitRemedy {
     case .jobLimit, .behind: return try await running(FilterText.term("job", execution.job))
     case .queueLimit, .noCapacity:
       return try await running(FilterText.term("queue", execution.queue))
-    // What a command needs is in the reason itself.
+    // For a command, the waiting reason already lists the requirements.
     case .noWorker where !execution.handler.isEmpty:
       let list: ListWorkersResponse? = try await visit.readIfServed(
         Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 200))
       guard let worker = nearest(list?.workers ?? [], to: execution) else { return "" }
       return """
-        <p>It needs the queue \(HTML.code(execution.queue)) and the handler \
-        \(HTML.code(execution.handler)).</p>\
-        <p>The nearest worker is \(HTML.link(worker.name, .workers)): \
-        \(WorkerPages.serves(worker)) \(HTML.labels(worker.labels))</p>
+        <p>This execution needs a worker with queue \(HTML.code(execution.queue)) and handler \
+        \(HTML.code(execution.handler)).</p><p>The closest match is \
+        \(HTML.link(worker.name, .workers)): \(WorkerPages.serves(worker)) \
+        \(HTML.labels(worker.labels))</p>
         """
     default: return ""
     }
   }
 
-  /// The worker that lacks least.
+  /// Returns the worker that meets the most of the execution's requirements.
   static func nearest(_ workers: [Worker], to execution: Execution) -> Worker? {
     func fit(_ worker: Worker) -> Int {
       let hasHandler = worker.handlers.contains {

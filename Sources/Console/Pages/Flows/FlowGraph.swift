@@ -1,8 +1,9 @@
-/// Boxes, each to the right of those that it needs: the steps of a job or of an execution.
+/// Lays out the steps of a job or an execution. Each box is placed to the right of its
+/// dependencies.
 struct FlowGraph {
   struct Box {
     var key: String
-    /// Keys of other boxes.
+    /// The keys of the boxes that this box depends on.
     var needs: [String] = []
     var title: String
     var about: String
@@ -15,7 +16,7 @@ struct FlowGraph {
 
   init(_ boxes: [Box]) {
     var columns: [String: Int] = [:]
-    // No chain is longer than the number of boxes.
+    // No dependency chain can be longer than the number of boxes.
     for _ in boxes {
       let before = columns
       for box in boxes { columns[box.key] = (box.needs.compactMap { columns[$0] }.max() ?? -1) + 1 }
@@ -30,7 +31,8 @@ struct FlowGraph {
     }
   }
 
-  /// Without those that a longer way implies, which would only hide the order.
+  /// The arrows to draw. Dependencies that a longer path implies are omitted, because they would
+  /// only clutter the graph.
   var arrows: [(from: String, to: String)] {
     var earlier: [String: Set<String>] = [:]
     return boxes.flatMap { box in

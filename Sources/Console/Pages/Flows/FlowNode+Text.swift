@@ -16,23 +16,25 @@ extension FlowNode.Phase {
 }
 
 extension FlowNode {
-  /// Empty before its turn.
+  /// The execution's ID, which is empty until the execution is created.
   var id: String { execution?.id ?? "" }
+  var stateLabel: String { DisplayName.of(stateText) }
+
   var badge: HTML { Badge.html(stateText, phase.look) }
   var linkedTitle: HTML { id.isEmpty ? .excerpt(title) : .link(title, .execution(id)) }
 
   var why: HTML {
-    if kept { return .muted("kept from an earlier run") }
-    if skipped { return .muted("not reached") }
-    return phase == .away ? "no worker there can run it" : execution?.why ?? ""
+    if kept { return .muted("Reused from an earlier run") }
+    if skipped { return .muted("Not reached") }
+    return phase == .away ? "No worker on this host can run the job" : execution?.why ?? ""
   }
 }
 
 extension Execution {
-  /// Whether it runs no handler of its own, or has not yet.
+  /// Whether the execution has children and has not run a handler of its own.
   var isOnlyParent: Bool { children > 0 && attempt == 0 }
 
-  /// `host hv04 of 0000000D80001`; empty without a parent.
+  /// A phrase such as `host hv04 of 0000000D80001`. It is empty if the execution has no parent.
   var indexInFlow: HTML {
     guard !parent.isEmpty else { return "" }
     let role: HTML =
@@ -45,11 +47,11 @@ extension Target {
   var html: HTML {
     guard mode == .all || mode == .count else { return "" }
     return .line(
-      .text(mode == .all ? "all hosts that match" : count.of("host")),
+      .text(mode == .all ? "all matching hosts" : count.of("host")),
       wave == 0 ? nil : "in waves of \(wave.grouped)",
       wavePause.map { "\($0.exact) between waves" },
       stopAfter == 0 ? nil : "stops after \(stopAfter.of("failure"))",
-      waitForHost.map { "waits \($0.exact) for a host that is away" },
+      waitForHost.map { "waits \($0.exact) for an offline host" },
       seenWithin.map { "hosts seen within \($0.exact)" })
   }
 }

@@ -1,12 +1,12 @@
 import Messages
 import Units
 
-/// What the pages of an execution and of a job show of steps, hosts and children.
+/// The sections about steps, hosts and children on the pages of executions and jobs.
 struct FlowSections {
-  /// More children get a grid.
+  /// The maximum number of children in a graph. More children are shown as a grid.
   private static let maxDrawnChildren = 12
   private static let maxInnerGrids = 3
-  /// Enough for the largest `flow_width`.
+  /// Enough pages for the largest allowed `flow_width`.
   private static let maxPages = 11
 
   private let execution: Execution
@@ -27,37 +27,40 @@ struct FlowSections {
     self.members = members
   }
 
-  /// Those that a requeue repeats, if there are any.
+  /// The members that did not complete. If there are any, a rerun repeats only these.
   var unfinished: [FlowNode] { members.filter { $0.phase != .completed } }
 
   private var hasHosts: Bool { members.first?.host.isEmpty == false }
   private var hasSteps: Bool { members.first?.step.isEmpty == false }
 
-  /// Only a whole flow can be requeued.
+  /// The button that reruns the execution. A member links to its parent instead, because only a
+  /// whole flow can be rerun.
   var requeueButton: HTML {
     guard execution.parent.isEmpty else {
-      return visit.button("Its flow", .execution(execution.parent), for: .viewer)
+      return visit.button("View parent", .execution(execution.parent), for: .viewer)
     }
     return visit.over(execution).button(
-      unfinished.isEmpty ? "Requeue…" : "Run again where it failed…",
+      unfinished.isEmpty ? "Run again…" : "Run failed parts again…",
       Link.execution(execution.id) / "requeue",
       isMain: execution.deadLetter && execution.requeuedAs.isEmpty)
   }
 
-  /// For the form that requeues.
+  /// A note for the rerun form about which members will run.
   var requeueNote: HTML {
     let again = unfinished
-    guard !again.isEmpty else { return members.isEmpty ? "" : " All of its flow runs again." }
+    guard !again.isEmpty else { return members.isEmpty ? "" : " The whole flow runs again." }
     let names = HTML(again.prefix(30).map { .excerpt($0.title) }, separator: ", ")
     return """
-       <b>\(again.count.grouped) of \(members.count.grouped) run again:</b> \(names)\
-      \(if: again.count > 30, " and more"). What has completed is kept, unless you change the payload.
+       <b>\(again.count.grouped) of \(members.count.grouped) will run again:</b> \
+      \(names)\(if: again.count > 30, " and more"). Completed parts are reused, unless you \
+      change the payload.
       """
   }
 
   func html() async throws -> HTML {
     guard !members.isEmpty else { return "" }
-    let list = HTML.link("As a list", .executions(where: FilterText.term("parent", execution.id)))
+    let list = HTML.link(
+      "View as list", .executions(where: FilterText.term("parent", execution.id)))
     let title = hasHosts ? "Hosts" : hasSteps ? "Steps" : "Children"
     guard hasSteps || !hasHosts && members.count <= Self.maxDrawnChildren else {
       let grid = HostGrid(parent: execution.id, nodes: members, input: visit.input)
@@ -66,7 +69,7 @@ struct FlowSections {
     return .section(title, aside: list, graph.html(named: title) + table) + (try await innerGrids())
   }
 
-  /// Of the steps with a target, those that have not completed first.
+  /// Returns the host grids of the steps that run on several hosts. Unfinished steps come first.
   private func innerGrids() async throws -> HTML {
     let parents = members.filter { hasSteps && $0.moreChildren && !$0.id.isEmpty }
     let ordered =
@@ -88,10 +91,10 @@ struct FlowSections {
       let one = node.execution ?? Execution()
       let progress = "\(one.children - min(one.children, one.childrenOpen)) of \(one.children)"
       let detail =
-        node.kept ? "kept" : one.childrenOpen > 0 ? progress : one.age(at: visit.now)?.brief
+        node.kept ? "reused" : one.childrenOpen > 0 ? progress : one.age(at: visit.now)?.brief
       return FlowGraph.Box(
         key: key, needs: needs, title: node.title,
-        about: node.stateText + (detail.map { " · " + $0 } ?? ""),
+        about: node.stateLabel + (detail.map { " · " + $0 } ?? ""),
         look: node.phase.look,
         link: !one.id.isEmpty ? .execution(one.id) : one.job.isEmpty ? .jobs : .job(one.job))
     }
@@ -104,7 +107,10 @@ struct FlowSections {
   private var table: HTML {
     var table = Table(
       "members",
-      ["State", "Name", .init("Needs", .named), .init("Why", .wide), .init("For", .number)])
+      [
+        "State", "Name", .init("Depends on", .named), .init("Details", .wide),
+        .init("Duration", .number),
+      ])
     for (index, node) in members.enumerated() {
       table.add(
         String(index),
@@ -119,7 +125,7 @@ struct FlowSections {
   static func steps(of job: Job) -> HTML {
     guard !job.steps.isEmpty else { return "" }
     var table = Table(
-      "steps", ["Step", .init("Job", .named), .init("Needs", .named), .init("Payload", .wide)])
+      "steps", ["Step", .init("Job", .named), .init("Depends on", .named), .init("Payload", .wide)])
     var boxes: [FlowGraph.Box] = []
     for step in job.steps {
       let name = step.job.isEmpty ? step.name : step.job
@@ -132,7 +138,7 @@ struct FlowSections {
           link: .job(name)))
     }
     return .section(
-      "Steps", FlowGraph(boxes).html(named: "Steps") + .fold("The same as a table", table.html))
+      "Steps", FlowGraph(boxes).html(named: "Steps") + .fold("View as table", table.html))
   }
 
   private static func list(_ needs: [String]) -> HTML {

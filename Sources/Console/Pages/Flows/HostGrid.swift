@@ -1,16 +1,19 @@
 import Messages
 import Units
 
-/// The hosts of a target by waves, or many children: what needs a look first, and then a cell for each.
+/// Shows the hosts of a fleet run by wave, or a large number of children. Problems are listed
+/// first, followed by one cell for each member.
 struct HostGrid {
   static let maxCells = 1_000
-  /// More are drawn as squares, so that they fit a screen.
+  /// The maximum number of cells with names. More cells are drawn as squares, so that they fit on a
+  /// screen.
   static let maxNamedCells = 240
   private static let maxListed = 15
 
   let parent: String
   let nodes: [FlowNode]
-  /// `show` is a phase, `names` asks for names instead of squares, and `from` is the first cell.
+  /// The query: `show` selects a phase, `names` requests names instead of squares, and `from` is
+  /// the index of the first cell.
   var input = Parameters()
 
   private var page: Link { .execution(parent) }
@@ -29,7 +32,7 @@ struct HostGrid {
       )
     }
     let other = HTML.link(
-      wantsNames ? "Show squares" : "Show names",
+      wantsNames ? "Hide names" : "Show names",
       view.with("from", first == 0 ? "" : String(first)).with("names", wantsNames ? "" : "true"))
     return """
       \(tabs(current: phase))\(Self.alerts(chosen, of: parent))\
@@ -41,10 +44,10 @@ struct HostGrid {
       """
   }
 
-  /// Without the cells.
+  /// The tabs and the problems, without the cells.
   var summary: HTML { tabs(current: nil) + Self.alerts(nodes, of: parent) }
 
-  /// They are also the legend.
+  /// Returns the tabs for the phases, which also serve as the legend.
   private func tabs(current: FlowNode.Phase?) -> HTML {
     var tabs: [(label: HTML, target: Link, isCurrent: Bool)] = [
       ("All \(HTML.muted(.text(nodes.count.grouped)))", page, current == nil)
@@ -58,7 +61,7 @@ struct HostGrid {
     return .tabs("States in \(parent)", tabs)
   }
 
-  /// One row for each cause, since many hosts mostly fail for few reasons.
+  /// Returns one row for each cause, because many hosts usually fail for the same few reasons.
   private static func alerts(_ nodes: [FlowNode], of parent: String) -> HTML {
     let causes = Dictionary(grouping: nodes.filter { [.failed, .away].contains($0.phase) }) {
       $0.away ? "" : $0.stateText + ($0.execution?.error ?? "")
@@ -67,7 +70,7 @@ struct HostGrid {
         $1.key.isEmpty ? 0 : 1, $0.value.count, $1.key
       )
     }
-    var table = Table("causes-\(parent)", ["State", .init("Where", .named), .init("Why", .wide)])
+    var table = Table("causes-\(parent)", ["State", .init("Name", .named), .init("Reason", .wide)])
     for (_, group) in causes.prefix(maxListed) {
       let names = group.prefix(group[0].away ? 3 * maxListed : 5).map(\.linkedTitle)
       let rest = group.count - names.count
@@ -91,7 +94,7 @@ struct HostGrid {
 
   private func cells(_ shown: ArraySlice<FlowNode>, asSquares: Bool) -> HTML {
     let waves = Dictionary(grouping: shown, by: \.wave).sorted { $0.key < $1.key }
-    // A label for each of a thousand waves would say nothing that the order does not.
+    // With very many waves, their labels would add nothing to the order of the cells.
     let hasWaves = nodes.first?.wave != nodes.last?.wave && waves.count <= Self.maxNamedCells
     let domain = Self.commonDomain(nodes.map(\.host))
     func group(_ members: some Sequence<FlowNode>) -> HTML {
@@ -101,21 +104,23 @@ struct HostGrid {
       !hasWaves
       ? ["<p>\(group(shown))</p>"]
       : waves.map {
-        "<p><b>\($0 == 0 ? "Kept" : asSquares ? String($0) : "Wave " + String($0))</b>\(group($1))</p>"
+        """
+        <p><b>\($0 == 0 ? "Reused" : asSquares ? String($0) : "Wave " + String($0))</b>\(group($1))</p>
+        """
       }
     return #"<div class="hosts\#(if: asSquares, " squares")" data-key="hosts">\#(groups)</div>"#
   }
 
   private func cell(_ node: FlowNode, _ name: String, isSquare: Bool) -> HTML {
     let (look, text) = (node.phase.look.rawValue, isSquare ? "" : name)
-    let title = isSquare || node.id.isEmpty ? "\(name) \(node.stateText)" : node.stateText
+    let title = isSquare || node.id.isEmpty ? "\(name) \(node.stateLabel)" : node.stateLabel
     guard !node.id.isEmpty else {
       return #"<i role="img" class="\#(look)" title="\#(title)">\#(text)</i>"#
     }
     return #"<a href="\#(Link.execution(node.id))" class="\#(look)" title="\#(title)">\#(text)</a>"#
   }
 
-  /// `.example.org`, if all names end so.
+  /// Returns the domain that all host names end with, such as `.example.org`, or an empty string.
   static func commonDomain(_ hosts: [String]) -> Substring {
     let domain = hosts.first?.drop { $0 != "." } ?? ""
     let isCommon = hosts.allSatisfy { $0.hasSuffix(domain) && $0.count > domain.count }

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension HTML {
-  /// What a job says of its own history.
+  /// Describes a job's own retention rules.
   static func retention(_ retention: Retention?) -> HTML {
     func rule(_ name: String, _ rule: Retention.Rule?) -> String? {
       rule?.words.map { "\(name) \($0)" }
@@ -11,16 +11,16 @@ extension HTML {
       rule("completed", retention?.completed), rule("failed", retention?.failed),
       rule("cancelled", retention?.cancelled),
       retention?.keepLast.map {
-        $0 == 0 ? "no last runs stay" : "the last \($0) of each outcome stay"
+        $0 == 0 ? "no minimum number is kept" : "the latest \($0) of each outcome are always kept"
       },
     ].compactMap(\.self)
     return parts.isEmpty
-      ? .muted("as in the cluster's settings") : .text(parts.joined(separator: "; "))
+      ? .muted("cluster default") : .text(parts.joined(separator: "; "))
   }
 }
 
 extension Retention.Rule {
-  /// Nil if it has no bound.
+  /// The rule in words, or nil if it sets no limit.
   var words: String? {
     let bounds = [
       age.flatMap { $0 > .zero ? "for \($0.brief)" : nil },

@@ -2,8 +2,9 @@ import Messages
 import Units
 
 extension Job {
-  /// The fields that `definition` words by hand, or that other parts of the job's page show. Every other
-  /// field gets a row from its form row. A field that may contain passwords must be listed here.
+  /// The fields that `definition` describes by hand, or that other parts of the job's page show.
+  /// Every other field is described by its form row. A field that may contain passwords must be
+  /// listed here.
   private static let handWrittenFacts: Set = [
     "handler", "module", "queue", "priority", "description", "enabled", "schedule", "zone",
     "config",
@@ -20,7 +21,7 @@ extension Job {
     return !handWrittenFacts.contains(row.path) && !isRetentionRule
   }
 
-  /// The job's settings, except its schedules, configuration and schema.
+  /// Returns the job's settings, except its command, schedules, configuration and schema.
   func definition(_ visit: RequestContext) -> HTML {
     let limit = concurrency?.limit ?? 0
     var facts: [(String, HTML?)] = [
@@ -36,18 +37,22 @@ extension Job {
       ]
     }
     facts += [
-      ("Max concurrent runs", limit == 0 ? "no limit" : "\(limit)"), ("Target", target?.html),
+      ("Max concurrent runs", limit == 0 ? "no limit" : "\(limit)"), ("Runs on", target?.html),
       ("Rate", rate.map { .text($0.summary) }), ("Pools", PoolPages.links(pools)),
     ]
     facts += derivedFacts
     facts += [
       ("Labels", .labels(labels)),
       ("Indexed labels", .labels(indexedLabels.map { Label($0.key, $0.pointer) })),
-      ("Retention", .retention(retention)), ("Version", "\(version), of \(HTML.time(updateTime))"),
+      ("Retention", .retention(retention)),
+      ("Version", "\(version), updated \(HTML.time(updateTime))"),
       ("Owner", .excerpt(owner)),
     ]
     return .facts(isCommand ? launchFacts + facts : facts + launchFacts)
   }
+
+  /// The job's command with its passwords hidden, or nothing if the job has no command.
+  var commandBlock: HTML { Job.block(Passwords.hiding(inText: command)) }
 
   /// The fields that are set and have no hand-written fact.
   var derivedFacts: [(String, HTML?)] { JobRow.facts(of: self, Job.derivedRows) }
@@ -56,17 +61,18 @@ extension Job {
     guard let retry, setsWaits || retry.retries ?? 0 > 0 else { return nil }
     let factor =
       retry.multiplierPermille == 0
-      ? "doubling" : "times \(Double(retry.multiplierPermille) / 1_000)"
+      ? "doubling" : "multiplied by \(FormValues.text(ofThousandths: retry.multiplierPermille))"
     let growth = retry.backoff == .fixed ? "" : ", \(factor) up to \(retry.maxDelay?.exact ?? "5m")"
     let jitter = setsWaits ? retry.jitterPercent : JobEditor.defaultJitter
-    return "\(retry.delay?.exact ?? "1s")\(growth)\(if: jitter > 0, ", with \(jitter) % jitter")"
+    return "\(retry.delay?.exact ?? "1s")\(growth)\(if: jitter > 0, ", with \(jitter)% jitter")"
   }
 
-  /// The fields that may contain passwords, which are hidden, and the names of the secrets.
+  /// The fields that may contain passwords, with the passwords hidden, and the names of the
+  /// secrets.
   private var launchFacts: [(String, HTML?)] {
     let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     return [
-      ("Command", Job.block(Passwords.hiding(inText: command))),
+
       ("Standard input", Job.block(Passwords.hiding(inText: input))),
       ("Environment variables", Job.block(variables.joined(separator: "\n"))),
       ("Secrets", HTML(secrets.map { .code($0.text) }, separator: ", ")),

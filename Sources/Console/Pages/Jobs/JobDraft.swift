@@ -2,17 +2,19 @@ import Gateway
 import Messages
 import Units
 
-/// What a job's form holds. It may take several writes, so it is checked before the first.
+/// The job that a form describes. Saving may take several writes, so everything is validated before
+/// the first one.
 struct JobDraft: Sendable {
   private static let paths = Set(JobRow.all.map(\.path))
 
   private let visit: RequestContext
   private let values: FormValues
-  /// The stored job, or what a new one begins with, which has no id.
+  /// The stored job, or the initial values of a new job, which has no ID.
   private let base: Job
   private var job: Job
   private let secret: NewSecret?
-  /// Those of a copy, which the job's own `schedule` cannot express.
+  /// Extra schedules copied from the source job, which the job's own `schedule` field cannot
+  /// express.
   private var schedules: [Schedule]
 
   private var isNew: Bool { base.id.isEmpty }
@@ -40,15 +42,14 @@ struct JobDraft: Sendable {
     }
   }
 
-  /// Only the fields of the job, with the new secret among its secrets.
+  /// Returns only the job's own fields, with the new secret added to its secrets.
   static func jobValues(_ form: FormValues) -> FormValues {
     var values = form
     values.fields.removeAll { !paths.contains($0.name) }
-    // A bare name is no selector, and can only mean a host.
     for name in ["placement.required", "placement.preferred"] where !form.text(name).isEmpty {
       let text = form.text(name)
-      guard text.allSatisfy({ $0.isLetter || $0.isNumber || "._-".contains($0) }) else { continue }
-      values.input.set(name, FilterText.term("host", text))
+      let selector = FilterText.hostSelector(text)
+      if selector != text { values.input.set(name, selector) }
     }
     let lines = form.lines("secrets")
     if let name = NewSecret(form)?.name, !name.isEmpty,
@@ -63,7 +64,7 @@ struct JobDraft: Sendable {
 
   func save() async throws -> Job {
     guard hasWork else {
-      throw Failure.field("command", .fieldInvalid, "a job needs a command, a handler or steps")
+      throw Failure.field("command", .fieldInvalid, "enter a command, a handler or steps")
     }
     try await secret?.check(visit)
     if let own = schedules.first(where: { $0.name == "default" }) {
@@ -77,11 +78,12 @@ struct JobDraft: Sendable {
     } catch let problem as HTTPProblem
       where [.alreadyExists, .aborted].contains(problem.failure.code)
     {
-      // The form may have been sent before. Only the write itself can tell, by its idempotency key.
+      // The form may have been submitted before. Only the real write can detect that, by its
+      // idempotency key.
       _ = try await send(isDryRun: false)
     }
     let queueWarnings = try await queueWarnings()
-    // The secret comes first, since the job may be due at once.
+    // The secret is created first, because the job may be due immediately.
     let made = try await secret?.create(visit)
     let saved: Job
     do {
@@ -107,7 +109,7 @@ struct JobDraft: Sendable {
         where ![.unavailable, .deadlineExceeded].contains(problem.failure.code)
       {
         visit.warnings.add([
-          "the schedule \(schedule.name) is not copied: \(problem.failure.message)"
+          "schedule \(schedule.name) was not copied: \(problem.failure.message)"
         ])
       }
     }
@@ -134,7 +136,10 @@ struct JobDraft: Sendable {
       if isForeign, !visit.ownModules.isEmpty {
         var failure = problem.failure
         failure.message =
-          "your role covers only the jobs of \(visit.ownModules.joined(separator: ", "))"
+          """
+          your role covers only jobs in these modules: \
+          \(visit.ownModules.joined(separator: ", "))
+          """
         throw HTTPProblem(problem.status, failure).at("module")
       }
       let isMissing = problem.failure.code == .notFound && module != base.module
@@ -142,7 +147,8 @@ struct JobDraft: Sendable {
     }
   }
 
-  /// Returns the warnings of a dry run. The API only warns of a missing file, and the form refuses it.
+  /// Returns the warnings of a dry run. The API only warns about a missing handler file, but the
+  /// form treats that as an error.
   private func check() async throws -> [Warning] {
     let warnings = try await send(isDryRun: true).codedWarnings
     if isNew || values.changed.contains(where: ["handler", "module"].contains),
@@ -161,11 +167,11 @@ struct JobDraft: Sendable {
         Methods.JobService.listJobs,
         ListJobsRequest(pageSize: 1, filter: FilterText.term("queue", name)))
       return users.jobs.isEmpty
-        ? ["none of your jobs has the queue '\(name)', so it may be new"] : []
+        ? ["none of your jobs uses queue '\(name)', so this may create a new queue"] : []
     }
     let queue: Queue? = try await visit.readIfServed(
       Methods.QueueService.getQueue, GetQueueRequest(queue: name))
-    return queue == nil ? ["this makes a new queue, '\(name)'"] : []
+    return queue == nil ? ["queue '\(name)' does not exist yet and will be created"] : []
   }
 
   // MARK: Preview
@@ -179,7 +185,7 @@ struct JobDraft: Sendable {
       guard values.isPosted else { return "" }
       return try await JobDraft(values, from: base, schedules: schedules, visit).remarks()
     }
-    // A mistake in another field leaves the due times in place.
+    // The next scheduled runs stay visible even if another field is invalid.
     form.preview = form.preview.map { $0 + times }
   }
 
@@ -190,15 +196,15 @@ struct JobDraft: Sendable {
     var schedule = Schedule(zone: values.text("zone"))
     switch values.text("schedule") {
     case "" where !base.id.isEmpty && !base.schedule.isEmpty:
-      return .warnings(["this deletes its schedule named default"])
-    case "": return #"<p class="muted">Choose a schedule to see its next due times here.</p>"#
-    case Job.bootSchedule: return "<p>It runs on each host that has booted.</p>"
+      return .warnings(["the job's default schedule will be deleted"])
+    case "": return #"<p class="muted">Choose a schedule to preview its next runs.</p>"#
+    case Job.bootSchedule: return "<p>The job runs on each host when the host boots.</p>"
     case let text: schedule.timing = .cron(text)
     }
     return try await CronFields.preview(of: schedule, visit)
   }
 
-  /// A form that is not filled in yet gets none.
+  /// Returns the warnings for the preview, or nothing while required fields are empty.
   private func remarks() async throws -> HTML {
     guard !job.name.isEmpty, hasWork else {
       return ""
@@ -210,6 +216,9 @@ struct JobDraft: Sendable {
     let warnings = try await aboutJob.map(\.message) + queueWarnings()
     guard let secret, !secret.name.isEmpty else { return .warnings(warnings) }
     return .warnings(warnings)
-      + "<p>It makes the secret \(HTML.code(secret.name)), which \(secret.audience) may use.</p>"
+      + """
+      <p>This also creates the secret \(HTML.code(secret.name)), available to \
+      \(secret.audience).</p>
+      """
   }
 }

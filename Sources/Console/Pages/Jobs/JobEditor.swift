@@ -1,10 +1,10 @@
 import Messages
 import Units
 
-/// The forms that create, copy and change a job.
+/// The forms that create, copy and edit a job.
 enum JobEditor {
   static let defaultJitter: UInt32 = 20
-  /// These depend on each other, and are sent together.
+  /// The backoff fields, which depend on each other and are always sent together.
   private static let waits = [
     "retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent",
   ]
@@ -32,13 +32,16 @@ enum JobEditor {
     let others = source.schedules.filter { $0.name != "default" }
     if !others.isEmpty, let index = fields.firstIndex(where: { $0.name == "zone" }) {
       let box = Field(
-        "named_schedules", "Copy its \(others.count.of("named schedule")) too", .checkbox, "true",
+        "named_schedules", "Also copy \(others.count.of("named schedule"))", .checkbox, "true",
         hint: others.map(\.name).joined(separator: ", "))
       fields.insert(box, at: index + 1)
     }
     var form = Form("Copy \(source.job.name)", fields, visit, back: source.job.link)
-    form.about = "The copy has its own history. No manifest changes it, and no event starts it."
-    // One line has neither the rules of schedules nor hidden passwords.
+    form.about = """
+      The copy has its own history. It is not managed by a manifest, and events do not trigger \
+      it.
+      """
+    // A single command can express neither the schedules' settings nor hidden passwords.
     if source.schedules.isEmpty, fields.allSatisfy({ $0.hiddenText == nil }) {
       form.command = creation(form.values)
     }
@@ -51,12 +54,14 @@ enum JobEditor {
 
   static func edit(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
+    try visit.over(job).requireForForm(.operator)
     var form = Form(
       "Edit \(job.name)", try await JobLayout.fields(job, isNew: false, visit), visit,
       back: job.link)
-    form.about = "Executions that exist keep the definition that they were created with."
+    form.about = "Existing executions keep the job definition that they were created with."
     if !job.module.isEmpty {
-      form.about = "What you set here stays until a deploy of \(job.module) changes the same field."
+      form.about =
+        "Your changes remain in effect until a deployment of \(job.module) changes the same field."
     }
     form.version = job.version
     form.command = command(CLICommand("job update", job.name), JobDraft.jobValues(form.values))
@@ -65,11 +70,11 @@ enum JobEditor {
     return form.submits("Save") { values in
       let draft = try JobDraft(values, from: job, visit)
       _ = try await draft.save()
-      return .done(draft.changesNothing ? "Nothing was changed." : "Saved.", at: job.link)
+      return .done(draft.changesNothing ? "No changes to save." : "Saved.", at: job.link)
     }
   }
 
-  /// Also has what the form began with.
+  /// Returns the command that creates the job, including the form's prefilled values.
   private static func creation(_ values: FormValues) -> CLICommand {
     let shown = JobDraft.jobValues(values)
     var all = FormValues(fields: fields(blank), input: Parameters(), isPosted: false)
@@ -79,11 +84,13 @@ enum JobEditor {
 
   static func fields(_ job: Job) -> [Field] {
     var shown = job
-    // The builder would put the viewer's zone into an empty field, and so move the schedule.
+    // The cron builder would fill an empty field with the page's zone, which would shift the
+    // schedule.
     if !job.schedule.isEmpty, job.zone.isEmpty { shown.zone = "UTC" }
-    // A policy that says nothing about waits has the default jitter.
+    // A policy that sets no backoff field has the default jitter.
     if !job.setsWaits { shown.retry.orEmpty.jitterPercent = defaultJitter }
-    // Saving such a field would also change the lines that the person has not touched.
+    // Some values do not survive a round trip through a form. Saving such a field would change
+    // lines that the user did not touch.
     let isEditable = [
       "labels": FormValues.canEdit(job.labels), "environment": FormValues.canEdit(job.environment),
       "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
@@ -101,12 +108,12 @@ enum JobEditor {
     }
   }
 
-  /// The job with what the person has changed.
+  /// Returns `base` with the user's changes applied.
   static func read(_ values: FormValues, into base: Job) throws(Failure) -> Job {
     var job = try JobRow.all.read(values, into: base)
     guard values.changed.contains(where: waits.contains) else { return job }
     job.retry.orEmpty.jitterPercent = try values.number("retry.jitter_percent") ?? defaultJitter
-    // A jitter of 0 is absent on the wire, so another field has to show that waits are meant.
+    // A jitter of 0 is absent on the wire, so another field must show that the backoff is set.
     if !job.setsWaits { job.retry.orEmpty.backoff = .exponential }
     return job
   }
@@ -114,7 +121,7 @@ enum JobEditor {
   static func mask(_ values: FormValues) -> [String] {
     let changed = values.changed
     let together = changed.contains(where: waits.contains) ? waits : []
-    // A cluster that is being upgraded takes only the whole of `concurrency`.
+    // A cluster that is being upgraded can update `concurrency` only as a whole.
     return (changed.filter { !together.contains($0) } + together)
       .map { $0 == "concurrency.limit" ? "concurrency" : $0 }
   }

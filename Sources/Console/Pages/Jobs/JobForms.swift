@@ -5,29 +5,32 @@ import Units
 enum JobForms {
   static func run(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
+    try visit.over(job).requireForForm(.operator)
     let made = PayloadFields(schema: job.payloadSchema)
     let bySchema = visit.input["as"] == "json" ? nil : made
     let options = [
       Field.priority(job.priority),
-      Field("labels", "Labels", .lines(2), hint: "KEY=VALUE, one a line."),
-      Field("placement.required", "Only on", hint: "Labels of workers, as in host = db1."),
+      Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line."),
+      Field(
+        "placement.required", "Hosts",
+        hint: "A host name such as db1, or a filter on worker labels such as rack = a1."),
     ]
     let force =
-      job.deduplication == nil ? [] : [Field("force", "Even if it is a duplicate", .checkbox)]
+      job.deduplication == nil ? [] : [Field("force", "Run even if this is a duplicate", .checkbox)]
     let target = job.steps.isEmpty ? JobRow.target : []
     let folded =
-      options.map { $0.under("Priority, labels and host") } + target.map { $0.field(job) }
-    let whole = Field("payload", "Payload", .lines(6), hint: "JSON, or nothing.")
+      options.map { $0.under("Priority, labels and hosts") } + target.map { $0.field(job) }
+    let whole = Field("payload", "Payload", .lines(6), hint: "Optional JSON.")
     var form = Form(
       "Run \(job.name)",
       (bySchema?.fields ?? [whole]) + force + folded, visit, back: job.link)
     let other = HTML.link(
-      bySchema == nil ? "Fill in fields instead" : "Write the payload as JSON instead",
+      bySchema == nil ? "Edit the payload as a form" : "Edit the payload as JSON",
       visit.here.with("as", bySchema == nil ? "" : "json"))
     form.about = .line(
       .excerpt(job.description, bytes: 1_000), job.target?.html, made == nil ? nil : other)
     @Sendable func request(_ values: FormValues) throws(Failure) -> ExecuteJobRequest {
-      let on = values.text("placement.required")
+      let on = FilterText.hostSelector(values.text("placement.required"))
       let hosts = try target.read(values, into: job).target
       return ExecuteJobRequest(
         job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
@@ -57,9 +60,9 @@ enum JobForms {
 
   static func enable(_ visit: RequestContext) async throws -> Form {
     var form = Form("Enable \(visit.name)", [], visit, back: .job(visit.name))
-    form.about = "Its schedules fire again, and what waits starts."
+    form.about = "The job's schedules become active again, and its waiting executions start."
     form.command = CLICommand("job enable", visit.name)
-    return form.submits("Enable", done: "\(visit.name) is enabled.") { _ in
+    return form.submits("Enable", done: "Enabled \(visit.name).") { _ in
       try await visit.perform(Methods.JobService.enableJob, EnableJobRequest(job: visit.name))
     }
   }
@@ -67,9 +70,12 @@ enum JobForms {
   static func disable(_ visit: RequestContext) async throws -> Form {
     var form = Form("Disable \(visit.name)", [.note], visit, back: .job(visit.name))
     form.about =
-      "Nothing of it starts until it is enabled. Waiting executions stay, and running ones go on."
+      """
+      No executions start until the job is enabled again. Waiting executions stay queued, and \
+      running executions continue.
+      """
     form.command = CLICommand("job disable", visit.name).option("note", form["note"])
-    return form.submits("Disable", done: "\(visit.name) is disabled.") { values in
+    return form.submits("Disable", done: "Disabled \(visit.name).") { values in
       try await visit.perform(
         Methods.JobService.disableJob, DisableJobRequest(job: visit.name, note: values.text("note"))
       )
@@ -79,15 +85,15 @@ enum JobForms {
   static func delete(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
     let choices = [
-      ("REFUSE", "Do not delete the job then"), ("CANCEL", "Cancel them"),
-      ("ORPHAN", "Let them end"),
+      ("REFUSE", "Do not delete the job"), ("CANCEL", "Cancel them"),
+      ("ORPHAN", "Let them finish"),
     ]
     let live = Field(
-      "live_executions", "If executions of it wait or run", .choice(choices), "REFUSE")
+      "live_executions", "If executions are waiting or running", .choice(choices), "REFUSE")
     var form = Form("Delete \(job.name)", [live], visit, back: job.link)
     form.about = """
-      The job and its schedules are deleted for good. \(job.count("RUNNING").grouped) of its \
-      executions run, and \(job.count("WAITING").grouped) wait.
+      The job and its schedules are deleted permanently. It has \(job.count("RUNNING").grouped) \
+      running and \(job.count("WAITING").grouped) waiting executions.
       """
     (form.destroys, form.version) = (true, job.version)
     form.command = CLICommand("job delete", job.name)
@@ -98,7 +104,7 @@ enum JobForms {
         DeleteJobRequest(
           job: job.name, liveExecutions: values.choice("live_executions"),
           expectedVersion: values.version))
-      return .done("\(job.name) is deleted.", at: .jobs)
+      return .done("Deleted \(job.name).", at: .jobs)
     }
   }
 }

@@ -1,6 +1,6 @@
 import Messages
 
-/// A job's health as the node has decided and worded it.
+/// Renders a job's health, which the node determines and describes.
 extension JobHealth {
   var isUnhealthy: Bool { state != .healthy && state != .unspecified }
 
@@ -8,11 +8,12 @@ extension JobHealth {
 
   var badge: HTML { state == .unspecified ? "" : Badge.html(state.word, look) }
 
-  /// The reason, above the next step.
+  /// Returns the reason, with the suggested next step below it.
   ///
-  /// - Parameter details: what follows the reason in its line.
+  /// - Parameter details: text that follows the reason on the same line.
   func explanation(_ details: HTML = "") -> HTML {
-    .explanation(.line(.excerpt(message, bytes: 400), details), nextStep: nextStep)
+    .explanation(
+      .line(.excerpt(DisplayName.error(message), bytes: 400), details), nextStep: nextStep)
   }
 
   /// Details from the failed execution, shown with the message. Failures before 0.4.0 have no `cause`.
@@ -22,15 +23,15 @@ extension JobHealth {
     return execution.why
   }
 
-  /// The buttons that fit the reason.
+  /// Returns the buttons that address the problem.
   ///
-  /// - Parameter execution: the one that the health names, if it is still stored.
+  /// - Parameter execution: the execution that the health refers to, if it is still stored.
   func actions(_ job: JobSummary, _ execution: Execution?, _ visit: RequestContext) -> HTML {
     let rights = job.rights(visit)
     guard let execution, !execution.state.hasEnded else {
       return job.disabled ? "" : rights.button("Run…", job.link / "run")
     }
-    // A cancellation would wait for the worker that does not answer.
+    // A cancellation would have to wait for the unresponsive worker.
     if reason == .workerLost { return AbandonForm.button(execution, visit) }
     guard execution.state == .running else { return WaitRemedy.button(execution, visit) }
     let cancel = (Link.execution(execution.id) / "cancel").with(Form.backName, visit.here.text)

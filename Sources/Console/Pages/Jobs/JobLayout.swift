@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// Puts first the fields that matter for a job, and offers in them what the cluster has.
+/// Orders the fields of a job's form by relevance, and adds suggestions from the cluster.
 enum JobLayout {
   private static let placeholders = [
     "name": "nightly-backup", "command": "/usr/local/bin/backup.sh --all",
-    "placement.required": "Any host", "notify.to": "Nobody", "secrets": "None",
+    "placement.required": "Any host", "notify.to": "No one", "secrets": "None",
   ]
 
   static func fields(_ job: Job, isNew: Bool, _ visit: RequestContext) async throws -> [Field] {
@@ -15,7 +15,7 @@ enum JobLayout {
     }
     let name = Field(
       "name", "Name", .text, job.name,
-      hint: "Lower-case letters, digits, dots, dashes and underscores.")
+      hint: "Use lower-case letters, digits, dots, dashes and underscores.")
     var first = isNew ? [name.required] : []
     var folded = visit.overCluster.may(.admin) ? NewSecret.fields : []
     if !job.module.isEmpty || !job.handler.isEmpty { first += take("module") }
@@ -77,7 +77,7 @@ enum JobLayout {
       all["pools"] = Suggestions(
         list.pools.map(\.name), separator: "\n", isCut: !list.nextPageToken.isEmpty)
     }
-    // A refused call would be an audit event.
+    // A denied call would be recorded in the audit log.
     if visit.overCluster.may(.admin),
       let list: ListSecretsResponse = try await visit.readIfServed(
         Methods.SecretService.listSecrets, ListSecretsRequest(pageSize: size))
@@ -95,7 +95,7 @@ enum JobLayout {
     return all
   }
 
-  /// The hosts, and then the other labels.
+  /// Returns suggestions for the hosts, followed by the workers' other labels.
   private static func places(of workers: [Worker]) -> [Suggestions.Item] {
     let hosts = workers.map { $0.labels.first { $0.key == "host" }?.value ?? $0.host }
     let others = workers.flatMap(\.labels).filter { $0.key != "host" }

@@ -14,7 +14,7 @@ extension RequestContext {
   }
 }
 
-/// `/jobs/NAME`: is it healthy, what starts it, and how its runs went.
+/// `/jobs/NAME`: a job's health, triggers, executions and definition.
 enum JobPages {
   static func one(_ visit: RequestContext) async throws -> Page {
     let job = try await visit.job()
@@ -44,23 +44,23 @@ enum JobPages {
       [
         .heading(.text(job.name), about: about, actions: actions),
         try await alerts(job, summary, visit), .warnings(job.warnings), statistics(job, summary),
-        FlowSections.steps(of: job),
+        .section("Command", job.commandBlock), FlowSections.steps(of: job),
+        .section(
+          "Recent executions", aside: .link("View all", .executions(where: scope)),
+          ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(
+            ifEmpty: job.lastExecution.isEmpty
+              ? "This job has not run yet."
+              : "This job has run, but its executions have expired or were deleted."
+          )),
+        try await schedules(job, summary, visit),
         .columns(
           DurationCharts.runs(summary.runs, stored: stored.map(\.id)),
           DurationCharts.days(days.days, scope: scope, visit)),
-        job.lastState == .unspecified
+        OutcomeChart.isUniform(days.days)
           ? "" : try await OutcomeChart.section(days, scope: scope, minutesOf: job.name, visit),
-        .section(
-          "Executions", aside: .link("All", .executions(where: scope)),
-          ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(
-            ifEmpty: job.lastExecution.isEmpty
-              ? "It has not run yet."
-              : "It has run, but its executions are gone: retention or somebody has deleted them."
-          )),
-        try await schedules(job, summary, visit),
         .section("Definition", job.definition(visit)),
         .fold("Configuration", Payload(Passwords().hiding(in: job.config)).html()),
-        .fold("Schema of the payload", Payload(job.payloadSchema).html()),
+        .fold("Payload schema", Payload(job.payloadSchema).html()),
       ])
   }
 
@@ -84,15 +84,14 @@ enum JobPages {
         health.explanation(
           .line(health.details(of: execution), execution.map { .execution($0.id) }))),
       actions: hasActions ? health.actions(summary, execution, visit) : "")
-    // The health names only the most urgent problem.
+    // The health describes only the most urgent problem.
     guard health.state != .failing, let since = summary.failingSince else { return callouts }
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
     return callouts + .callout(.failed, .line(headline(.failing, since: since), last?.why))
   }
 
   private static func headline(_ state: JobHealth.State, since: Instant?) -> HTML {
-    let name = state.word.prefix(1) + state.word.dropFirst().lowercased()
-    return "<b>\(String(name))\(if: since != nil, " since \(HTML.time(since))")</b>"
+    "<b>\(DisplayName.of(state.word))\(if: since != nil, " since \(HTML.time(since))")</b>"
   }
 
   private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: RequestContext)
@@ -103,16 +102,19 @@ enum JobPages {
       Methods.ScheduleService.listSchedules, ListSchedulesRequest(pageSize: 10, job: job.name))
     let all = Link.schedules.with("filter", FilterText.term("job", job.name))
     let more = HTML.line(
-      list.nextPageToken.isEmpty ? nil : .link("All", all),
+      list.nextPageToken.isEmpty ? nil : .link("View all", all),
       visit.over(job).button(
-        "Add a schedule…", (Link.schedules / "-" / "new").with("job", job.name)))
+        "Add schedule…", (Link.schedules / "-" / "new").with("job", job.name)))
     let otherwise: HTML =
       !summary.events.isEmpty
-      ? "It has no schedule, and listens for \(summary.eventList)."
-      : job.atBoot ? "It runs when a host has booted." : "It runs only when it is asked to."
+      ? "This job has no schedule. It is triggered by \(summary.eventList)."
+      : job.atBoot
+        ? "This job runs when a host boots." : "This job has no schedule. It runs only on demand."
     return .section(
       "Schedules", aside: more,
-      SchedulesPage.table(list.schedules, visit.over(job)).html(ifEmpty: otherwise))
+      SchedulesPage.table(
+        list.schedules.map { $0.forJob(isDisabled: !job.isEnabled) }, visit.over(job)
+      ).html(ifEmpty: otherwise))
   }
 
   private static func statistics(_ job: Job, _ summary: JobSummary) -> HTML {
@@ -122,8 +124,8 @@ enum JobPages {
       ("Last success", ended(job.lastSuccess)),
       ("Last failure", ended(job.lastFailure)),
       ("Next run", .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped)),
-      ("Usually takes", .duration(job.usualDuration)), ("Live", summary.liveCounts),
-      ("Dead letters", summary.deadLetters == 0 ? nil : dead),
+      ("Typical duration", .duration(job.usualDuration)), ("Active", summary.liveCounts),
+      ("Unacknowledged failures", summary.deadLetters == 0 ? nil : dead),
     ])
     return #"<div class="figures">\#(facts)</div>"#
   }

@@ -79,6 +79,11 @@ extension FormRow<Job> {
         for: info, \.steps, syntax: "NAME[=JOB][:NEED,NEED] [PAYLOAD], such as test:build",
         text: { $0.text }, parse: { FlowStep(text: $0) }
       ).with { $0.hiding(FlowStep.hidingPasswords) }
+    case "retry.multiplier_permille": multiplier(info.path, \.retry.orEmpty.multiplierPermille)
+    case "resources.cpu_permille":
+      decimal(
+        info.path, \.resources.orEmpty.cpuPermille, info.flag, "CPU", in: 1...1_000_000,
+        hint: "The maximum number of cores that an attempt can use, such as 0.5 or 2.")
     case "rate": rate(\.rate)
     case "target": hosts(info)
     case "approval":

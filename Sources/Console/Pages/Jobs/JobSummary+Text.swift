@@ -4,13 +4,13 @@ import Units
 extension JobSummary {
   var link: Link { .job(name) }
 
-  /// The events for which it listens.
+  /// The events that the job listens for.
   var eventList: HTML {
     let rest: HTML = events.count > 3 ? " and \(events.count - 3) more" : ""
     return HTML(events.prefix(3).map { .code($0) }, separator: ", ") + rest
   }
 
-  /// What starts it, in words.
+  /// A description of what starts the job.
   var triggers: HTML {
     var parts = schedules.prefix(2).map { schedule -> HTML in
       let state =
@@ -20,10 +20,10 @@ extension JobSummary {
     if scheduleCount > 2 { parts.append(.link((scheduleCount - 2).of("more schedule"), link)) }
     if !events.isEmpty { parts.append("on \(eventList)") }
     if atBoot { parts.append("at boot") }
-    return parts.isEmpty ? .muted("when asked") : HTML(parts, separator: "; ")
+    return parts.isEmpty ? .muted("on demand") : HTML(parts, separator: "; ")
   }
 
-  /// Its executions that have not ended.
+  /// The numbers of the job's running and waiting executions, as links.
   var liveCounts: HTML {
     func count(_ count: UInt64, _ word: String, _ state: String) -> HTML? {
       count == 0
@@ -40,7 +40,7 @@ extension JobSummary {
 
   var deadLetterLink: HTML {
     deadLetters == 0
-      ? "" : .link(deadLetters.of("dead letter"), .executions(where: deadLetterFilter))
+      ? "" : .link(deadLetters.of("unacknowledged failure"), .executions(where: deadLetterFilter))
   }
 
   func rights(_ visit: RequestContext) -> RequestContext {
@@ -55,11 +55,14 @@ extension SummarizeJobsResponse {
     guard let note else { return "" }
     return .callout(
       .warning,
-      "Only \(note.scanned.of("job")) were examined, so there may be more. Choose a module.")
+      """
+      Only \(note.scanned.of("job")) were checked, so this list may be incomplete. Choose a \
+      module to see the rest.
+      """)
   }
 }
 
-/// Pages of job summaries, whose total is known. The parameter `page` is a number from 1.
+/// Pagination for job summaries, whose total is known. The query parameter `page` counts from 1.
 struct SummaryPager {
   private let here: Link
   private let number: UInt32

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/jobs`: which are unhealthy, when each runs, and how its last runs went.
+/// `/jobs`: the health, schedule and recent runs of each job.
 enum JobsPage {
   private static let filterFields = [
     "name", "module", "queue", "handler", "command", "user", "owner", "enabled", "failing",
@@ -41,7 +41,7 @@ enum JobsPage {
       [
         .heading("Jobs", actions: [visit.button("New job…", .jobs / "-" / "new", isMain: true)]),
         .tabs("Views", tabs),
-        listing.box(example: #"Words, or a filter such as queue = "backups""#),
+        listing.box(example: #"Search, or filter: queue = "backups""#),
         list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, visit)),
         pager.html(shown: list.jobs.count, of: list.total),
       ])
@@ -56,12 +56,13 @@ enum JobsPage {
       [
         Table.Column("Job", .wide).sorted(by: "name"),
         Table.Column("Module", .minor).sorted(by: "module"),
-        Table.Column("When", .wide), Table.Column("Last runs", .plain),
-        Table.Column("Usually", .minor).sorted(by: "usual_duration", descendingFirst: true),
+        Table.Column("Trigger", .wide), Table.Column("Recent runs", .plain),
+        Table.Column("Typical duration", .minor).sorted(
+          by: "usual_duration", descendingFirst: true),
         isOfFailing
           ? Table.Column("Failing since", .named).sorted(by: "failing_since")
-          : Table.Column("Last", .named).sorted(by: "last_run_time", descendingFirst: true),
-        Table.Column("Next", .named).sorted(by: "next_run_time"), .actions,
+          : Table.Column("Last run", .named).sorted(by: "last_run_time", descendingFirst: true),
+        Table.Column("Next run", .named).sorted(by: "next_run_time"), .actions,
       ])
     table.ticks(
       name: TickedJobs.parameter,
@@ -83,7 +84,8 @@ enum JobsPage {
     return table
   }
 
-  /// The job's name and health, above the reason why it is disabled or unhealthy, or its description.
+  /// Returns the job's name and health. The line below shows why the job is disabled or unhealthy,
+  /// or else its description.
   private static func title(_ job: JobSummary, _ visit: RequestContext) async throws -> HTML {
     var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
     if let health = job.health, health.isUnhealthy {
@@ -92,7 +94,7 @@ enum JobsPage {
           ? health.badge : .link(markup: health.badge, .execution(health.execution)))
       if health.state != .failing {
         if job.failingSince != nil { parts.append(Badge.html("FAILING", .failed)) }
-        about = .excerpt(health.message, bytes: 200)
+        about = .excerpt(DisplayName.error(health.message), bytes: 200)
       }
     }
     if job.disabled {
@@ -108,12 +110,12 @@ enum JobsPage {
     _ list: SummarizeJobsResponse, _ listing: Listing, only: String, _ visit: RequestContext
   ) -> HTML {
     if listing.isRefused || list.total > 0 { return listing.nothing("job", otherwise: "") }
-    let subject = visit.module.isEmpty ? "No job" : "No job of the module \(visit.module)"
+    let subject = visit.module.isEmpty ? "No jobs" : "No jobs in module \(visit.module)"
     if list.count("JOBS") > 0 {
-      return "\(subject)\(listing.typed.isEmpty ? "" : " that matches") is \(only)."
+      return "\(subject)\(listing.typed.isEmpty ? "" : " that match") are \(only)."
     }
-    if !listing.typed.isEmpty { return "\(subject) matches. \(HTML.link("Show all", .jobs))" }
-    if !visit.module.isEmpty { return "The module \(visit.module) has no jobs." }
-    return "There are no jobs yet. Create one, or \(HTML.link("upload a module", .modules))."
+    if !listing.typed.isEmpty { return "\(subject) match. \(HTML.link("Show all", .jobs))" }
+    if !visit.module.isEmpty { return "Module \(visit.module) has no jobs." }
+    return "No jobs yet. Create a job, or \(HTML.link("upload a module", .modules))."
   }
 }

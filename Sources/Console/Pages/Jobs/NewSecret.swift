@@ -2,14 +2,16 @@ import Gateway
 import Messages
 import Units
 
-/// A secret that is typed into a job's form, and created with the job.
+/// A secret that is entered in a job's form and created together with the job.
 struct NewSecret: Sendable {
   private static let (nameField, valueField) = ("new_secret.name", "new_secret.value")
 
   static let fields = [
-    Field(nameField, "Its name", hint: "The job finds db/password in $DB_PASSWORD."),
-    Field(valueField, "Its value", .secret, hint: "One line, which is never shown again."),
-  ].map { $0.under("A new secret") }
+    Field(
+      nameField, "Secret name", hint: "The job receives a secret named db/password in $DB_PASSWORD."
+    ),
+    Field(valueField, "Secret value", .secret, hint: "A single line, which is never shown again."),
+  ].map { $0.under("Create a secret") }
 
   private let secret: Secret
 
@@ -24,19 +26,20 @@ struct NewSecret: Sendable {
 
   var command: CLICommand { CLICommand("secret set", name).options("module", secret.modules) }
 
-  var audience: String { secret.modules.first.map { "the jobs of \($0)" } ?? "every job" }
+  var audience: String { secret.modules.first.map { "jobs of \($0)" } ?? "all jobs" }
 
-  /// `db/password=DB_PASSWORD`.
+  /// Returns a reference such as `db/password=DB_PASSWORD`.
   static func reference(to name: String) -> String {
     let variable = String(name.uppercased().map { $0.isLetter || $0.isNumber ? $0 : "_" })
     let isTaken = variable.first?.isNumber == true || variable.hasPrefix("CARILLON_")
     return "\(name)=\(isTaken ? "SECRET_" : "")\(variable)"
   }
 
-  /// Leaves a name that exists to `create`, which recognizes a repeated form.
+  /// Validates the secret. A name that already exists is left for `create` to report, because only
+  /// `create` can recognize a resubmitted form.
   func check(_ visit: RequestContext) async throws {
     var unbound = secret
-    // A wrong module is the job's refusal.
+    // An invalid module is reported by the validation of the job.
     unbound.modules = []
     do {
       let _: Secret = try await visit.node.write(
@@ -63,10 +66,11 @@ struct NewSecret: Sendable {
 }
 
 extension HTTPProblem {
-  /// The same refusal, shown at this field of a form.
+  /// Returns the same error, attached to the given form field.
   func at(_ field: String) -> HTTPProblem {
     var moved = failure
     let text = failure.violations.first?.description ?? failure.message
+    if !failure.violations.isEmpty { moved.message = "\(field): \(text)" }
     moved.violations = [FieldViolation(field: field, description: text)]
     return HTTPProblem(status, moved)
   }

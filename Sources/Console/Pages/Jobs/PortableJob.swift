@@ -4,7 +4,8 @@ import Masking
 import Messages
 import Units
 
-/// A job and its schedules without what the cluster has added: what a copy or a file is made from.
+/// A job and its schedules without the fields that the cluster sets. Copies and exports are built
+/// from it.
 struct PortableJob: Sendable {
   private static let maxSchedules: UInt32 = 500
 
@@ -41,7 +42,10 @@ struct PortableJob: Sendable {
     guard list.nextPageToken.isEmpty else {
       throw Failure(
         .failedPrecondition, .fieldInvalid,
-        "the job has more than \(list.schedules.count) schedules: use 'clusterctl job export'")
+        """
+        the job has more than \(list.schedules.count) schedules: use 'clusterctl job export' \
+        instead
+        """)
     }
     self.init(job, list.schedules)
   }
@@ -51,12 +55,13 @@ struct PortableJob: Sendable {
     return .download(source.job.name + ".json", Bytes(try source.file().utf8))
   }
 
-  /// What `clusterctl job apply` reads.
+  /// Returns the file in the format that `clusterctl job apply` reads.
   func file() throws -> String {
     let shown = withoutPasswords
     var members = [JSON.Member("jobs", .array([try shown.json()]))]
     if shown.job != job || shown.schedules != schedules {
-      // `job apply` refuses this key, so the markers cannot replace the passwords by accident.
+      // `job apply` rejects this key, so that the markers cannot overwrite the passwords by
+      // accident.
       let note =
         "Replace each \(Masker.marker) and delete this line, or use: clusterctl job export \(job.name)"
       members.insert(JSON.Member("passwordsAreHidden", .string(note)), at: 0)
@@ -84,7 +89,7 @@ struct PortableJob: Sendable {
     var json = try JSON(parsing: job.json).withTypedDurations(as: Schema.api[Job.typeName])
       .setting("schedule", nil)
     if !job.schedule.isEmpty { json = json.setting("zone", nil) }
-    // In a file, an absent jitter is the default and not zero.
+    // In a file, an absent jitter means the default rather than zero.
     if job.setsWaits, job.retry?.jitterPercent == 0 {
       json = json.setting("retry", json["retry"]?.setting("jitterPercent", .number("0")))
     }
@@ -96,7 +101,7 @@ struct PortableJob: Sendable {
 }
 
 extension JSON {
-  /// A file has `1m30s500ms` where the API has `90.500s`.
+  /// Converts durations from the API's format (`90.500s`) to the file format (`1m30s500ms`).
   fileprivate func withTypedDurations(as type: MessageType?, isDuration: Bool = false) -> JSON {
     switch self {
     case .object(let members):

@@ -2,7 +2,8 @@ import Gateway
 import Messages
 import Units
 
-/// An action on the ticked rows of the jobs list, with a page that says what it will do to each.
+/// A bulk action on the selected rows of the jobs list. Its form shows what will happen to each
+/// job.
 enum TickedJobs: String, CaseIterable {
   case run, enable, disable
 
@@ -13,20 +14,25 @@ enum TickedJobs: String, CaseIterable {
 
   private var about: HTML {
     switch self {
-    case .run: "Each runs once, without a payload."
-    case .enable: "Their schedules fire again, and what waits starts."
-    case .disable: "Nothing of them starts until they are enabled. Running executions go on."
+    case .run: "Each job runs once, without a payload."
+    case .enable: "The jobs' schedules become active again, and their waiting executions start."
+    case .disable:
+      """
+      No executions of these jobs start until they are enabled again. Running executions \
+      continue.
+      """
     }
   }
 
   func form(_ visit: RequestContext) async throws -> Form {
     let names = visit.input.ticked(TickedJobs.parameter)
     guard (1...Int(Listing.pageSize)).contains(names.count) else {
-      var form = Form("Ticked jobs", [], visit, back: .jobs)
-      form.about = "Tick 1 to \(Listing.pageSize) jobs in the list, not \(names.count)."
+      var form = Form("Selected jobs", [], visit, back: .jobs)
+      form.about =
+        "Select between 1 and \(Listing.pageSize) jobs in the list. You selected \(names.count)."
       return form
     }
-    var (table, fit) = (Table("ticked", ["Job", .init("What happens", .wide)]), [String]())
+    var (table, fit) = (Table("ticked", ["Job", .init("Result", .wide)]), [String]())
     for name in names where visit.purpose != .submit {
       let obstacle = try await obstacle(name, visit)
       if obstacle == nil { fit.append(name) }
@@ -34,10 +40,11 @@ enum TickedJobs: String, CaseIterable {
         name,
         [
           .excerpt(name),
-          obstacle.map { "\(Badge.html("left out", .warning)) \($0)" } ?? "will be \(participle)",
+          obstacle.map { "\(Badge.html("SKIPPED", .warning)) \($0)" } ?? "will be \(participle)",
         ])
     }
-    // The action takes the jobs that the page has promised, whatever has changed since.
+    // The action applies to exactly the jobs that the form listed, even if other jobs have become
+    // eligible since.
     let promised = Field.hidden("jobs", fit.joined(separator: " "))
     if visit.purpose != .view {
       let sent = visit.input["jobs"].split(separator: " ")
@@ -53,13 +60,13 @@ enum TickedJobs: String, CaseIterable {
     }
   }
 
-  /// Why the job is left out; nil if it is not.
+  /// Returns the reason why the job is skipped, or nil if the action applies to it.
   private func obstacle(_ name: String, _ visit: RequestContext) async throws -> String? {
     do {
       let job: Job = try await visit.read(Methods.JobService.getJob, GetJobRequest(job: name))
-      guard visit.over(job).may(.operator) else { return "your role does not cover it" }
+      guard visit.over(job).may(.operator) else { return "your role does not cover this job" }
       if job.isEnabled == (self == .enable) {
-        return job.isEnabled ? "it is enabled" : "it is disabled"
+        return job.isEnabled ? "the job is already enabled" : "the job is disabled"
       }
       if self == .run, !job.payloadSchema.isEmpty {
         try await visit.perform(
@@ -67,15 +74,16 @@ enum TickedJobs: String, CaseIterable {
       }
       return nil
     } catch let problem as HTTPProblem where TickedJobs.isRefusal(problem) {
-      return problem.failure.message
+      return DisplayName.message(of: problem.failure)
     }
   }
 
-  /// One job's refusal does not stop the others. A lost answer does, and the same form can be sent again.
+  /// Applies the action to each job. A rejection for one job does not stop the others. A lost
+  /// response does, and the user can then submit the same form again.
   private func perform(on names: [String], note: String, _ visit: RequestContext) async throws
     -> Form.Outcome
   {
-    var (refused, done) = (Table("refused", ["Job", .init("Why", .wide)]), 0)
+    var (refused, done) = (Table("refused", ["Job", .init("Reason", .wide)]), 0)
     for name in names {
       do {
         switch self {
@@ -96,7 +104,7 @@ enum TickedJobs: String, CaseIterable {
     if refused.isEmpty { return .done("\(done.of("job")) \(participle).", at: .jobs) }
     let title = "\(done) of \(names.count.of("job")) \(participle)"
     let heading = HTML.heading(.text(title), actions: [visit.button("Jobs", .jobs, for: .viewer)])
-    return .show(Page(title, refresh: 0, [heading, .section("Refused", refused.html)]))
+    return .show(Page(title, refresh: 0, [heading, .section("Failed", refused.html)]))
   }
 
   private static func isRefusal(_ problem: HTTPProblem) -> Bool {

@@ -4,21 +4,27 @@ import Units
 /// Actions on a module.
 enum ModuleForms {
   static func enable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Enable the module \(visit.name)", [], visit, back: .module(visit.name))
-    form.about = "Its jobs, schedules and listeners are as they were before it was disabled."
+    var form = Form("Enable module \(visit.name)", [], visit, back: .module(visit.name))
+    form.about = """
+      The module's jobs, schedules and listeners return to the state they had before it was \
+      disabled.
+      """
     form.command = CLICommand("module enable", visit.name)
-    return form.submits("Enable", done: "\(visit.name) is enabled.") { _ in
+    return form.submits("Enable", done: "Enabled \(visit.name).") { _ in
       try await visit.perform(
         Methods.ModuleService.enableModule, EnableModuleRequest(module: visit.name))
     }
   }
 
   static func disable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Disable the module \(visit.name)", [.note], visit, back: .module(visit.name))
+    var form = Form("Disable module \(visit.name)", [.note], visit, back: .module(visit.name))
     form.about =
-      "Its jobs stop. Running executions go on, and waiting ones stay until it is enabled."
+      """
+      The module's jobs stop starting. Running executions continue, and waiting executions stay \
+      queued until the module is enabled again.
+      """
     form.command = CLICommand("module disable", visit.name).option("note", form["note"])
-    return form.submits("Disable", done: "\(visit.name) is disabled.") { values in
+    return form.submits("Disable", done: "Disabled \(visit.name).") { values in
       try await visit.perform(
         Methods.ModuleService.disableModule,
         DisableModuleRequest(module: visit.name, note: values.text("note")))
@@ -29,10 +35,13 @@ enum ModuleForms {
     let module = try await visit.module()
     let versions = module.earlierReleases.map { (value: $0, label: $0) }
     let target = Field(
-      "module_version", "To the version", .choice(versions), versions.first?.value ?? "")
+      "module_version", "Version", .choice(versions), versions.first?.value ?? "")
     var form = Form("Roll back \(module.name)", [target.pinned], visit, back: module.link)
     form.about =
-      "It has \(module.moduleVersion). The earlier manifest and files are applied again, in one step."
+      """
+      The current version is \(module.moduleVersion). The earlier manifest and files are \
+      restored in one step.
+      """
     form.version = module.version
     form.command = CLICommand("module rollback", module.name, form["module_version"])
     let request = RollbackModuleRequest(module: module.name, moduleVersion: form["module_version"])
@@ -42,7 +51,7 @@ enum ModuleForms {
       let result: Module = try await visit.write(Methods.ModuleService.rollbackModule, dryRun)
       return changes(result.changes)
     }
-    return form.submits("Roll back", done: "\(module.name) is rolled back.") { values in
+    return form.submits("Roll back", done: "Rolled back \(module.name).") { values in
       var request = request
       request.expectedVersion = values.version
       try await visit.perform(Methods.ModuleService.rollbackModule, request)
@@ -51,41 +60,48 @@ enum ModuleForms {
 
   static func delete(_ visit: RequestContext) async throws -> Form {
     let module = try await visit.module()
-    var form = Form("Delete the module \(module.name)", [], visit, back: module.link)
+    var form = Form("Delete module \(module.name)", [], visit, back: module.link)
     form.about =
-      "It is deleted for good, with its jobs and earlier versions. Its waiting executions are cancelled."
+      """
+      The module is deleted permanently, including its jobs and earlier versions. Its waiting \
+      executions are cancelled.
+      """
     (form.destroys, form.version) = (true, module.version)
     form.command = CLICommand("module delete", module.name)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.ModuleService.deleteModule,
         DeleteModuleRequest(module: module.name, expectedVersion: values.version))
-      return .done("\(module.name) is deleted.", at: .modules)
+      return .done("Deleted \(module.name).", at: .modules)
     }
   }
 
-  /// What a deploy or a rollback would do.
+  /// Returns a table of the changes that a deployment or a rollback would make.
   static func changes(_ changes: [ApplyModuleResponse.Change]) -> HTML {
-    var table = Table("changes", ["Change", "What", .init("Remarks", .wide)])
+    var table = Table("changes", ["Change", "Resource", .init("Details", .wide)])
     let notable = changes.filter {
       $0.change != "unchanged" || !$0.keptFields.isEmpty || $0.disabled != nil
     }
     for change in notable.prefix(200) {
       let remarks = HTML.line(
-        .text(change.changedFields.joined(separator: ", ")),
+        .text(change.changedFields.map(DisplayName.field).joined(separator: ", ")),
         change.keptFields.isEmpty
-          ? nil : "keeps \(change.keptFields.joined(separator: ", ")) as set by hand",
-        change.disabled.map { "stays off, \(HTML.author(of: $0))" },
+          ? nil
+          : """
+          keeps manual changes to \
+          \(change.keptFields.map(DisplayName.field).joined(separator: ", "))
+          """,
+        change.disabled.map { "stays disabled, \(HTML.author(of: $0))" },
         change.waiting + change.running == 0
-          ? nil : "\((change.waiting + change.running).of("execution")) go on")
+          ? nil : "\((change.waiting + change.running).of("execution")) will continue")
       let look: Badge.Look =
         change.change == "deleted" ? .warning : change.change == "unchanged" ? .quiet : .running
       table.add(
         change.kind + change.name,
-        [Badge.html(change.change, look), "\(change.kind) \(change.name)", remarks])
+        [Badge.html(change.change.uppercased(), look), "\(change.kind) \(change.name)", remarks])
     }
     let rest: HTML = "<p>And \((notable.count - 200).grouped) more.</p>"
-    return table.html(ifEmpty: "No job, schedule or listener changes.")
+    return table.html(ifEmpty: "No changes to jobs, schedules or listeners.")
       + (notable.count > 200 ? rest : "")
   }
 }

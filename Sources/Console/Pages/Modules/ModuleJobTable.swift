@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// A module's jobs as they are in force, with what the manifest says where that differs.
+/// A table of a module's jobs as they are now, with any differences from the manifest.
 struct ModuleJobTable {
   private static let pageSize: UInt32 = 250
   private static let maxSchedulePages = 4
@@ -38,23 +38,28 @@ struct ModuleJobTable {
     let isEnabled = module.state == .enabled
     if listing.pageToken.isEmpty, list.nextPageToken.isEmpty {
       for name in Set(all.handlers.keys).union(all.listeners.keys).subtracting(rows.map(\.name)) {
-        let why = Badge.html(isEnabled ? "only in the manifest" : "out of service", .paused)
+        let why = Badge.html(isEnabled ? "Only in manifest" : "Inactive", .paused)
         rows.append((name, [.text(name), .code(all.declaredHandler(name) ?? ""), "", why, ""]))
       }
     }
     var table = Table(
       "handlers",
-      ["Job", "Handler", .init("Runs", .wide), .init("Differs from the manifest", .wide), .actions])
-    // Those that differ come first.
+      [
+        "Job", "Handler", .init("Trigger", .wide), .init("Differences from manifest", .wide),
+        .actions,
+      ])
+    // Jobs that differ from the manifest come first.
     rows.sort { ($0.cells[3].isEmpty ? 1 : 0, $0.name) < ($1.cells[3].isEmpty ? 1 : 0, $1.name) }
     for row in rows { table.add(row.name, row.cells) }
     let note: HTML = """
-      <p class="hint">\(rows.count.of("job")) on this page. Compared with the manifest: handler, \
-      command, due times, queue, priority, timeout, retries, concurrency, hosts and configuration.\
-      \(if: !all.hasAllSchedules, " The module has too many schedules to show or compare them all.")</p>
+      <p class="hint">\(rows.count.of("job")) on this page. These settings are compared with \
+      the manifest: handler, command, schedules, queue, priority, timeout, retries, \
+      concurrency, hosts and \
+      configuration.\(if: !all.hasAllSchedules, " The module has too many schedules to show or compare them all.")</p>
       """
     return rows.isEmpty
-      ? table.html(ifEmpty: "It has none.") : table.html + note + listing.pager(list.nextPageToken)
+      ? table.html(ifEmpty: "This module has no jobs.")
+      : table.html + note + listing.pager(list.nextPageToken)
   }
 
   private mutating func readSchedules(_ module: String, _ visit: RequestContext) async throws {
@@ -71,20 +76,20 @@ struct ModuleJobTable {
     let (own, events) = (schedules[job.name] ?? [], listeners[job.name] ?? [])
     var runs = own.prefix(Self.maxShownSchedules).map { schedule -> HTML in
       let isOff = schedule.pause != nil || schedule.enabled == false
-      return "\(schedule.when)\(if: isOff, " \(Badge.html("paused", .paused))")"
+      return "\(schedule.when)\(if: isOff, " \(Badge.html(state: "PAUSED"))")"
     }
     if own.count > runs.count { runs.append(.link("and \(own.count - runs.count) more", job.link)) }
     runs += events.map { listener in
       .line(
         "on \(HTML.selection(EventFilter(names: [listener.event], predicate: listener.predicate)))",
-        listener.coalesce ? "coalesces by key" : nil,
-        listener.reenter > 0 ? "a chain may come back \(listener.reenter.of("time"))" : nil)
+        listener.coalesce ? "coalesced by key" : nil,
+        listener.reenter > 0 ? "can be re-entered \(listener.reenter.of("time"))" : nil)
     }
-    if job.atBoot { runs.append("when a host has booted") }
-    if runs.isEmpty, hasAllSchedules { runs = [.muted("when asked")] }
+    if job.atBoot { runs.append("at host boot") }
+    if runs.isEmpty, hasAllSchedules { runs = [.muted("on demand")] }
     return [
       .link(job.name, job.link),
-      job.handler.isEmpty ? .muted(job.isCommand ? "a command" : "steps") : .code(job.handler),
+      job.handler.isEmpty ? .muted(job.isCommand ? "command" : "steps") : .code(job.handler),
       "\(if: !job.isEnabled, "\(Badge.html(state: "DISABLED")) ")\(HTML(runs, separator: "; "))",
       differences(job),
       events.isEmpty || !job.isEnabled
@@ -98,7 +103,7 @@ struct ModuleJobTable {
 
   private func differences(_ job: Job) -> HTML {
     guard let handler = declaredHandler(job.name) else {
-      return Badge.html("added by hand", .warning)
+      return Badge.html("Added manually", .warning)
     }
     var found: [HTML] = []
     func compare(_ name: String, _ actual: String, _ declared: String) {
@@ -117,15 +122,15 @@ struct ModuleJobTable {
       compare(
         "concurrency", "\(job.concurrency?.limit ?? 0)", "\(entry["concurrency"]?.integer ?? 0)")
       compare("hosts", job.placement?.required ?? "", entry["placement"]?["required"]?.text ?? "")
-      // These may have passwords.
-      if job.command != entry["command"]?.text ?? "" { found.append("another command") }
+      // The values are not shown, because they may contain passwords.
+      if job.command != entry["command"]?.text ?? "" { found.append("a different command") }
       if (try? JSON(parsing: job.config)) ?? .null != entry["config"] ?? .null {
-        found.append("another configuration")
+        found.append("a different configuration")
       }
       if hasAllSchedules { found += Self.differences(schedules[job.name] ?? [], from: entry) }
     }
     guard !found.isEmpty else { return "" }
-    return "\(Badge.html("changed", .warning)) It has \(HTML(found, separator: ", "))"
+    return "\(Badge.html("Modified", .warning)) The manifest has \(HTML(found, separator: ", "))"
   }
 
   private static func differences(_ actual: [Schedule], from entry: JSON) -> [HTML] {
@@ -145,7 +150,7 @@ struct ModuleJobTable {
       }
       let zone = [item, entry].compactMap { $0["timezone"]?.text }.first { !$0.isEmpty } ?? "UTC"
       if let schedule, zone != (schedule.zone.isEmpty ? "UTC" : schedule.zone) {
-        found.append("the zone \(zone)")
+        found.append("the time zone \(zone)")
       }
     }
     return found
@@ -153,7 +158,8 @@ struct ModuleJobTable {
 }
 
 extension Schedule {
-  /// Whether it has a manifest's `cron`, `every` or `at`. Spellings that only the node reads pass.
+  /// Returns whether the schedule matches a manifest's `cron`, `every` or `at`. Formats that only
+  /// the node can parse count as a match.
   fileprivate func has(_ declared: JSON) -> Bool {
     let text = (declared.text ?? "\(declared.encoded)ms").trimmed
     switch timing {

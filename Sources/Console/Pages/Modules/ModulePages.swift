@@ -4,7 +4,8 @@ import Units
 extension Module {
   var link: Link { .module(name) }
 
-  /// A rollback names a release, and takes the newest deploy that had this name.
+  /// The versions that a rollback can select. If a version was deployed several times, a rollback
+  /// uses the latest deployment.
   var earlierReleases: [String] {
     var seen = Set<String>()
     return history.map(\.version).filter { seen.insert($0).inserted }
@@ -17,7 +18,7 @@ extension RequestContext {
   }
 }
 
-/// `/modules`.
+/// `/modules`: the list of modules and the page of each module.
 enum ModulePages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
@@ -27,8 +28,8 @@ enum ModulePages {
     var table = Table(
       "modules",
       [
-        "Module", "Version", "State", .init("About", .wide), .init("Has", .minor),
-        .init("Changed", .named),
+        "Module", "Version", "State", .init("Description", .wide), .init("Contents", .minor),
+        .init("Updated", .named),
       ])
     for module in list.modules {
       table.add(
@@ -43,14 +44,15 @@ enum ModulePages {
     }
     let nothing = listing.nothing(
       "module",
-      otherwise: "None yet. A module is a folder with handlers and a <code>module.json</code>.")
+      otherwise:
+        "No modules yet. A module is a directory with handlers and a <code>module.json</code>.")
     return Page(
       "Modules",
       [
         .heading(
           "Modules",
           actions: [visit.over(module: nil).button("Upload…", ModuleUpload.link, isMain: true)]),
-        listing.box(example: "A part of the name, or enabled = false"),
+        listing.box(example: "Search by name, or filter: enabled = false"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken),
       ])
@@ -61,7 +63,7 @@ enum ModulePages {
     let isEnabled = module.state == .enabled
     let jobs = try await ModuleJobTable.html(module, whole)
     let visit = whole.over(module: module.name)
-    var history = Table("history", ["Version", "Applied", .init("By", .wide), .actions])
+    var history = Table("history", ["Version", "Deployed", .init("Deployed by", .wide), .actions])
     for (index, version) in module.history.enumerated() {
       let isNewest = !module.history[..<index].contains { $0.version == version.version }
       let back = (module.link / "rollback").with("module_version", version.version)
@@ -75,7 +77,7 @@ enum ModulePages {
     let actions =
       isEnabled
       ? [
-        visit.button("Upload a version…", ModuleUpload.link),
+        visit.button("Upload new version…", ModuleUpload.link),
         visit.button("Disable…", module.link / "disable"),
       ]
       : [visit.button("Delete…", module.link / "delete", for: .admin)]
@@ -88,15 +90,15 @@ enum ModulePages {
         .heading(
           "\(module.name) \(HTML.muted(.excerpt(module.moduleVersion)))",
           about: .line(
-            .excerpt(module.description, bytes: 4_000), "changed \(HTML.time(module.updateTime))"),
+            .excerpt(module.description, bytes: 4_000), "updated \(HTML.time(module.updateTime))"),
           actions: actions), isEnabled ? "" : standstill,
         .section(
           "Jobs",
           aside: .link(
-            "With their outcomes", Link.jobs.with("filter", FilterText.term("module", module.name))),
+            "View run history", Link.jobs.with("filter", FilterText.term("module", module.name))),
           jobs),
         .section("Routes", routes(module)),
-        .section("Earlier versions", history.html(ifEmpty: "This is its first version.")),
+        .section("Earlier versions", history.html(ifEmpty: "No earlier versions.")),
         .fold("Manifest", Payload(Passwords.hiding(inManifest: module.manifest)).html()),
       ])
   }
@@ -104,7 +106,7 @@ enum ModulePages {
   private static func routes(_ module: Module) -> HTML {
     var table = Table(
       "routes",
-      ["Route", .init("Publishes", .named), .init("Role", .named), .init("Address", .wide)])
+      ["Route", .init("Publishes", .named), .init("Role", .named), .init("Endpoint", .wide)])
     for route in module.routes {
       let equal =
         route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
@@ -112,7 +114,7 @@ enum ModulePages {
         .excerpt(route.description),
         route.keyPointer.isEmpty ? nil : "key from \(HTML.code(route.keyPointer))",
         route.dedupWindow.map {
-          "one event in \(HTML.duration($0)) for equal \(HTML.excerpt(equal))"
+          "deduplicated by \(HTML.excerpt(equal)) within \(HTML.duration($0))"
         })
       table.add(
         route.route,

@@ -8,31 +8,35 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// A deploy in two steps: `forms.js` sends the archive and puts its hash and manifest into the form,
-/// which shows the dry run and applies it.
+/// Deploys a module in two steps. `forms.js` uploads the archive and puts its hash and manifest
+/// into the form. The form then shows a dry run and applies the module.
 enum ModuleUpload {
   static let link = Link.modules / "-" / "apply"
-  /// As the node's.
+  /// The maximum size of an archive, which equals the node's limit.
   private static let maxBytes = 64 << 20
   private static let maxManifestBytes = 1 << 20
   private static let manifestName = "module.json"
 
   static func apply(_ visit: RequestContext) async throws -> Form {
-    let enable = Field("enable", "Enable it, also if somebody has disabled it", .checkbox)
+    let enable = Field("enable", "Enable the module even if it was disabled", .checkbox)
     let archive = Field(
-      "archive", "Archive", .file(.modules / "-" / "upload"), hint: "tar czf module.tgz -C FOLDER ."
+      "archive", "Archive", .file(.modules / "-" / "upload"),
+      hint: "Create it with: tar czf module.tgz -C DIRECTORY ."
     )
-    let name = Field("name", "Name", .text, hint: "Only if module.json has none.")
+    let name = Field("name", "Name", .text, hint: "Needed only if module.json has no name.")
     var form = Form(
-      "Upload a module", [archive, name, .hidden("bundle"), .hidden("manifest"), enable], visit,
+      "Upload module", [archive, name, .hidden("bundle"), .hidden("manifest"), enable], visit,
       back: .modules)
     form.about =
-      "A tar or zip with <code>module.json</code> at its top. Nothing changes until you apply it."
+      """
+      Choose a tar or zip archive with <code>module.json</code> at the top level. Nothing \
+      changes until you apply it.
+      """
     form.command = CLICommand("module apply", "FOLDER").flag(
       "enable", if: form.values.flag("enable"))
     let manifest = ManifestText.strict(
       form.values.bytes("manifest"), name: form.values.text("name"))
-    // A module that is new has not been disabled by anybody.
+    // A new module is always enabled, because nobody can have disabled it.
     var isNew = false
     if let name = (try? JSON(parsing: manifest))?["name"]?.text, !name.isEmpty {
       let known: Module? = try await visit.readIfServed(
@@ -62,13 +66,15 @@ enum ModuleUpload {
     }
   }
 
-  /// Answers with JSON: the fields for the form, or `error`.
+  /// Receives an archive. The JSON response has either the values for the form or `error`.
   static func receive(_ visit: RequestContext, _ request: Request) async throws -> Response {
     var (members, status) = ([JSON.Member](), HTTPResponse.Status.ok)
     do {
-      // Before 64 MiB are read and unpacked for somebody whom the node would refuse.
+      // Check the role first, to avoid reading and unpacking 64 MiB for a user whom the node would
+      // reject.
       guard visit.may(.operator) else {
-        throw Failure(.permissionDenied, .permissionDenied, "only an operator may upload a module")
+        throw Failure(
+          .permissionDenied, .permissionDenied, "uploading a module requires the operator role")
       }
       members = try await visit.node.access.withBody(of: request, maximum: maxBytes) { archive in
         let pool = NIOThreadPool.singleton
@@ -95,7 +101,8 @@ enum ModuleUpload {
         while let entry = try reader.next() {
           if entry.path.hasSuffix("/" + manifestName) { nested = nested ?? entry.path }
           var content = Bytes()
-          // Of two entries with one name the later counts, as when it is unpacked.
+          // If two entries have the same name, the later one wins, as it does when the archive is
+          // extracted.
           while case let piece = try reader.piece(), !piece.isEmpty {
             if entry.path == manifestName, content.count <= maxManifestBytes { content += piece }
           }
@@ -107,12 +114,15 @@ enum ModuleUpload {
     }
     guard let found else {
       let hint = nested.map {
-        ", only \($0.prefix(bytes: 200)): pack the folder's contents, not the folder"
+        """
+        , only \($0.prefix(bytes: 200)): archive the directory's contents instead of the \
+        directory
+        """
       }
-      throw refusal("it has no \(manifestName) at its top\(hint ?? "")")
+      throw refusal("the archive has no \(manifestName) at the top level\(hint ?? "")")
     }
     guard found.count <= maxManifestBytes else {
-      throw refusal("its \(manifestName) has more than 1 MiB")
+      throw refusal("\(manifestName) is larger than 1 MiB")
     }
     do {
       return String(decoding: try TextFileDecoder.utf8(found), as: UTF8.self)

@@ -3,38 +3,51 @@ import Units
 
 extension NoticeChannel: EditableResource {
   static let noun = "notice channel"
+  static let displayNoun = "notification channel"
   static let home = Link.noticeChannels
-  static let nameHint = "Jobs name it among those whom they notify."
+  static let nameHint = "Jobs use this name in their list of recipients."
 
   var labels: [Label] { [] }
   var deletion: HTML {
-    "Its notifications wait for a new channel of that name, until you discard them."
+    """
+    Undelivered notifications are kept until you discard them or create a new channel with the \
+    same name.
+    """
   }
-  var editing: HTML { "Its undelivered notifications are tried again at once." }
+  var editing: HTML {
+    "After you save, the channel's undelivered notifications are retried immediately."
+  }
 
   static func rows(for stored: NoticeChannel?) -> [FormRow<NoticeChannel>] {
     typealias Row = FormRow<NoticeChannel>
     let receiver: [Row] = [
       .text("description", \.description, "description", "Description"),
       Row.lines(
-        "addresses", \.addresses, "mail", "Mail addresses", hint: "One a line.", text: { $0 },
+        "addresses", \.addresses, "mail", "Email addresses",
+        hint: "Enter one per line. A channel has either email addresses or a webhook.",
+        text: { $0 },
         parse: { $0.trimmed }
       ).repeated(clearedBy: "no-mail"),
-      .text("url", \.url, "url", "Or a webhook's URL", hint: "The settings must allow its host."),
       .text(
-        "url_secret", \.urlSecret, "url-secret", "Or the secret that has the URL",
-        hint: "For Slack, whose URL lets anybody post."),
+        "url", \.url, "url", "Webhook URL",
+        hint: "The host must be allowed in the notification settings."),
+      .text(
+        "url_secret", \.urlSecret, "url-secret", "Webhook URL from secret",
+        hint: """
+          The name of a secret that contains the URL. Use this for Slack, where anyone with the \
+          URL can post.
+          """),
       .choice(
-        "format", \.format, "format", "The webhook's format", [.json: "JSON", .slack: "Slack"],
+        "format", \.format, "format", "Webhook format", [.json: "JSON", .slack: "Slack"],
         usual: .json),
-      .text("signing_secret", \.signingSecret, "signing-secret", "The secret that signs it"),
+      .text("signing_secret", \.signingSecret, "signing-secret", "Signing secret"),
     ]
     let request: [Row] = [
-      Row.labels("headers", \.headers, "header", "Headers", hint: "NAME=VALUE, one on each line.")
+      Row.labels("headers", \.headers, "header", "Headers", hint: "Enter one NAME=VALUE per line.")
         .repeated(clearedBy: "no-headers"),
       Row.labels(
         "header_secrets", \.headerSecrets, "header-secret", "Headers from secrets",
-        hint: "NAME=SECRET, one on each line, such as Authorization=ntfy/token."
+        hint: "Enter one NAME=SECRET per line, such as Authorization=ntfy/token."
       ).repeated(clearedBy: "no-header-secrets"),
       .text(
         "body_template", \.bodyTemplate, "body", "Body template", .lines(8),
@@ -46,19 +59,21 @@ extension NoticeChannel: EditableResource {
     let scope: [Row] = [
       .flag("all_jobs", \.allJobs, "all-jobs", "All jobs"),
       Row.lines(
-        "modules", \.modules, "module", "The jobs of these modules", hint: "One a line.",
+        "modules", \.modules, "module", "All jobs in these modules", hint: "Enter one per line.",
         text: { $0 }, parse: { $0.trimmed }
       ).repeated(clearedBy: "no-modules"),
       Row.lines(
-        "on", \.on, "on", "Only these kinds",
-        hint: "failed, recovered, ran-too-long, did-not-start, worker-lost, no-success, "
-          + "approval-wanted or output, one on each line.",
+        "on", \.on, "on", "Notification types",
+        hint: """
+          Enter one per line: failed, recovered, ran-too-long, did-not-start, worker-lost, \
+          no-success, approval-wanted or output.
+          """,
         text: { $0.typedWord },
         parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }
       ).repeated(clearedBy: "all-kinds"),
     ]
     return receiver + request.under("Headers and body")
-      + scope.under("Beside the jobs that name it")
+      + scope.under("Subscriptions")
   }
 
   static func find(_ visit: RequestContext) async throws -> NoticeChannel {

@@ -2,7 +2,7 @@ import Client
 import Messages
 import Units
 
-/// `/notices`: who was notified of what, and what could not be delivered?
+/// `/notices`: sent and undelivered notifications, and notification channels.
 enum NoticePages {
   private static let undelivered = Link.notices.with("undelivered", "true")
 
@@ -13,15 +13,14 @@ enum NoticePages {
       recipient: visit.input["to"], undelivered: visit.input["undelivered"] == "true")
     let list: ListNoticesResponse = try await visit.read(Methods.NoticeService.listNotices, request)
     let title: HTML = """
-      Notices\(if: !request.job.isEmpty, " of \(request.job)")\
-      \(if: !request.recipient.isEmpty, " to \(request.recipient)")
+      Notifications\(if: !request.job.isEmpty, " for \(request.job)")\(if: !request.recipient.isEmpty, " to \(request.recipient)")
       """
     let nothing: HTML =
       request.undelivered
-      ? "Nothing waits to be delivered."
-      : "There are no notifications. A job's form says whom it notifies."
+      ? "No undelivered notifications."
+      : "No notifications yet. Edit a job to choose who is notified."
     return Page(
-      "Notices", refresh: 2,
+      "Notifications", refresh: 2,
       [
         .heading(title, actions: actions(visit)),
         tabs(request.undelivered ? undelivered : .notices), obstacles(list.notices, visit),
@@ -37,8 +36,8 @@ enum NoticePages {
     var table = Table(
       "channels",
       [
-        "Channel", "Form", .init("To", .wide), .init("Subscribed to", .minor),
-        .init("About", .minor),
+        "Channel", "Type", .init("Destination", .wide), .init("Subscribed to", .minor),
+        .init("Description", .minor),
       ])
     for one in listing.sorted(list.channels, more: list.nextPageToken, by: \.name) {
       table.add(
@@ -50,10 +49,11 @@ enum NoticePages {
     }
     let new = button("New channel…", .noticeChannels / "-" / "new", visit)
     return Page(
-      "Notice channels", refresh: 2,
+      "Notification channels", refresh: 2,
       [
-        .heading("Notice channels", actions: [new] + actions(visit)), tabs(.noticeChannels),
-        table.html(ifEmpty: "There is none. A channel names a webhook or some mail addresses."),
+        .heading("Notification channels", actions: [new] + actions(visit)), tabs(.noticeChannels),
+        table.html(
+          ifEmpty: "No channels yet. A channel is a named webhook or list of email addresses."),
         listing.pager(list.nextPageToken),
       ])
   }
@@ -64,29 +64,32 @@ enum NoticePages {
       Methods.NoticeService.listNotices, ListNoticesRequest(pageSize: 20, recipient: channel.name))
     let addresses = HTML(channel.addresses.map(recipient), separator: ", ")
     let details = HTML.facts([
-      ("Form", .text(channel.formText)),
-      ("To", channel.addresses.isEmpty ? .text(channel.receiverText) : addresses),
-      ("Signed with", .text(channel.signingSecret)), ("Subscribed to", .text(channel.scopeText)),
+      ("Type", .text(channel.formText)),
+      ("Destination", channel.addresses.isEmpty ? .text(channel.receiverText) : addresses),
+      ("Signing secret", .text(channel.signingSecret)), ("Subscribed to", .text(channel.scopeText)),
       ("Headers", .labels(channel.headers)),
       ("Headers from secrets", .labels(channel.headerSecrets)),
-      ("Digests", .text(channel.separate ? "no: one request for each notification" : "")),
+      ("Digests", .text(channel.separate ? "off: one request per notification" : "")),
       ("Body template", channel.bodyTemplate.isEmpty ? "" : "<pre>\(channel.bodyTemplate)</pre>"),
-      ("Kinds", .text(channel.on.map(\.typedWord).joined(separator: ", "))),
-      ("Changed", .time(channel.updateTime)),
+      (
+        "Notification types",
+        .text(channel.on.map { DisplayName.of($0.word) }.joined(separator: ", "))
+      ),
+      ("Updated", .time(channel.updateTime)),
     ])
     let buttons = [
-      button("Send a test…", (.notices / "-" / "test").with("recipient", channel.name), visit),
+      button("Send test…", (.notices / "-" / "test").with("recipient", channel.name), visit),
       button("Edit…", channel.link / "edit", visit),
       button("Delete…", channel.link / "delete", visit),
     ]
     return Page(
-      "Notice channel \(channel.name)", refresh: 2,
+      "Notification channel \(channel.name)", refresh: 2,
       [
         .heading(
-          "\(HTML.link("Notice channel", .noticeChannels)) \(channel.name)",
+          "\(HTML.link("Notification channel", .noticeChannels)) \(channel.name)",
           about: .excerpt(channel.description, bytes: 4_000), actions: buttons),
         .warnings(channel.warnings), obstacles(recent.notices, visit), .section("Details", details),
-        .section("Latest notifications", recent.notices.isEmpty ? "" : table(recent.notices).html),
+        .section("Recent notifications", recent.notices.isEmpty ? "" : table(recent.notices).html),
       ])
   }
 
@@ -94,11 +97,11 @@ enum NoticePages {
     var table = Table(
       "notices",
       [
-        "Time", "Job", "Kind", .init("Execution", .minor), .init("Host", .minor),
-        .init("Error", .wide), "To", "State",
+        "Time", "Job", "Type", .init("Execution", .minor), .init("Host", .minor),
+        .init("Error", .wide), "Recipient", "State",
       ])
     for notice in notices {
-      var kind = notice.kind == .unspecified ? "various" : notice.kind.typedWord
+      var kind = notice.kind == .unspecified ? "Multiple" : DisplayName.of(notice.kind.word)
       if notice.reminder { kind += " (reminder)" }
       let isShort = notice.shortened && notice.state != .rejected
       let look: Badge.Look =
@@ -111,18 +114,20 @@ enum NoticePages {
         notice.id,
         [
           .time(notice.time),
-          notice.job.isEmpty ? .muted("various") : .link(notice.job, .job(notice.job)),
+          notice.job.isEmpty ? .muted("multiple") : .link(notice.job, .job(notice.job)),
           .text(notice.count > 1 ? "\(kind) ×\(notice.count)" : kind), .execution(notice.execution),
           .excerpt(notice.host, bytes: 60),
-          .excerpt(notice.error.isEmpty ? notice.reason : notice.error),
+          .excerpt(
+            notice.error.isEmpty
+              ? DisplayName.reason(notice.reason) : DisplayName.error(notice.error)),
           recipient(notice.recipient),
-          Badge.html(notice.state.word + (isShort ? " (short)" : ""), look),
+          Badge.html(DisplayName.of(notice.state.word) + (isShort ? " (shortened)" : ""), look),
         ])
     }
     return table
   }
 
-  /// One warning for each recipient that cannot be reached or has rejected a message.
+  /// Returns one warning for each recipient that cannot be reached or has rejected a message.
   private static func obstacles(_ notices: [JobNotice], _ visit: RequestContext) -> HTML {
     var seen = Set<String>()
     let held = notices.filter { $0.isHeldUp && seen.insert($0.recipient).inserted }
@@ -131,14 +136,14 @@ enum NoticePages {
         var discard = (.notices / "-" / "discard").with("recipient", notice.recipient)
         if notice.state == .rejected { discard = discard.with("rejected", "true") }
         let buttons = [
-          button("Send again…", .notices / "-" / "retry", visit),
+          button("Retry…", .notices / "-" / "retry", visit),
           button("Discard…", discard, visit),
         ]
         return HTML.callout(
           .warning,
           """
-          Not delivered to \(notice.recipient): \(notice.lastError).\
-          \(if: notice.nextTryTime != nil, " Next try: \(HTML.time(notice.nextTryTime))")
+          Not delivered to \(notice.recipient): \
+          \(DisplayName.message(notice.lastError)).\(if: notice.nextTryTime != nil, " Next attempt: \(HTML.time(notice.nextTryTime))")
           """, actions: HTML(buttons, separator: " "))
       })
   }
@@ -151,12 +156,12 @@ enum NoticePages {
     let all: [(HTML, Link)] = [
       ("All", .notices), ("Undelivered", undelivered), ("Channels", .noticeChannels),
     ]
-    return .tabs("Notices", all.map { ($0, $1, $1 == current) })
+    return .tabs("Notifications", all.map { ($0, $1, $1 == current) })
   }
 
   private static func actions(_ visit: RequestContext) -> [HTML] {
     [
-      button("Send a test…", .notices / "-" / "test", visit),
+      button("Send test…", .notices / "-" / "test", visit),
       button("Settings…", .notices / "-" / "settings", visit),
     ]
   }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/freezes`: stop everything until six.
+/// `/freezes`: lists, starts and ends freezes, which stop work for a time.
 enum FreezePages {
   static func button(_ visit: RequestContext) -> HTML {
     visit.overCluster.button("Freeze…", .freezes / "-" / "new")
@@ -28,7 +28,7 @@ enum FreezePages {
     var table = Table(
       "freezes",
       [
-        "State", "Scope", .init("Why", .wide), .init("End", .named), .init("Left out", .number),
+        "State", "Scope", .init("Reason", .wide), .init("End", .named), .init("Skipped", .number),
         .actions,
       ])
     for freeze in list.freezes {
@@ -37,17 +37,17 @@ enum FreezePages {
       let ending = Link.freezes / freeze.id / "unfreeze"
       let makeUp: HTML =
         freeze.madeUp > 0
-        ? "made up by \(freeze.madeUp.of("run"))"
+        ? "\(freeze.madeUp.of("catch-up run"))"
         : freeze.leftOut > 0
-          ? visit.overCluster.button("Make up…", ending.with("ended", "true")) : ""
+          ? visit.overCluster.button("Run missed…", ending.with("ended", "true")) : ""
       table.add(
         freeze.id,
         [
-          isOver ? Badge.html("ENDED", .quiet) : Badge.html("IN FORCE", .paused),
+          isOver ? Badge.html("ENDED", .quiet) : Badge.html("Active", .paused),
           "\(freeze.scope.word.lowercased())\(selection(of: freeze))",
           .author(of: freeze.pause),
           "\(end)\(if: !freeze.endedBy.isEmpty, " by \(HTML.excerpt(freeze.endedBy))")",
-          .text(freeze.leftOut.of("due time")),
+          .text(freeze.leftOut.of("run")),
           isOver ? makeUp : visit.overCluster.button("Unfreeze…", ending),
         ])
     }
@@ -55,34 +55,39 @@ enum FreezePages {
       "Freezes",
       [
         .heading("Freezes", actions: [button(visit)]),
-        table.html(ifEmpty: "Nothing was frozen so far."), listing.pager(list.nextPageToken),
+        table.html(ifEmpty: "No freezes yet."), listing.pager(list.nextPageToken),
       ])
   }
 
   static func freeze(_ visit: RequestContext) async throws -> Form {
     let scopes = [
-      ("EVERYTHING", "Everything"), ("SCHEDULES", "Only schedules: due times are skipped"),
-      ("QUEUES", "Only queues: executions wait"), ("MODULES", "The jobs of modules"),
+      ("EVERYTHING", "Everything"), ("SCHEDULES", "Schedules only: scheduled runs are skipped"),
+      ("QUEUES", "Queues only: executions wait"), ("MODULES", "Jobs in modules"),
     ]
     let fields = [
-      Field("until_time", "Until", .moment, hint: "Empty is until somebody unfreezes it.")
-        .suggesting("morning"),
-      .note, Field("scope", "What", .choice(scopes), "EVERYTHING"),
       Field(
-        "filter", "Only",
-        hint: "A filter, such as name = billing. With “Everything” it selects jobs. Empty is all."),
+        "until_time", "Until", .moment, hint: "Leave empty to freeze until someone ends the freeze."
+      )
+      .suggesting("morning"),
+      .note, Field("scope", "Scope", .choice(scopes), "EVERYTHING"),
+      Field(
+        "filter", "Filter",
+        hint: """
+          For example, name = billing. With the scope “Everything”, the filter selects jobs. \
+          Leave empty to freeze the whole scope.
+          """),
     ]
     var form = Form("Freeze", fields, visit, back: .overview)
     form.about = """
-      Nothing starts, and due times are skipped and recorded. Running executions go on, and new \
-      ones wait. \
-      \(HTML.link("Earlier freezes", .freezes))
+      No executions start during a freeze, and scheduled runs are skipped and recorded. Running \
+      executions continue, and new ones wait. \(HTML.link("View freeze history", .freezes))
       """
     let end = (try? form.values.moment("until_time")) ?? nil
     let wait = end.map { $0 - visit.now }
     form.preview =
       wait.map {
-        $0 > .zero ? "<p>That is in \(HTML.duration($0)).</p>" : "<p>That time has passed.</p>"
+        $0 > .zero
+          ? "<p>The freeze ends in \(HTML.duration($0)).</p>" : "<p>That time is in the past.</p>"
       } ?? ""
     form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option(
       "note", form["note"]
@@ -100,16 +105,25 @@ enum FreezePages {
 
   static func unfreeze(_ visit: RequestContext) async throws -> Form {
     let isOver = visit.input["ended"] == "true"
-    let verb = isOver ? "Make up" : "Unfreeze"
-    let rule = "Each schedule runs what it would after an outage: once for all, each, or nothing."
-    let box = Field("make_up", "Make up what was left out", .checkbox, hint: rule)
+    let verb = isOver ? "Run missed" : "Unfreeze"
+    let rule = """
+      Each schedule follows its catch-up policy, as it would after an outage: it runs once, \
+      runs every missed time, or does not run.
+      """
+    let box = Field("make_up", "Run missed schedules", .checkbox, hint: rule)
     var form = Form(verb, [isOver ? .hidden("ended", "true") : box], visit, back: .freezes)
     form.about =
       isOver
-      ? .text(rule) : "What waits starts at once, and schedules fire from their next due time on."
+      ? .text(rule)
+      : """
+      Waiting executions start immediately, and schedules continue with their next scheduled \
+      run.
+      """
     form.command = CLICommand("unfreeze", visit.name).flag(
       "make-up", if: isOver || form.values.flag("make_up"))
-    return form.submits(verb, done: isOver ? "It is being made up." : "The freeze has ended.") {
+    return form.submits(
+      verb, done: isOver ? "The missed runs are being started." : "The freeze has ended."
+    ) {
       values in
       try await visit.perform(
         Methods.QueueService.unfreeze,

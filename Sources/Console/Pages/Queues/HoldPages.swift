@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/holds`: what have handlers stopped, and until when?
+/// `/holds`: the keys, jobs, queues and pools that handlers have put on hold.
 enum HoldPages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
@@ -9,7 +9,7 @@ enum HoldPages {
       Methods.QueueService.listHolds,
       ListHoldsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), visit)
     var table = Table(
-      "holds", [.init("Held", .wide), "Asked by", .init("Since", .minor), "Until", .actions])
+      "holds", [.init("On hold", .wide), "Requested by", .init("Since", .minor), "Until", .actions])
     for hold in listing.sorted(list.holds, more: list.nextPageToken, by: \.name) {
       table.add(
         hold.id,
@@ -18,28 +18,28 @@ enum HoldPages {
           .time(hold.startTime), .time(hold.untilTime), button(hold, visit),
         ])
     }
-    let hint: HTML = "Nothing is held. A handler can hold its key, job, queue or pool for a while."
+    let hint: HTML = "No holds. A handler can temporarily put its key, job, queue or pool on hold."
     return Page(
       "Holds",
       [
         .heading("Holds"), QueuePages.tabs(.holds),
-        listing.box(example: "A part of the name, or job = sync"),
+        listing.box(example: "Search by name, or filter: job = sync"),
         table.html(ifEmpty: listing.nothing("hold", otherwise: hint)),
         listing.pager(list.nextPageToken),
       ])
   }
 
   static func release(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Release the hold", [], visit, back: .holds)
-    form.about = "What it holds back starts, although a handler has asked for a pause."
+    var form = Form("Release hold", [], visit, back: .holds)
+    form.about = "The held executions start now, although a handler requested a pause."
     form.command = CLICommand("hold release", visit.name)
-    return form.submits("Release", done: "The hold is released.") { _ in
+    return form.submits("Release", done: "Hold released.") { _ in
       try await visit.perform(
         Methods.QueueService.releaseHold, ReleaseHoldRequest(hold: visit.name))
     }
   }
 
-  /// For the page of a queue or a pool; empty unless it is held.
+  /// Returns a banner for the page of a queue or a pool, or nothing if it is not on hold.
   static func callout(_ scope: Hold.Scope, _ name: String, _ visit: RequestContext) async throws
     -> HTML
   {
@@ -49,7 +49,7 @@ enum HoldPages {
     guard let hold = list?.holds.first else { return "" }
     return .callout(
       .paused,
-      .line("A handler holds it. That ends \(HTML.time(hold.untilTime))", author(of: hold)),
+      .line("A handler has put this on hold until \(HTML.time(hold.untilTime))", author(of: hold)),
       actions: button(hold, visit))
   }
 

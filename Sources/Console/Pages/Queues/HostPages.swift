@@ -7,7 +7,7 @@ extension Link {
   static func host(_ name: String) -> Link { hosts / name }
 }
 
-/// `/hosts`: which hosts are away, and what ran on each.
+/// `/hosts`: which hosts are online, and what ran on each.
 enum HostPages {
   private static let maxAbsentShown: UInt32 = 20
 
@@ -22,12 +22,12 @@ enum HostPages {
     let list: ListHostsResponse = try await listing.read(
       Methods.HostService.listHosts,
       ListHostsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
-    let counts = list.counts.map { "\($0.count.grouped) \($0.name.lowercased())" }
+    let counts = list.counts.map { "\($0.count.grouped) \(DisplayName.of($0.name).lowercased())" }
     return Page(
       "Hosts",
       [
         .heading("Hosts", about: .text(counts.joined(separator: ", "))), tabs(.hosts),
-        listing.box(example: "A part of the name, or state = AWAY"),
+        listing.box(example: "Search by name, or filter: state = ONLINE"),
         table(list.hosts, visit).html(
           ifEmpty: listing.nothing("host", otherwise: "No worker has connected yet.")),
         listing.pager(list.nextPageToken, list.note),
@@ -43,13 +43,14 @@ enum HostPages {
       ?? ListHostsResponse()
   }
 
-  /// The section of the Workers page that shows the hosts which are away; empty if there are none.
+  /// Returns the section of the Workers page that lists offline hosts, or nothing if there are
+  /// none.
   static func section(absent list: ListHostsResponse, _ visit: RequestContext) -> HTML {
     guard !list.hosts.isEmpty else { return "" }
     let count = list.counts.first { $0.name == "AWAY" }?.count ?? 0
-    let all = HTML.link("Show all \(count.grouped)", Link.hosts.with("filter", absentFilter))
+    let all = HTML.link("View all \(count.grouped)", Link.hosts.with("filter", absentFilter))
     return .section(
-      "Hosts that are away", aside: count > list.hosts.count ? all : "",
+      "Offline hosts", aside: count > list.hosts.count ? all : "",
       table(list.hosts, visit).html(ifEmpty: ""))
   }
 
@@ -63,17 +64,18 @@ enum HostPages {
       term, "state = RUNNING", maximum: 20, oldestFirst: true)
     let ended = try await visit.executions(term, "state != RUNNING", maximum: 20)
     let facts = HTML.facts([
-      ("Jobs that name it", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),
-      ("Last workers", workers.workers.isEmpty ? names(host.workers) : nil),
+      ("Jobs that target this host", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),
+      ("Recent workers", workers.workers.isEmpty ? names(host.workers) : nil),
       ("Labels", .labels(host.labels)), ("Version", .excerpt(host.softwareVersion)),
-      ("Booted", .time(host.bootTime)), ("Joined", .time(host.createTime)),
-      ("Leaves the list", .time(host.expireTime)),
+      ("Last boot", .time(host.bootTime)), ("First seen", .time(host.createTime)),
+      ("Will be removed", .time(host.expireTime)),
     ])
-    let workerTable = WorkerPages.table(workers.workers, hosts: [host], visit)
+    let workerTable = try await WorkerPages.table(
+      workers.workers, hosts: [host], showsFeatures: true, visit)
     let history = ExecutionsPage.table(ended.executions, within: term, visit)
     let nothing: HTML =
       ended.nextPageToken.isEmpty
-      ? "No execution that is still kept has run here." : "No recent execution has run here."
+      ? "No stored executions ran on this host." : "No recent executions ran on this host."
     return Page(
       "Host \(host.name)", refresh: ended.note?.stoppedEarly == true ? Page.slowRefresh : 2,
       [
@@ -83,29 +85,32 @@ enum HostPages {
         "<p>\(HTML.line(state(of: host), reason(of: host)))</p>", facts,
         .section("Workers", workers.workers.isEmpty ? "" : workerTable.html(ifEmpty: "")),
         .section(
-          "Running here", aside: more(running, .executions(where: term, "state = RUNNING")),
+          "Running executions", aside: more(running, .executions(where: term, "state = RUNNING")),
           runningTable(running.executions, visit)),
         .section(
-          "What ran here", aside: .link("Search them", .executions(where: term)),
+          "Recent executions", aside: .link("View all", .executions(where: term)),
           history.html(ifEmpty: nothing)),
       ])
   }
 
   static func forget(_ visit: RequestContext) async throws -> Form {
     let host = try await find(visit)
-    var form = Form("Forget the host \(host.name)", [], visit, back: .host(host.name))
+    var form = Form("Remove host \(host.name)", [], visit, back: .host(host.name))
     form.about = """
-      The host leaves the list, and later fleet runs do not wait for it. Its executions are kept, and it is \
-      listed again if one of its workers returns.
+      The host is removed from the list, and future fleet runs do not wait for it. Its \
+      executions are kept, and it reappears if one of its workers reconnects.
       """
     if !host.jobs.isEmpty {
       form.about +=
-        " These jobs still name it: \(HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", "))."
+        """
+         These jobs still target it: \
+        \(HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")).
+        """
     }
     form.command = CLICommand("host forget", host.name)
-    return form.submits("Forget") { _ in
+    return form.submits("Remove") { _ in
       try await visit.perform(Methods.HostService.forgetHost, ForgetHostRequest(host: host.name))
-      return .done("The host \(host.name) is forgotten.", at: .hosts)
+      return .done("Removed host \(host.name).", at: .hosts)
     }
   }
 
@@ -133,7 +138,7 @@ enum HostPages {
   private static func runningTable(_ executions: [Execution], _ visit: RequestContext) -> HTML {
     guard !executions.isEmpty else { return "" }
     var table = Table(
-      "running", ["State", "Job", .init("Execution", .wide), .init("For", .number), .actions])
+      "running", ["State", "Job", .init("Execution", .wide), .init("Duration", .number), .actions])
     for execution in executions {
       table.add(
         execution.id,
@@ -146,12 +151,12 @@ enum HostPages {
   }
 
   private static func more(_ list: ListExecutionsResponse, _ all: Link) -> HTML {
-    list.nextPageToken.isEmpty ? "" : .link("Show all", all)
+    list.nextPageToken.isEmpty ? "" : .link("View all", all)
   }
 
   private static func forgetButton(_ host: Host, _ visit: RequestContext) -> HTML {
     guard host.state == .away, host.running == 0 else { return "" }
-    return visit.overCluster.button("Forget…", Link.host(host.name) / "forget")
+    return visit.overCluster.button("Remove…", Link.host(host.name) / "forget")
   }
 
   private static func names(_ workers: [String]) -> HTML {
@@ -166,9 +171,9 @@ enum HostPages {
 
   private static func reason(of host: Host) -> HTML {
     switch host.awayReason {
-    case .disconnected: "Its worker was stopped."
-    case .lost: "Its worker stopped answering."
-    case .silent: "Its worker stopped answering, with \(host.running.of("attempt")) running."
+    case .disconnected: "The worker was stopped."
+    case .lost: "The worker stopped responding."
+    case .silent: "The worker stopped responding while running \(host.running.of("attempt"))."
     case .unspecified, .unrecognized: ""
     }
   }

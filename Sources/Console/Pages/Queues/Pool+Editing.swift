@@ -4,19 +4,24 @@ import Units
 extension Pool: EditableResource {
   static let noun = "pool"
   static let home = Link.pools
-  static let nameHint = "Lower-case letters, digits, dots, dashes and underscores."
+  static let nameHint = "Use lower-case letters, digits, dots, dashes and underscores."
 
-  var deletion: HTML { "This is refused while a job or a live execution claims it." }
+  var deletion: HTML { "A pool cannot be deleted while a job or an active execution uses it." }
   var editing: HTML {
-    "With fewer units, what runs goes on, and the others wait until enough are free."
+    """
+    If you reduce the units, running executions continue, and others wait until enough units \
+    are free.
+    """
   }
 
   static func rows(for stored: Pool?) -> [FormRow<Pool>] {
     [
-      FormRow<Pool>.number("units", \.units, "units", "Units", hint: "Running attempts share them.")
-        .with { $0.required },
+      FormRow<Pool>.number(
+        "units", \.units, "units", "Units", hint: "The capacity that running attempts share."
+      )
+      .with { $0.required },
       .text("description", \.description, "description", "Description", .lines(2)),
-      .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+      .labels("labels", \.labels, "label", "Labels", hint: "Enter one KEY=VALUE per line."),
     ]
   }
 

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/pools`: what is used up, and by whom?
+/// `/pools`: how much of each pool is in use, and by which executions.
 enum PoolPages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
@@ -12,7 +12,7 @@ enum PoolPages {
       "pools",
       [
         "Pool", "Units in use", .init("Reserved", .number), .init("Waiting", .number),
-        .init("About", .wide),
+        .init("Description", .wide),
       ])
     for pool in listing.sorted(list.pools, more: list.nextPageToken, by: \.name) {
       table.add(
@@ -27,7 +27,10 @@ enum PoolPages {
     return Pool.listPage(
       "Pools", tabs: QueuePages.tabs(.pools), listing, table, next: list.nextPageToken,
       example: "labels.team = billing",
-      ifEmpty: "A pool limits what several jobs share, such as the connections of a database.",
+      ifEmpty: """
+        No pools yet. A pool limits a resource that several jobs share, such as database \
+        connections.
+        """,
       visit.overCluster)
   }
 
@@ -35,7 +38,7 @@ enum PoolPages {
     let pool = try await Pool.find(visit)
     let statistics = HTML.facts([
       ("Units in use", use(of: pool)),
-      ("Reserved for the next claim", .text(pool.unitsReserved.grouped)),
+      ("Reserved for the next execution", .text(pool.unitsReserved.grouped)),
       ("Waiting", .text(pool.waiting.grouped)), ("Labels", .labels(pool.labels)),
     ])
     let held = try await HoldPages.callout(.pool, pool.name, visit)
@@ -48,7 +51,7 @@ enum PoolPages {
           about: .excerpt(pool.description, bytes: 4_000),
           actions: pool.editButtons(visit.overCluster)),
         held, #"<div class="figures">\#(statistics)</div>"#,
-        .section("Executions that have units", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
+        .section("Executions using this pool", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
       ])
   }
 

@@ -3,41 +3,49 @@ import Units
 
 /// Actions on a queue.
 enum QueueForms {
-  static let rows = general + byKey.under("By fairness key")
+  static let rows = general + byKey.under("Fairness key limits")
 
   private static let general: [FormRow<Queue>] = [
-    .number("concurrency", \.concurrency, "concurrency", "At a time", hint: "Empty is any number."),
     .number(
-      "depth_limit", \.depthLimit, "depth-limit", "Holds at most",
-      hint: "Further executions are refused."),
+      "concurrency", \.concurrency, "concurrency", "Max concurrent runs", hint: "Default: no limit."
+    ),
+    .number(
+      "depth_limit", \.depthLimit, "depth-limit", "Max queue length",
+      hint: "Executions beyond this limit are rejected."),
     .rate(\.rate), .burst(\.rate.orEmpty.burst),
-    .windows("windows", \.windows, "window", "Nothing starts in"),
+    .windows("windows", \.windows, "window", "Blackout windows"),
     .text("description", \.description, "description", "Description", .lines(2)),
   ]
 
   private static let byKey: [FormRow<Queue>] = [
     .number(
-      "concurrency_per_key", \.concurrencyPerKey, "concurrency-per-key", "Running with one key",
-      hint: "Empty is any number."),
+      "concurrency_per_key", \.concurrencyPerKey, "concurrency-per-key", "Max running per key",
+      hint: "Default: no limit."),
     .number(
-      "depth_limit_per_key", \.depthLimitPerKey, "depth-limit-per-key", "Waiting with one key",
-      hint: "Further executions with that key are refused."),
+      "depth_limit_per_key", \.depthLimitPerKey, "depth-limit-per-key", "Max waiting per key",
+      hint: "Further executions with the same key are rejected."),
     FormRow<Queue>.lines(
-      "weights", \.weights, "weight", "Weights", hint: "KEY=WEIGHT, one a line; from 1 to 1000.",
+      "weights", \.weights, "weight", "Weights",
+      hint: "Enter one KEY=WEIGHT per line. Weights range from 1 to 1000.",
       text: { $0.text }, parse: { Queue.FairnessWeight(text: $0.trimmed) }
     ).repeated(clearedBy: "no-weights"),
   ]
 
   static func pause(_ visit: RequestContext) async throws -> Form {
-    let until = Field("until_time", "Until", .moment, hint: "Empty is until somebody resumes it.")
-      .suggesting("morning")
+    let until = Field(
+      "until_time", "Until", .moment, hint: "Leave empty to pause until someone resumes the queue."
+    )
+    .suggesting("morning")
     var form = Form(
-      "Pause the queue \(visit.name)", [.note, until], visit, back: .queue(visit.name))
+      "Pause queue \(visit.name)", [.note, until], visit, back: .queue(visit.name))
     form.about =
-      "Nothing in it starts until it is resumed. It still takes executions, and running ones go on."
+      """
+      No executions start until the queue is resumed. The queue still accepts new executions, \
+      and running executions continue.
+      """
     form.command = CLICommand("queue pause", visit.name).option("note", form["note"]).option(
       "until", form.values.stamp("until_time"))
-    return form.submits("Pause", done: "The queue \(visit.name) is paused.") { values in
+    return form.submits("Pause", done: "Paused queue \(visit.name).") { values in
       try await visit.perform(
         Methods.QueueService.pauseQueue,
         PauseQueueRequest(
@@ -46,10 +54,10 @@ enum QueueForms {
   }
 
   static func resume(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Resume the queue \(visit.name)", [], visit, back: .queue(visit.name))
-    form.about = "What waits in it starts."
+    var form = Form("Resume queue \(visit.name)", [], visit, back: .queue(visit.name))
+    form.about = "The waiting executions in the queue start."
     form.command = CLICommand("queue resume", visit.name)
-    return form.submits("Resume", done: "The queue \(visit.name) is resumed.") { _ in
+    return form.submits("Resume", done: "Resumed queue \(visit.name).") { _ in
       try await visit.perform(
         Methods.QueueService.resumeQueue, ResumeQueueRequest(queue: visit.name))
     }
@@ -58,7 +66,7 @@ enum QueueForms {
   static func edit(_ visit: RequestContext) async throws -> Form {
     let queue = try await visit.queue()
     let fields = rows.map { $0.field(queue) }
-    var form = Form("Edit the queue \(queue.name)", fields, visit, back: .queue(queue.name))
+    var form = Form("Edit queue \(queue.name)", fields, visit, back: .queue(queue.name))
     form.version = queue.version
     form.command = rows.command(CLICommand("queue update", queue.name), form.values)
     return form.submits("Save", done: "Saved.") { values in

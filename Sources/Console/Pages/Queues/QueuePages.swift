@@ -7,11 +7,11 @@ extension RequestContext {
   }
 }
 
-/// `/queues`: where is it stuck?
+/// `/queues`: what is running and waiting in each queue, and why.
 enum QueuePages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
-    // The order of queues is that of their names, whatever it is called.
+    // Despite its name, this order sorts queues by name.
     let list: ListQueuesResponse = try await listing.read(
       Methods.QueueService.listQueues,
       ListQueuesRequest(
@@ -20,11 +20,11 @@ enum QueuePages {
       "queues",
       [
         "Queue", .init("Running", .number), .init("Waiting", .number),
-        .init("Why they wait", .wide),
-        .init("Oldest", .number), .init("Workers", .number), .actions,
+        .init("Waiting reasons", .wide),
+        .init("Longest wait", .number), .init("Workers", .number), .actions,
       ])
     for queue in list.queues {
-      let reasons = queue.depths.map { "\($0.count.grouped) \(HTML.code($0.reason))" as HTML }
+      let reasons = queue.depths.map { "\(DisplayName.of($0.reason)): \($0.count.grouped)" as HTML }
       table.add(
         queue.name,
         [
@@ -38,20 +38,20 @@ enum QueuePages {
       "Queues",
       [
         .heading("Queues", actions: [FreezePages.button(visit)]), tabs(.queues),
-        listing.box(example: "A part of the name, or paused = true"),
+        listing.box(example: "Search by name, or filter: paused = true"),
         table.html(
           ifEmpty: listing.nothing(
             "queue",
             otherwise: visit.overCluster.may(.viewer)
-              ? "A queue appears with its first job."
-              : "Your role covers no queue. "
-                + .link("See which of your executions wait", .executions(where: FilterText.waiting))
+              ? "No queues yet. A queue is created with its first job."
+              : "Your role does not cover any queue. "
+                + .link("View your waiting executions", .executions(where: FilterText.waiting))
           )),
         listing.pager(list.nextPageToken, list.note),
       ])
   }
 
-  /// Links between the pages that the navigation has under Queues.
+  /// Returns the tabs of the Queues section.
   static func tabs(_ current: Link) -> HTML {
     let all: [(HTML, Link)] = [("Queues", .queues), ("Pools", .pools), ("Holds", .holds)]
     return .tabs("Limits", all.map { ($0, $1, $1 == current) })
@@ -62,10 +62,11 @@ enum QueuePages {
     let own = visit.over(queue: queue.name)
     let (link, scope) = (Link.queue(queue.name), FilterText.term("queue", queue.name))
     var depths = Table(
-      "depths", ["Reason", .init("Executions", .number), .init("The oldest waits since", .wide)])
+      "depths", ["Reason", .init("Executions", .number), .init("Waiting since", .wide)])
     for depth in queue.depths {
       depths.add(
-        depth.reason, [.code(depth.reason), .text(depth.count.grouped), .time(depth.oldestTime)])
+        depth.reason,
+        [.text(DisplayName.of(depth.reason)), .text(depth.count.grouped), .time(depth.oldestTime)])
     }
     let oldest = try await visit.executions(
       scope, FilterText.waiting, maximum: 10, oldestFirst: true
@@ -75,14 +76,14 @@ enum QueuePages {
       try await visit.withReasons(oldest), within: scope, changes: .shown, visit)
     let actions = [
       queue.pause == nil ? pauseButton(queue, visit) : "", own.button("Edit…", link / "edit"),
-      own.button("Change priorities…", link / "reprioritize"),
+      own.button("Change priority…", link / "reprioritize"),
       own.button("Purge…", link / "purge"),
     ]
     let held = try await HoldPages.callout(.queue, queue.name, visit)
     let statistics = HTML.facts([
       ("Running", running(queue)), ("Waiting", waiting(queue)),
       ("Workers", .count(queue.workers, .workers)),
-      ("Holds at most", .text(queue.depthLimit.grouped)), ("Labels", .labels(queue.labels)),
+      ("Max queue length", .text(queue.depthLimit.grouped)), ("Labels", .labels(queue.labels)),
     ])
     return Page(
       "Queue \(queue.name)",
@@ -92,30 +93,30 @@ enum QueuePages {
         .callout(.paused, paused(queue), actions: pauseButton(queue, visit)),
         held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Limits", limits(queue)),
-        .section("Why they wait", depths.isEmpty ? "" : depths.html),
+        .section("Waiting reasons", depths.isEmpty ? "" : depths.html),
         .section(
-          "Waiting longest",
+          "Longest waiting",
           aside: front.isEmpty
             ? ""
             : .link(
-              "All \((queue.pending + queue.delayed + queue.blocked).grouped)",
+              "View all \((queue.pending + queue.delayed + queue.blocked).grouped)",
               .executions(where: scope, FilterText.waiting)),
-          front.html(ifEmpty: "Nothing waits.")),
+          front.html(ifEmpty: "No executions are waiting.")),
       ])
   }
 
   private static func limits(_ queue: Queue) -> HTML {
     let facts: [(String, HTML?)] = [
-      ("Windows", CalendarPages.windows(queue.windows)),
-      ("Closed", CalendarPages.closure(of: queue)),
+      ("Blackout windows", CalendarPages.windows(queue.windows)),
+      ("Next blackout", CalendarPages.closure(of: queue)),
       ("Rate", queue.rate.map { .text($0.summary) }),
       (
-        "Running with one key",
-        queue.concurrencyPerKey == 0 ? nil : "at most \(queue.concurrencyPerKey.grouped)"
+        "Max running per key",
+        queue.concurrencyPerKey == 0 ? nil : "\(queue.concurrencyPerKey.grouped)"
       ),
       (
-        "Waiting with one key",
-        queue.depthLimitPerKey == 0 ? nil : "at most \(queue.depthLimitPerKey.grouped)"
+        "Max waiting per key",
+        queue.depthLimitPerKey == 0 ? nil : "\(queue.depthLimitPerKey.grouped)"
       ),
       (
         "Weights",

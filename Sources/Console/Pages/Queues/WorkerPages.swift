@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/workers`: who has room, and what keeps the others busy.
+/// `/workers`: the capacity of each worker and the jobs that it is running.
 enum WorkerPages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
@@ -9,7 +9,7 @@ enum WorkerPages {
       Methods.WorkerService.listWorkers,
       ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
     let absent = try await HostPages.readAbsent(visit)
-    let table = table(list.workers, hosts: absent.hosts, visit)
+    let table = try await table(list.workers, hosts: absent.hosts, visit)
     let free = list.workers.filter { $0.state == .active && !$0.isAway(among: absent.hosts) }
       .reduce(0) {
         $0 + max(0, Int($1.capacity) - Int($1.busy))
@@ -18,43 +18,55 @@ enum WorkerPages {
     let summary =
       "\(list.workers.count.of("worker")) with \(free.of("idle slot"))\(isWhole ? "" : " on this page")"
     let joining: HTML = """
-      <p class="note">To add a host, run on it what <code>clusterctl worker join-command HOST</code> \
-      prints.</p>
+      <p class="note">To add a host, run <code>clusterctl worker join-command HOST</code>, and \
+      then run the printed command on that host.</p>
       """
     let nothing = listing.nothing(
       "worker",
       otherwise:
-        "No worker is connected, so nothing runs. Start a node with <code>--workers 4</code>.")
+        """
+        No workers are connected, so no jobs can run. Start a node with <code>--workers \
+        4</code>.
+        """)
     return Page(
       "Workers",
       [
         .heading("Workers", about: table.isEmpty ? "" : .text(summary)),
         HostPages.tabs(.workers),
-        listing.box(example: "A part of the name, or draining = true"),
+        listing.box(example: "Search by name, or filter: draining = true"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken, list.note), HostPages.section(absent: absent, visit),
         visit.overCluster.may(.admin) ? joining : "",
       ])
   }
 
-  static func table(_ workers: [Worker], hosts: [Host], _ visit: RequestContext) -> Table {
+  /// - Parameter showsFeatures: whether each row lists the worker's features and users.
+  static func table(
+    _ workers: [Worker], hosts: [Host], showsFeatures: Bool = false, _ visit: RequestContext
+  )
+    async throws -> Table
+  {
+    let jobs = try await runningJobs(of: workers, visit)
     var table = Table(
       "workers",
       [
-        "Worker", "State", "Slots", .init("Serves", .wide), .init("Runs", .named),
+        "Worker", "State", "Slots", .init("Accepts", .wide), .init("Running", .named),
         .init("Host", .minor), .actions,
       ])
     for (index, worker) in workers.sorted(by: { $0.name < $1.name }).enumerated() {
-      // Viewers are not shown the ids of sessions.
+      // Viewers cannot see session IDs.
       let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
       let idle: HTML? = worker.seenTime.map {
-        Badge.html("asks for no work", .warning) + " since \(HTML.time($0))"
+        Badge.html("Not polling for work", .warning) + " since \(HTML.time($0))"
       }
       let slots: HTML = """
         <meter aria-label="Busy" value="\(worker.busy)" max="\(max(1, worker.capacity))"></meter> \
         \(worker.busy) of \(worker.capacity) busy
         """
-      let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
+      let leases = HTML(
+        worker.leases.prefix(3).map { lease -> HTML in
+          "<div>\(HTML.job(jobs[lease.execution] ?? "")) \(HTML.execution(lease.execution))</div>"
+        })
       table.add(
         worker.id.isEmpty ? "\(worker.name) \(index)" : worker.id,
         [
@@ -64,10 +76,10 @@ enum WorkerPages {
           .line(
             idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
             .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
-            + abilities(worker),
-          // The column would come and go with each short run.
+            + (showsFeatures ? abilities(worker) : ""),
+          // Without a placeholder, the column would appear and disappear with each short run.
           worker.busy == 0 && visit.overCluster.may(.viewer)
-            ? .muted("nothing") : leases + rest(worker.leases.count - 3),
+            ? .muted("idle") : leases + rest(worker.leases.count - 3),
           .link(markup: .excerpt(worker.hostLabel), .host(worker.hostLabel)),
           worker.state == .active
             ? visit.overCluster.button("Drain…", link / "drain")
@@ -77,12 +89,24 @@ enum WorkerPages {
     return table
   }
 
+  /// Maps the IDs of running executions to their jobs, because a worker's leases have only the IDs.
+  /// Executions beyond the first page are shown without a job.
+  private static func runningJobs(of workers: [Worker], _ visit: RequestContext) async throws
+    -> [String: String]
+  {
+    guard workers.contains(where: { !$0.leases.isEmpty }) else { return [:] }
+    let list: ListExecutionsResponse? = try await visit.readIfServed(
+      Methods.ExecutionService.listExecutions,
+      ListExecutionsRequest(pageSize: 500, filter: "state = RUNNING"))
+    return Dictionary((list?.executions ?? []).map { ($0.id, $0.job) }) { first, _ in first }
+  }
+
   private static func rest(_ count: Int) -> HTML { count > 0 ? " and \(count.grouped) more" : "" }
 
-  /// The API writes `…` for each name that the visitor may not see.
+  /// Renders a list of names. The API returns `…` for each name that the user may not see.
   private static func some(_ names: [String], limit: Int = 5) -> HTML {
     let shown = names.filter { $0 != "…" }.prefix(limit)
-    guard !shown.isEmpty else { return "outside your role" }
+    guard !shown.isEmpty else { return "not visible to your role" }
     return HTML(shown.map { "<code>\(HTML.excerpt($0, bytes: 80))</code>" }, separator: ", ")
       + rest(names.count - shown.count)
   }
@@ -91,30 +115,35 @@ enum WorkerPages {
     guard let found = worker.capabilities, !found.features.isEmpty else { return "" }
     let users: HTML =
       found.users.isEmpty
-      ? "" : found.users.contains("*") ? "as any user; " : "as \(some(found.userNames)); "
-    return #"<p class="hint">\#(users)features \#(some(found.features, limit: 12))</p>"#
+      ? ""
+      : found.users.contains("*")
+        ? "Can run as any user. " : "Can run as \(some(found.userNames)). "
+    return #"<p class="hint">\#(users)Features: \#(some(found.features, limit: 12))</p>"#
   }
 
   static func serves(_ worker: Worker) -> HTML {
-    let queues: HTML = worker.queues.isEmpty ? "every queue" : "queues \(some(worker.queues))"
+    let queues: HTML = worker.queues.isEmpty ? "all queues" : "queues \(some(worker.queues))"
     let named = worker.handlers.map {
       [$0.name, $0.version, $0.bundle.prefix(bytes: 12)].filter { !$0.isEmpty }.joined(
         separator: " ")
     }
     let runtimes = worker.capabilities?.runtimes ?? []
     let functions: HTML = runtimes.isEmpty ? "" : "; functions in \(some(runtimes))"
-    if named == ["*"] { return queues + ", the handlers of modules" + functions }
-    // A narrowed role is not shown `*` either, so nothing is known about these handlers.
+    if named == ["*"] { return queues + "; module handlers" + functions }
+    // A scoped role cannot see `*` either, so nothing is known about these handlers.
     return queues + (named.allSatisfy { $0 == "…" } ? "" : "; handlers \(some(named))") + functions
   }
 
   static func drain(_ visit: RequestContext) async throws -> Form {
     let worker = try await find(visit)
-    var form = Form("Drain the worker \(worker.name)", [.note], visit, back: .workers)
+    var form = Form("Drain worker \(worker.name)", [.note], visit, back: .workers)
     form.about =
-      "It finishes its \(worker.busy.of("execution")) and gets no new ones until it is resumed."
+      """
+      The worker finishes its \(worker.busy.of("running execution")) and receives no new ones \
+      until it is resumed.
+      """
     form.command = CLICommand("worker drain", worker.name).option("note", form["note"])
-    return form.submits("Drain", done: "\(worker.name) drains.") { values in
+    return form.submits("Drain", done: "Draining \(worker.name).") { values in
       try await visit.perform(
         Methods.WorkerService.drainWorker,
         DrainWorkerRequest(worker: visit.name, note: values.text("note")))
@@ -123,9 +152,9 @@ enum WorkerPages {
 
   static func resume(_ visit: RequestContext) async throws -> Form {
     let worker = try await find(visit)
-    var form = Form("Resume the worker \(worker.name)", [], visit, back: .workers)
+    var form = Form("Resume worker \(worker.name)", [], visit, back: .workers)
     form.command = CLICommand("worker drain", worker.name).flag("undo")
-    return form.submits("Resume", done: "\(worker.name) takes work again.") { _ in
+    return form.submits("Resume", done: "Resumed \(worker.name).") { _ in
       try await visit.perform(
         Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: visit.name, undo: true))
     }
@@ -137,12 +166,13 @@ enum WorkerPages {
 }
 
 extension Worker {
-  /// The name of the host that it belongs to.
+  /// The name of the worker's host.
   fileprivate var hostLabel: String {
     [labels.last { $0.key == "host" }?.value ?? "", host, name].first { !$0.isEmpty } ?? ""
   }
 
-  /// The API calls a silent worker ACTIVE, because its session lives on. Its host shows the silence.
+  /// Returns whether the worker's host is offline. The API reports an unresponsive worker as active
+  /// while its session lasts, so only the host shows the problem.
   fileprivate func isAway(among hosts: [Host]) -> Bool {
     hosts.contains { $0.state == .away && $0.name == hostLabel }
   }

@@ -5,24 +5,24 @@ import Units
 extension Calendar: EditableResource {
   static let noun = "calendar"
   static let home = Link.calendars
-  static let nameHint = "Lower-case letters, digits, dots, dashes and underscores."
+  static let nameHint = "Use lower-case letters, digits, dots, dashes and underscores."
 
-  var deletion: HTML { "This is refused while a schedule names it." }
-  var editing: HTML { "A change acts at once on every schedule that names it." }
+  var deletion: HTML { "A calendar cannot be deleted while a schedule uses it." }
+  var editing: HTML { "Changes apply immediately to every schedule that uses this calendar." }
 
   static func rows(for stored: Calendar?) -> [FormRow<Calendar>] {
     [
       daysRow, .windows("windows", \.windows, "window", "Windows"),
-      .text("zone", \.zone, "zone", "Time zone", hint: "Empty is that of each schedule."),
+      .text("zone", \.zone, "zone", "Time zone", hint: "Default: the time zone of each schedule."),
       .text("description", \.description, "description", "Description", .lines(2)),
-      .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+      .labels("labels", \.labels, "label", "Labels", hint: "Enter one KEY=VALUE per line."),
     ]
   }
 
   private static var daysRow: FormRow<Calendar> {
     let hint = """
-      One a line: 2027-12-24, 12-24 for every year, or 12-24..01-02, with a name if you like. Or \
-      paste a CSV or iCalendar file.
+      Enter one per line: a date (2027-12-24), a yearly date (12-24) or a range (12-24..01-02), \
+      optionally followed by a name. You can also paste a CSV or iCalendar file.
       """
     let field: @Sendable (Calendar) -> Field = {
       Field("days", "Days", .lines(10), $0.days.joined(separator: "\n"), hint: hint)
@@ -63,7 +63,10 @@ extension FormRow {
   ) -> FormRow {
     lines(
       path, value, flag, label,
-      hint: "One a line, as “\(ExclusionWindow.example)”. Zone and note are optional.",
+      hint: """
+        Enter one per line, such as “\(ExclusionWindow.example)”. The time zone and the note \
+        are optional.
+        """,
       text: { $0.text }, parse: { ExclusionWindow(text: $0) }
     ).repeated(clearedBy: "no-\(path)")
   }

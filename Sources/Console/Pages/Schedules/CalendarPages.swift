@@ -2,7 +2,7 @@ import Client
 import Messages
 import Units
 
-/// `/calendars`: the days on which schedules do not fire.
+/// `/calendars`: the days on which schedules do not run.
 enum CalendarPages {
   static func list(_ visit: RequestContext) async throws -> Page {
     var listing = Listing(visit, searching: "name")
@@ -14,7 +14,7 @@ enum CalendarPages {
       "calendars",
       [
         "Calendar", .init("Days", .number), .init("Windows", .number), "Time zone",
-        .init("About", .wide),
+        .init("Description", .wide),
       ])
     for one in listing.sorted(list.calendars, more: list.nextPageToken, by: \.name) {
       table.add(
@@ -28,7 +28,10 @@ enum CalendarPages {
     return Calendar.listPage(
       "Calendars", tabs: SchedulesPage.tabs(.calendars), listing, table, next: list.nextPageToken,
       example: "labels.site = berlin",
-      ifEmpty: "A calendar has holidays and other times. Schedules that name it do not fire then.",
+      ifEmpty: """
+        No calendars yet. A calendar lists holidays and other times at which schedules do not \
+        run.
+        """,
       visit.overCluster)
   }
 
@@ -51,7 +54,10 @@ enum CalendarPages {
     }
     let facts = HTML.facts([
       ("Time zone", zone(of: calendar)), ("Windows", windows(calendar.windows)),
-      ("Schedules", users.isEmpty ? .muted("None names it.") : HTML(users, separator: ", ")),
+      (
+        "Schedules",
+        users.isEmpty ? .muted("No schedule uses this calendar.") : HTML(users, separator: ", ")
+      ),
       ("Labels", .labels(calendar.labels)),
     ])
     return Page(
@@ -62,7 +68,8 @@ enum CalendarPages {
           about: .excerpt(calendar.description, bytes: 4_000),
           actions: calendar.editButtons(visit.overCluster)),
         .columns(
-          .section("Days", days.html(ifEmpty: "It has no days.")), .section("Definition", facts)),
+          .section("Days", days.html(ifEmpty: "This calendar has no days.")),
+          .section("Definition", facts)),
       ])
   }
 
@@ -79,6 +86,6 @@ enum CalendarPages {
   }
 
   private static func zone(of calendar: Calendar) -> HTML {
-    calendar.zone.isEmpty ? .muted("that of each schedule") : .text(calendar.zone)
+    calendar.zone.isEmpty ? .muted("same as the schedule") : .text(calendar.zone)
   }
 }

@@ -1,16 +1,20 @@
 import Messages
 import Units
 
-/// An expression with its zone and preview, for any form. `cron.js` adds the builder.
+/// The fields for a cron expression and its time zone, with a preview. `cron.js` adds the builder.
 enum CronFields {
-  /// An empty zone becomes the viewer's, or UTC without scripts.
+  /// Returns the two fields. An empty zone is filled with the page's zone, or means UTC without
+  /// JavaScript.
   static func fields(cron: String = "", zone: String = "", isRequired: Bool = false) -> [Field] {
     let expression = Field(
-      "cron", "Expression", .cron, cron,
-      hint: "Minute, hour, day, month and weekday, with seconds first if you like; or @every 90m.")
+      "cron", "Cron expression", .cron, cron,
+      hint: """
+        Minute, hour, day, month and weekday, optionally preceded by seconds. You can also use \
+        an interval such as @every 90m.
+        """)
     return [
       isRequired ? expression.required : expression,
-      Field("zone", "Time zone", .text, zone, hint: "Empty is UTC.").suggesting("zones"),
+      Field("zone", "Time zone", .text, zone, hint: "Default: UTC.").suggesting("zones"),
     ]
   }
 
@@ -30,7 +34,7 @@ enum CronFields {
     let times = preview.items.map { item -> HTML in
       "<li>\(item.local) \(if: !item.note.isEmpty, Badge.html(item.note, .warning))</li>"
     }
-    let end = times.isEmpty ? "It has no due time to come." : "No due time follows."
+    let end = times.isEmpty ? "This schedule has no upcoming runs." : "There are no further runs."
     return """
       <p><b>\(schedule.words(in: preview))</b></p>\(HTML.warnings(preview.warnings))\
       <ol class="times">\(times)</ol>\(if: preview.ends, "<p>\(end)</p>")

@@ -1,23 +1,24 @@
 import Messages
 import Units
 
-/// The due times of 24 hours. Schedules that are due hourly or more often would bury the others, so
-/// they are kept apart, and the node is asked to leave them out.
+/// The scheduled runs in a period of 24 hours. Schedules that run hourly or more often would hide
+/// the others, so they are listed separately and excluded from the request to the node.
 struct ForecastDay {
   private static let minFrequentPerDay = 24
-  /// A search gets each due time of its frequent schedules, if they have no more than this.
+  /// A search lists each run of its frequent schedules if their total does not exceed this number.
   private static let maxItemizedPerDay = 1_500
-  /// Of a filter's 64 terms and 4,096 bytes, the rest is the visitor's.
+  /// A filter may have 64 terms and 4,096 bytes. These limits leave the rest for the user's own
+  /// terms.
   private static let maxExclusions = 40
   private static let maxFilterBytes = 4_000
 
   let start: Instant
   var end: Instant { start + .hours(24) }
-  /// By time, and then by schedule.
+  /// The runs, sorted by time and then by schedule.
   private(set) var items: [ForecastResponse.Item] = []
-  /// The most frequent first.
+  /// The frequent schedules, with the most frequent first.
   private(set) var frequent: [Schedule] = []
-  /// Set if there were too many: due times from then on are missing.
+  /// Set if there were too many runs. The runs from this time on are missing.
   private(set) var cutTime: Instant?
 
   init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: RequestContext) async throws
@@ -46,7 +47,8 @@ struct ForecastDay {
     items.sort { ($0.due, $0.schedule) < ($1.due, $1.schedule) }
   }
 
-  /// Spares the node the due times that would be dropped here, as far as a filter can say that.
+  /// Returns a filter that excludes as many unwanted schedules as fit, so that the node does not
+  /// compute runs that would be dropped here.
   private static func filter(
     for wanted: Set<String>, _ catalog: ScheduleCatalog, from start: Instant
   )

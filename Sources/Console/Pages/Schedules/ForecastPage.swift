@@ -2,10 +2,10 @@ import Messages
 import Units
 
 extension ForecastResponse.Item {
-  /// `schedule` is `job/name`.
+  /// The schedule's own name. `schedule` has the form `job/name`.
   var name: String { String(schedule.drop { $0 != "/" }.dropFirst()) }
   var due: Instant { dueTime ?? .epoch }
-  var link: HTML { .link(schedule, .schedule(job, name)) }
+  var link: HTML { .link(name == "default" ? job : schedule, .schedule(job, name)) }
 
   /// A filter for all other schedules.
   var others: String { "NOT (\(FilterText.term("job", job)) AND \(FilterText.term("name", name)))" }
@@ -22,20 +22,22 @@ extension ForecastResponse.Item {
     if isExcluded { return "" }
     let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
     return skipped
-      ? visit.post("Unskip", target.with("undo", "true"))
+      ? visit.post("Undo skip", target.with("undo", "true"))
       : visit.button("Skip…", target.with(Form.backName, visit.here.text))
   }
 }
 
 extension HTML {
-  /// With seconds if any of these has some, so that the due times of one minute differ.
+  /// Returns a formatter that includes seconds if any of the times has them, so that runs within
+  /// one minute look different.
   static func timeStyle(for times: [Instant]) -> (Instant) -> HTML {
     let hasSeconds = times.contains { $0.seconds % 60 != 0 }
     return { hasSeconds ? exactTime($0) : time($0) }
   }
 }
 
-/// `/schedules/-/coming`: what runs tonight. `from` moves the 24 hours, and `at` the list within them.
+/// `/schedules/-/coming`: the runs in the next 24 hours. `from` sets the start of the period, and
+/// `at` sets the start of the list within it.
 enum ForecastPage {
   private static let maxFrequentRows = 100
   private static let maxDaysAhead: Int64 = 1_000
@@ -52,8 +54,11 @@ enum ForecastPage {
       whole.with(time < day.cutTime ?? .distantFuture ? "at" : "from", time.stamp)
     }
     let cut = day.cutTime.map { time -> HTML in
-      let rest = HTML.link("Continue there", whole.with("from", time.stamp))
-      return "There are too many due times for one page. It ends at \(HTML.time(time)). \(rest)"
+      let rest = HTML.link("Continue from there", whole.with("from", time.stamp))
+      return """
+        There are too many scheduled runs for one page. This page ends at \(HTML.time(time)). \
+        \(rest)
+        """
     }
     return Page(
       "Next 24 hours", refresh: 10,
@@ -68,27 +73,24 @@ enum ForecastPage {
   {
     let isWrong = from == nil && !visit.input["from"].isEmpty
     let problem: HTML =
-      #"<p class="problem">Begin at: give a date and time within \#(maxDaysAhead.grouped) days.</p>"#
+      #"<p class="problem">Enter a start time within \#(maxDaysAhead.grouped) days.</p>"#
     return """
-      <form class="filter" id="filter" action="\(Link.forecast)" data-keep>\
-      \(listing.input(example: SchedulesPage.example))\
-      \(HTML.timePicker("from", "Begin at", from ?? Instant(seconds: visit.now.seconds / 3_600 * 3_600)))\
-      <button>Show</button>\(if: from != nil, .link("Now", Link.forecast.with("filter", listing.typed)))\
-      </form>\(listing.refusal)\(if: isWrong, problem)
+      <form class="filter" id="filter" action="\(Link.forecast)" \
+      data-keep>\(listing.input(example: SchedulesPage.example))\(HTML.timePicker("from", "Start time", from ?? Instant(seconds: visit.now.seconds / 3_600 * 3_600)))<button>Show</button>\(if: from != nil, .link("Now", Link.forecast.with("filter", listing.typed)))</form>\(listing.refusal)\(if: isWrong, problem)
       """
   }
 
   private static func summary(_ day: ForecastDay) -> HTML {
-    let more: HTML = """
-      , beside those of <a href="#frequent">\(day.frequent.count.of("frequent schedule"))</a>
-      """
+    let more: HTML =
+      ", not counting <a href=\"#frequent\">\(day.frequent.count.of("frequent schedule"))</a>"
     return """
-      <p id="total"><b>\(day.items.count.of("due time"))</b> from \(HTML.time(day.start)) to \
-      \(HTML.time(day.cutTime ?? day.end))\(if: !day.frequent.isEmpty, more).</p>
+      <p id="total"><b>\(day.items.count.of("scheduled run"))</b> from \(HTML.time(day.start)) \
+      to \(HTML.time(day.cutTime ?? day.end))\(if: !day.frequent.isEmpty, more).</p>
       """
   }
 
-  /// A page begins at a due time and a schedule, so it stays the same while earlier times pass.
+  /// Returns one page of the list. A page starts at a given time and schedule, so it does not shift
+  /// as earlier runs pass.
   private static func list(
     _ day: ForecastDay, from chosen: Instant?, _ whole: Link, _ catalog: ScheduleCatalog,
     _ visit: RequestContext
@@ -100,7 +102,8 @@ enum ForecastPage {
     var table = Table(
       "forecast",
       [
-        "Due", .init("Schedule", .wide), .init("Module", .minor), .init("Usually", .number),
+        "Time", .init("Schedule", .wide), .init("Module", .minor),
+        .init("Typical duration", .number),
         .actions,
       ])
     let time = HTML.timeStyle(for: shown.map(\.due))
@@ -108,7 +111,7 @@ enum ForecastPage {
       let job = catalog.jobs[item.job]
       let remarks: [HTML] = [
         item.link, item.skipped ? item.badge : "",
-        job?.failingSince == nil ? "" : Badge.html("failing", .failed),
+        job?.failingSince == nil ? "" : Badge.html("FAILING", .failed),
         item.note.isEmpty
           ? .muted(.excerpt(job?.description ?? "", bytes: 80)) : .excerpt(item.note, bytes: 300),
       ]
@@ -120,18 +123,17 @@ enum ForecastPage {
         ])
     }
     let later = rest.dropFirst(shown.count).first.map {
-      HTML.link("Later", whole.with("at", $0.due.stamp).with("page", $0.schedule))
+      HTML.link("Next page", whole.with("at", $0.due.stamp).with("page", $0.schedule))
     }
     let next = HTML.link(
-      "The 24 hours after these", whole.with("from", (day.cutTime ?? day.end).stamp))
+      "Following 24 hours", whole.with("from", (day.cutTime ?? day.end).stamp))
     let nothing: HTML =
       catalog.schedules.isEmpty || catalog.listing.isRefused
-      ? catalog.listing.nothing("schedule", otherwise: "There are no schedules yet.")
-      : "Nothing else is due until \(HTML.time(day.cutTime ?? day.end))."
+      ? catalog.listing.nothing("schedule", otherwise: "No schedules yet.")
+      : "No other runs are scheduled before \(HTML.time(day.cutTime ?? day.end))."
     return """
-      \(table.html(ifEmpty: nothing))<p class="pager" id="pager">\
-      \(SchedulesPage.extent(shown.indices, of: day.items.count, "due time"))\
-      \(if: rest.startIndex > 0, .link("From the beginning", whole))\(later ?? next)</p>
+      \(table.html(ifEmpty: nothing))<p class="pager" \
+      id="pager">\(SchedulesPage.extent(shown.indices, of: day.items.count, "scheduled run"))\(if: rest.startIndex > 0, .link("First page", whole))\(later ?? next)</p>
       """
   }
 
@@ -140,7 +142,10 @@ enum ForecastPage {
   {
     var table = Table(
       "frequent",
-      ["Schedule", .init("When", .wide), .init("Module", .minor), .init("Next", .named), .actions])
+      [
+        "Schedule", .init("Frequency", .wide), .init("Module", .minor), .init("Next run", .named),
+        .actions,
+      ])
     for schedule in day.frequent.prefix(maxFrequentRows) {
       let own = FilterText.all([
         FilterText.term("job", schedule.job), FilterText.term("name", schedule.name),
@@ -148,16 +153,20 @@ enum ForecastPage {
       table.add(
         schedule.path,
         [
-          .link(schedule.path, schedule.link), schedule.when,
+          .link(schedule.title, schedule.link), schedule.when,
           .text(catalog.jobs[schedule.job]?.module ?? ""),
           .nextRun(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped),
-          .link("Due times", whole.with("filter", own)),
+          .link("View runs", whole.with("filter", own)),
         ])
     }
     let cut: HTML =
-      "The first \(maxFrequentRows) of \(day.frequent.count.grouped). Search for the others."
+      """
+      Showing the first \(maxFrequentRows) of \(day.frequent.count.grouped). Use the search to \
+      find the others.
+      """
     return .section(
-      "Due 24 times a day or more", aside: day.frequent.count > maxFrequentRows ? cut : "",
+      "Frequent schedules (24 or more runs a day)",
+      aside: day.frequent.count > maxFrequentRows ? cut : "",
       table.isEmpty ? "" : table.html)
   }
 }

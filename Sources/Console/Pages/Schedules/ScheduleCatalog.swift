@@ -1,20 +1,20 @@
 import Messages
 import Units
 
-/// The schedules that a page's module and search select, with their jobs. They are read whole, since
-/// the API neither sorts nor counts a selection of schedules.
+/// The schedules that match a page's module and search, with their jobs. All of them are read,
+/// because the API can neither sort nor count schedules.
 struct ScheduleCatalog {
   static let pageSize: UInt32 = 1_000
   static let maxPages = 5
 
   var listing: Listing
-  /// What the node selects by. Plain words are searched here.
+  /// The filter that is sent to the node. Plain words are matched here instead.
   let filter: String
   private(set) var schedules: [Schedule] = []
   private(set) var jobs: [String: JobSummary] = [:]
-  /// How many schedules that `filter` selects have each expression.
+  /// The number of schedules with each expression, among those that `filter` selects.
   private(set) var expressionCounts: [String: Int] = [:]
-  /// What the page has to say if there were too many.
+  /// Warnings to show if there were too many schedules or jobs to read.
   private(set) var remarks: [String] = []
 
   init(_ visit: RequestContext) async throws {
@@ -47,8 +47,10 @@ struct ScheduleCatalog {
       if page.nextPageToken.isEmpty { return }
     }
     remarks.append(
-      "Only the newest \(schedules.count.of("schedule")) are searched and counted here. For the others, "
-        + "choose a module or type a filter such as job:backup.")
+      """
+      Only the newest \(schedules.count.of("schedule")) are searched and counted. To find the \
+      others, choose a module or enter a filter such as job:backup.
+      """)
   }
 
   private mutating func readJobs(_ visit: RequestContext) async throws {
@@ -61,14 +63,17 @@ struct ScheduleCatalog {
       if request.skip >= page.total { return }
     }
     remarks.append(
-      "Modules and outcomes are shown for the first \(jobs.count.of("job")). "
-        + "Choose a module for the others."
+      """
+      Modules and outcomes are shown only for the first \(jobs.count.of("job")). Choose a \
+      module to see the others.
+      """
     )
   }
 }
 
 extension RequestContext {
-  /// With the roles that cover the schedules of a job, as far as the job is known.
+  /// Narrows the roles to those that cover a job's schedules. Without `summary`, only the job's
+  /// name is checked.
   func over(job name: String, _ summary: JobSummary?) -> RequestContext {
     over(module: summary?.module, queue: summary?.queue, name: name)
   }

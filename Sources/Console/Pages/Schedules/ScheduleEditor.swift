@@ -2,13 +2,13 @@ import Gateway
 import Messages
 import Units
 
-/// The forms that create and change a schedule.
+/// The forms that create and edit a schedule.
 enum ScheduleEditor {
   static func create(_ visit: RequestContext) async throws -> Form {
     var blank = Schedule(overlap: .skip, catchUp: .latest)
     blank.timing = .cron("0 2 * * *")
     let definition = ScheduleFields(base: blank)
-    let names = [try await jobField(visit), Field("name", "Name", hint: "Such as nightly.")]
+    let names = [try await jobField(visit), Field("name", "Name", hint: "For example, nightly.")]
     var form = Form(
       "New schedule", names.map(\.required) + definition.fields, visit, back: .schedules)
     try await form.tryOut(visit) {
@@ -48,7 +48,7 @@ enum ScheduleEditor {
     }
     return form.submits("Save") { values in
       let (schedule, mask) = try definition.read(values)
-      guard !mask.isEmpty else { return .done("Nothing was changed.", at: stored.link) }
+      guard !mask.isEmpty else { return .done("No changes to save.", at: stored.link) }
       try await visit.perform(
         Methods.ScheduleService.updateSchedule,
         UpdateScheduleRequest(schedule: schedule, updateMask: mask, expectedVersion: values.version)
@@ -57,10 +57,10 @@ enum ScheduleEditor {
     }
   }
 
-  /// A choice of the jobs that the visitor may schedule.
+  /// Returns a drop-down list of the jobs that the user may schedule.
   private static func jobField(_ visit: RequestContext) async throws -> Field {
-    let typed = Field("job", "Job", hint: "Its name. There are too many jobs to list them here.")
-    // Neither the action nor a script's preview shows the field.
+    let typed = Field("job", "Job", hint: "Enter the job's name. There are too many jobs to list.")
+    // Submissions and previews do not show the field, so they need no list.
     guard visit.purpose != .submit, visit.input[Form.previewName].isEmpty else { return typed }
     let list: ListJobsResponse = try await visit.read(
       Methods.JobService.listJobs, ListJobsRequest(pageSize: ScheduleCatalog.pageSize))
@@ -69,6 +69,7 @@ enum ScheduleEditor {
     let choices = jobs.map { ($0.name, $0.module.isEmpty ? $0.name : "\($0.name) (\($0.module))") }
     return Field(
       "job", "Job", .choice([("", "Choose a job")] + choices),
-      hint: jobs.isEmpty ? "There is no job that you may schedule. Create one under Jobs." : "")
+      hint: jobs.isEmpty
+        ? "There are no jobs that you can schedule. Create one on the Jobs page." : "")
   }
 }

@@ -1,62 +1,73 @@
 import Messages
 import Units
 
-/// A schedule's whole definition as the fields of a form.
+/// The form fields for a schedule's complete definition.
 struct ScheduleFields: Sendable {
   private typealias Row = FormRow<Schedule>
 
   private static let overlaps: KeyValuePairs<Schedule.Overlap, String> = [
-    .skip: "Skip the due time", .allow: "Run both", .bufferOne: "Run once afterwards",
-    .bufferAll: "Run each afterwards", .cancelOther: "Cancel the other, then run",
-    .terminateOther: "Terminate the other",
+    .skip: "Skip the new run", .allow: "Run both", .bufferOne: "Queue one run",
+    .bufferAll: "Queue every run", .cancelOther: "Cancel the previous run, then start",
+    .terminateOther: "Terminate the previous run",
   ]
   private static let catchUps: KeyValuePairs<Schedule.CatchUp, String> = [
-    .latest: "Run once for all", .each: "Run each", .nothing: "Only record it",
+    .latest: "Run once", .each: "Run every missed time", .nothing: "Record it, but do not run",
   ]
   private static let anchor = "interval.anchor_time"
   private static let shownPrefix = "_shown."
   private static let limitsTitle = "Start, end and jitter"
 
   private static let overlap = Row.choice(
-    "overlap", \.overlap, "overlap", "If it is still running", overlaps, usual: .skip)
+    "overlap", \.overlap, "overlap", "If the previous run is still active", overlaps, usual: .skip)
   private static let limits: [Row] = [
-    .number("max_runs", \.maxRuns, "max-runs", "Runs at most"),
+    .number("max_runs", \.maxRuns, "max-runs", "Max number of runs"),
     .duration(
-      "jitter", \.jitter, "jitter", "Jitter", hint: "Each run is later by a random part of this."),
+      "jitter", \.jitter, "jitter", "Jitter",
+      hint: "Delays each run by a random amount up to this duration."),
     .duration(
-      "spread", \.spread, "spread", "Spread", hint: "All runs are later by the same part of this."),
+      "spread", \.spread, "spread", "Spread",
+      hint: "Delays all runs by the same amount, up to this duration."),
   ]
   private static let policies: [Row] = [
     .choice(
-      "catch_up", \.catchUp, "catch-up", "If a due time was missed", catchUps, usual: .latest),
+      "catch_up", \.catchUp, "catch-up", "If runs were missed", catchUps, usual: .latest),
     .duration(
-      "lateness", \.lateness, "lateness", "Missed after", hint: "Empty is the cluster's setting."),
+      "lateness", \.lateness, "lateness", "Count as missed after",
+      hint: "Default: the cluster setting."),
     .duration(
-      "catch_up_window", \.catchUpWindow, "catch-up-window", "Made up within",
-      hint: "Older due times never run. Empty is the cluster's setting."),
+      "catch_up_window", \.catchUpWindow, "catch-up-window", "Catch-up window",
+      hint: "Missed runs that are older than this never run. Default: the cluster setting."),
     .number(
-      "catch_up_limit", \.catchUpLimit, "catch-up-limit", "Made up at most", hint: "For “Run each”."
+      "catch_up_limit", \.catchUpLimit, "catch-up-limit", "Max catch-up runs",
+      hint: "Applies to “Run every missed time”."
     ),
     .number(
-      "buffer_limit", \.bufferLimit, "buffer-limit", "Waiting at most",
-      hint: "For “Run each afterwards”."),
+      "buffer_limit", \.bufferLimit, "buffer-limit", "Max queued runs",
+      hint: "Applies to “Queue every run”."),
   ]
   private static let exclusions: [Row] = [
     Row.lines(
       "calendars", \.calendars, "calendar", "Calendars",
-      hint: "Their names, one a line. It does not fire on their days.", text: { $0 },
+      hint: """
+        Enter one calendar name per line. The schedule does not run on the days in these \
+        calendars.
+        """, text: { $0 },
       parse: { $0.trimmed }
     ).repeated(clearedBy: "no-calendars"),
     .windows("exclusions", \.exclusions, "exclude", "Excluded times"),
   ]
   private static let contents: [Row] = [
     .json("payload", \.payload, "payload", "Payload", 4),
-    .text("content_type", \.contentType, "content-type", "Content type", hint: "Empty is JSON."),
-    .text("queue", \.queue, "queue", "Queue", hint: "Empty is the job's."),
-    .number("priority", \.priority, "priority", "Priority", hint: "1 to 9. Empty is the job's."),
-    .flag("pause_on_failure", \.pauseOnFailure, "pause-on-failure", "Pause when a run fails"),
+    .text("content_type", \.contentType, "content-type", "Content type", hint: "Default: JSON."),
+    .text("queue", \.queue, "queue", "Queue", hint: "Default: the job's queue."),
+    .number(
+      "priority", \.priority, "priority", "Priority",
+      hint: "From 1 (highest) to 9 (lowest). Default: the job's priority."),
+    .flag(
+      "pause_on_failure", \.pauseOnFailure, "pause-on-failure",
+      "Pause the schedule when a run fails"),
     .text("description", \.description, "description", "Description", .lines(2)),
-    .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+    .labels("labels", \.labels, "label", "Labels", hint: "Enter one KEY=VALUE per line."),
     .flag("enabled", \.isEnabled, "enable", "Enabled"),
   ]
 
@@ -70,15 +81,16 @@ struct ScheduleFields: Sendable {
 
   let base: Schedule
 
-  /// Without what would not come back from a browser as it is.
+  /// The rows of the form, without the fields whose values would not survive a round trip through a
+  /// browser.
   private var rows: [Row] {
     let contents = Self.contents.filter {
       ($0.path != "payload" || Payload(base.payload).text != nil)
         && ($0.path != "labels" || FormValues.canEdit(base.labels))
     }
-    return Self.limits.under(Self.limitsTitle) + Self.policies.under("Missed and waiting due times")
-      + Self.exclusions.under("Holidays and windows")
-      + contents.under("Payload and more")
+    return Self.limits.under(Self.limitsTitle) + Self.policies.under("Missed and queued runs")
+      + Self.exclusions.under("Holidays and exclusions")
+      + contents.under("Payload and other settings")
   }
 
   var fields: [Field] {
@@ -87,19 +99,22 @@ struct ScheduleFields: Sendable {
     }
     var timing = CronFields.fields(cron: base.expression, zone: base.zone)
     timing.insert(
-      moment("at_time", "Once at", base.onceTime, hint: "Instead of an expression."), at: 1)
-    let range = [
-      moment("start_time", "Not before", base.startTime),
-      moment("end_time", "Not after", base.endTime),
       moment(
-        Self.anchor, "Counted from", base.anchorTime, hint: "A due time of an @every expression."),
+        "at_time", "Run once at", base.onceTime, hint: "Use this instead of a cron expression."),
+      at: 1)
+    let range = [
+      moment("start_time", "Start time", base.startTime),
+      moment("end_time", "End time", base.endTime),
+      moment(
+        Self.anchor, "Interval anchor", base.anchorTime,
+        hint: "An @every interval is counted from this time."),
     ]
     let shown = (range + [timing[1]]).map { Field.hidden(Self.shownPrefix + $0.name, $0.initial) }
     return shown + timing + [Self.overlap.field(base)] + range.map { $0.under(Self.limitsTitle) }
       + rows.map { $0.field(base) }
   }
 
-  /// The schedule as the form has it, and the paths in which it differs from `base`.
+  /// Returns the schedule that the form describes, and the paths at which it differs from `base`.
   func read(_ values: FormValues) throws(Failure) -> (schedule: Schedule, mask: [String]) {
     let rows = rows + [Self.overlap]
     var schedule = try rows.read(values, into: base)
@@ -140,8 +155,9 @@ struct ScheduleFields: Sendable {
     return rows.command(command, values)
   }
 
-  /// A browser sends an untouched time in another zone, so it is compared with what the form began with.
-  /// It then stays as it is stored, also if somebody else has changed it meanwhile.
+  /// Reads a time field. The browser sends even an unchanged time in another zone, so the time is
+  /// compared with the value that the form showed. An unchanged field keeps the stored value, even
+  /// if another user has changed it in the meantime.
   private func moment(_ name: String, _ old: Instant?, _ values: FormValues) throws(Failure)
     -> Instant?
   {
@@ -154,16 +170,16 @@ struct ScheduleFields: Sendable {
     if let once = try moment("at_time", base.onceTime, values) {
       guard text.isEmpty else {
         throw .field(
-          "at_time", .fieldInvalid, "give this or an expression, and leave the other empty")
+          "at_time", .fieldInvalid, "enter either a time or a cron expression, not both")
       }
       return .atTime(once)
     }
     guard !text.isEmpty else {
-      throw .field("cron", .fieldInvalid, "give an expression, or the time at which it runs once")
+      throw .field("cron", .fieldInvalid, "enter a cron expression, or a time for a single run")
     }
     let anchor = try moment(Self.anchor, base.anchorTime, values)
     if text == base.expression.trimmed, anchor == base.anchorTime { return base.timing }
-    // The anchor of an interval goes with it.
+    // Replacing an interval with a cron expression also removes its anchor.
     guard let anchor, text.hasPrefix("@every") || anchor != base.anchorTime else {
       return .cron(text)
     }
@@ -173,7 +189,8 @@ struct ScheduleFields: Sendable {
         .key
     else {
       throw .field(
-        Self.anchor, .fieldInvalid, "it needs an interval with one unit, such as @every 90m")
+        Self.anchor, .fieldInvalid,
+        "an anchor requires an interval with a single unit, such as @every 90m")
     }
     return .interval(Interval(every: count, unit: unit, anchorTime: anchor))
   }

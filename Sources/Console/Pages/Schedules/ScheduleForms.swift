@@ -9,13 +9,16 @@ enum ScheduleForms {
   }
 
   static func pause(_ visit: RequestContext) async throws -> Form {
-    let until = Field("until_time", "Until", .moment, hint: "Empty is until somebody resumes it.")
-      .suggesting("morning")
+    let until = Field(
+      "until_time", "Until", .moment,
+      hint: "Leave empty to pause until someone resumes the schedule."
+    )
+    .suggesting("morning")
     var form = form("Pause", [.note, until], visit)
-    form.about = "It does not fire until it is resumed. Its live executions go on."
+    form.about = "The schedule starts no runs until it is resumed. Its active executions continue."
     form.command = CLICommand("schedule pause", visit.schedulePath).option("note", form["note"])
       .option("until", form.values.stamp("until_time"))
-    return form.submits("Pause", done: "\(visit.schedulePath) is paused.") { values in
+    return form.submits("Pause", done: "Paused \(visit.schedulePath).") { values in
       try await visit.perform(
         Methods.ScheduleService.pauseSchedule,
         PauseScheduleRequest(
@@ -26,17 +29,18 @@ enum ScheduleForms {
 
   static func resume(_ visit: RequestContext) async throws -> Form {
     var form = form("Resume", [], visit)
-    form.about = "It fires again from its next due time on."
+    form.about = "The schedule continues with its next scheduled run."
     form.command = CLICommand("schedule resume", visit.schedulePath)
-    return form.submits("Resume", done: "\(visit.schedulePath) fires again.") { _ in
+    return form.submits("Resume", done: "Resumed \(visit.schedulePath).") { _ in
       try await visit.perform(
         Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: visit.schedulePath))
     }
   }
 
   static func trigger(_ visit: RequestContext) async throws -> Form {
-    var form = form("Run", [Field("anyway", "Also if it is still running", .checkbox)], visit)
-    form.about = "Runs it once with the schedule's payload. No due time is used up or moved."
+    var form = form(
+      "Run", [Field("anyway", "Run even if the previous run is still active", .checkbox)], visit)
+    form.about = "Runs the job once with the schedule's payload. Scheduled runs are not affected."
     form.command = CLICommand("schedule trigger", visit.schedulePath).option(
       "overlap", form.values.flag("anyway") ? "allow" : "")
     return form.submits("Run now") { values in
@@ -45,28 +49,28 @@ enum ScheduleForms {
         TriggerScheduleRequest(
           schedule: visit.schedulePath, overlap: values.flag("anyway") ? .allow : .unspecified))
       guard answer.execution.isEmpty else { return .done("", at: .execution(answer.execution)) }
-      let notice = answer.skipped ? "It was left out" : "It waits for its turn"
-      return .done("\(notice), since the schedule has a live execution.", at: visit.scheduleLink)
+      let notice = answer.skipped ? "The run was skipped" : "The run was queued"
+      return .done("\(notice), because the previous run is still active.", at: visit.scheduleLink)
     }
   }
 
   static func skip(_ visit: RequestContext) async throws -> Form {
     guard let due = Instant(stamp: visit.input["due"]) else {
-      throw Failure.field("due", .fieldInvalid, "the address names no due time")
+      throw Failure.field("due", .fieldInvalid, "the URL does not contain a valid scheduled time")
     }
     let isUndo = visit.input["undo"] == "true"
-    let verb = isUndo ? "Unskip" : "Skip"
-    var form = form("\(verb) a due time of", [], visit)
+    let verb = isUndo ? "Undo skip" : "Skip"
+    var form = form("\(isUndo ? "Restore" : verb) a scheduled run of", [], visit)
     form.about = """
-      The run of <b>\(visit.name)</b> that is due at <b>\(HTML.exactTime(due))</b> \
-      \(isUndo ? "takes place" : "is left out" as String). Its other due times stay as they are.
+      The run of <b>\(visit.name)</b> scheduled for <b>\(HTML.exactTime(due))</b> will \
+      \(isUndo ? "take place" : "be skipped" as String). Other scheduled runs are not affected.
       """
     form.command = CLICommand("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
       "undo", if: isUndo)
-    // No single command takes one time out of "the next three".
+    // No single command can remove one run from "skip the next three".
     if isUndo, try await visit.schedule().skipNext > 0 { form.command = nil }
     let notice =
-      "The due time of \(visit.schedulePath) in \((due - visit.now).brief) will "
+      "The run of \(visit.schedulePath) in \((due - visit.now).brief) will "
       + (isUndo ? "run." : "be skipped.")
     return form.submits(verb, done: notice) { _ in
       if isUndo { try await nameCountedSkips(visit) }
@@ -76,7 +80,7 @@ enum ScheduleForms {
     }
   }
 
-  /// "The next three" cannot lose its second. So the count is turned into the times that it stands for.
+  /// Converts "skip the next N runs" to explicit times, so that one of them can be restored.
   private static func nameCountedSkips(_ visit: RequestContext) async throws {
     let schedule = try await visit.schedule()
     guard schedule.skipNext > 0 else { return }
@@ -97,17 +101,21 @@ enum ScheduleForms {
     let range = [
       Field("range.start_time", "From", .moment, FormValues.text(of: visit.now - .hours(24)))
         .required,
-      Field("range.end_time", "Until, not including", .moment, FormValues.text(of: visit.now))
+      Field("range.end_time", "Until (exclusive)", .moment, FormValues.text(of: visit.now))
         .required,
     ]
     var form = form("Backfill", range, visit)
     form.about =
-      "Runs each due time of a past range, one after the other, whether it ran then or not."
+      """
+      Runs the job for each scheduled time in a past range, one after the other, whether or not \
+      it ran at that time.
+      """
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
     form.command = CLICommand("schedule backfill", visit.schedulePath).option("from", times[0])
       .option(
         "until", times[1])
-    return try await BulkForms.counted(form, "Run", of: "due time", visit) { values, isDryRun in
+    return try await BulkForms.counted(form, "Run", of: "scheduled run", visit) {
+      values, isDryRun in
       let range = TimeRange(
         startTime: try values.moment("range.start_time"),
         endTime: try values.moment("range.end_time"))
@@ -117,13 +125,14 @@ enum ScheduleForms {
     }
   }
 
-  /// A backfill of their range would leave them out again.
+  /// Returns the form that runs the times of one exclusion. A backfill of their range would exclude
+  /// them again.
   private static func runExcluded(_ visit: RequestContext) async throws -> Form {
     let skip = visit.input["skip"]
     var form = form("Backfill", [.hidden("skip", skip)], visit)
-    form.about = "Runs the due times that were left out, one after the other."
+    form.about = "Runs the job for each scheduled time that was skipped, one after the other."
     form.command = CLICommand("schedule backfill", visit.schedulePath).option("skip", skip)
-    return try await BulkForms.counted(form, "Run", of: "due time", visit) { _, isDryRun in
+    return try await BulkForms.counted(form, "Run", of: "scheduled run", visit) { _, isDryRun in
       try await visit.write(
         Methods.ScheduleService.backfillSchedule,
         BackfillScheduleRequest(schedule: visit.schedulePath, validateOnly: isDryRun, skip: skip))
@@ -134,14 +143,17 @@ enum ScheduleForms {
     let schedule = try await visit.schedule()
     var form = form("Delete", [], visit)
     form.about =
-      "The schedule, \(schedule.when), is deleted for good. The job and its executions stay."
+      """
+      The schedule (\(schedule.when)) is deleted permanently. The job and its executions are \
+      kept.
+      """
     (form.destroys, form.version) = (true, schedule.version)
     form.command = CLICommand("schedule delete", schedule.path)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.ScheduleService.deleteSchedule,
         DeleteScheduleRequest(schedule: schedule.id, expectedVersion: values.version))
-      return .done("\(schedule.path) is deleted.", at: .job(schedule.job))
+      return .done("Deleted \(schedule.path).", at: .job(schedule.job))
     }
   }
 }

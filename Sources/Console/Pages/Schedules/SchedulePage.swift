@@ -1,11 +1,12 @@
 import Messages
 import Units
 
-/// `/schedules/JOB/NAME`: every due time answers for itself.
+/// `/schedules/JOB/NAME`: the past and upcoming runs of a schedule, with the outcome of each past
+/// run.
 enum SchedulePage {
   private static let maxPast: UInt32 = 15
 
-  /// A due time that is decided, or a range of them.
+  /// The outcome of one past scheduled time, or of a range of them.
   struct Decision {
     var key: String
     var time: Instant
@@ -26,7 +27,7 @@ enum SchedulePage {
       Methods.ScheduleService.previewSchedule,
       PreviewScheduleRequest(schedule: schedule.id, count: 1))
     let time = HTML.timeStyle(for: coming.map(\.due))
-    var ahead = Table("coming", ["Due", "State", .init("Remarks", .wide), .actions])
+    var ahead = Table("coming", ["Time", "State", .init("Details", .wide), .actions])
     for item in coming {
       ahead.add(
         item.dueTime?.stamp ?? "",
@@ -35,7 +36,7 @@ enum SchedulePage {
           item.skipButton(visit),
         ])
     }
-    var behind = Table("past", ["Due", "State", .init("What happened", .wide), .actions])
+    var behind = Table("past", ["Time", "State", .init("Details", .wide), .actions])
     for decision in past {
       behind.add(
         decision.key,
@@ -68,10 +69,10 @@ enum SchedulePage {
           actions: schedule.pause == nil ? "" : SchedulesPage.pauseButton(schedule, visit)),
         .warnings(schedule.warnings), strip(past, coming),
         .section(
-          "Past", aside: .link("All executions", runs),
-          behind.html(ifEmpty: "No due time has come yet.")),
+          "History", aside: .link("View all executions", runs),
+          behind.html(ifEmpty: "No runs yet.")),
         .columns(
-          .section("Coming", ahead.html(ifEmpty: "It has no further due time.")),
+          .section("Upcoming runs", ahead.html(ifEmpty: "No upcoming runs.")),
           .section("Definition", definition(schedule))),
         .fold("Payload", Payload(payload).html()),
       ])
@@ -92,7 +93,7 @@ enum SchedulePage {
   static func coming(_ schedule: Schedule, maximum: UInt32, _ visit: RequestContext) async throws
     -> [ForecastResponse.Item]
   {
-    // A forecast leaves out what is paused or disabled, unless the filter names that.
+    // A forecast omits paused and disabled schedules, unless the filter selects them explicitly.
     let filter = FilterText.all([
       FilterText.term("job", schedule.job), FilterText.term("name", schedule.name),
       "paused = \(schedule.pause != nil)", "enabled = \(schedule.enabled != false)",
@@ -105,7 +106,7 @@ enum SchedulePage {
     return forecast?.items ?? []
   }
 
-  /// Newest first.
+  /// Returns the past runs and skips, newest first.
   private static func past(_ schedule: Schedule, _ visit: RequestContext) async throws -> [Decision]
   {
     let runs = try await visit.executions(
@@ -129,16 +130,18 @@ enum SchedulePage {
 
   static func decision(_ execution: Execution) -> Decision {
     let due = execution.due?.dueTime ?? execution.dueTime ?? .epoch
-    var how: HTML? = execution.due?.fireTime.map { "\(HTML.duration($0 - due)) late" }
-    if execution.origin == .manual { how = "triggered by \(HTML.excerpt(execution.creator))" }
+    var how: HTML? = execution.due?.fireTime.map { "started \(HTML.duration($0 - due)) late" }
+    if execution.origin == .manual {
+      how = "started manually by \(HTML.excerpt(execution.creator))"
+    }
     if let backfill = execution.due?.backfill, !backfill.isEmpty {
-      how = "made up by the backfill \(HTML.id(backfill, .operation(backfill)))"
+      how = "started by backfill \(HTML.id(backfill, .operation(backfill)))"
     }
     if execution.origin == .requeue { how = execution.source }
     let missed = execution.due?.standsFor ?? 0
     let story = HTML.line(
-      .execution(execution.id), execution.duration.map { "ran \(HTML.duration($0))" }, how,
-      missed > 1 ? "stands for \(missed.of("due time"))" : nil, execution.why)
+      .execution(execution.id), execution.duration.map { "took \(HTML.duration($0))" }, how,
+      missed > 1 ? "covers \(missed.of("scheduled run"))" : nil, execution.why)
     return Decision(key: execution.id, time: due, badge: execution.badge, story: story)
   }
 
@@ -149,18 +152,19 @@ enum SchedulePage {
     let end = skip.range?.endTime ?? start
     let because: HTML =
       switch skip.reason {
-      case .overlap: "\(skip.on.isEmpty ? "an execution" : HTML.execution(skip.on)) was still live"
-      case .bufferFull: "too many due times were waiting already"
-      case .queueFull: "its queue was full"
-      case .paused: "the schedule was paused, until \(HTML.time(end))"
-      case .missed: "the cluster could not decide it in time"
+      case .overlap:
+        "\(skip.on.isEmpty ? "an execution" : HTML.execution(skip.on)) was still active"
+      case .bufferFull: "too many runs were already queued"
+      case .queueFull: "the queue was full"
+      case .paused: "the schedule was paused until \(HTML.time(end))"
+      case .missed: "the cluster could not start the run in time"
       case .frozen: "of a \(HTML.link("freeze", .freezes))"
-      case .excluded where skip.on.isEmpty: "one of its windows excludes it"
+      case .excluded where skip.on.isEmpty: "the schedule excludes this time"
       case .excluded: "of a \(HTML.link("calendar", .calendars / skip.on))"
-      case .asked: "somebody asked for it"
+      case .asked: "a user skipped it"
       case .disabled: "the job was disabled"
-      case .held: "the cluster was held after a restore"
-      default: .code(skip.reason.word)
+      case .held: "the cluster was on hold after a restore"
+      default: .text(DisplayName.of(skip.reason.word).lowercased())
       }
     let last = end - .microseconds(1)
     let maker: HTML =
@@ -169,9 +173,10 @@ enum SchedulePage {
     let story = HTML.line(
       "because \(because)",
       skip.count > 1
-        ? "\(skip.count.of("due time")), up to \(HTML.time(last))" : nil,
-      skip.madeUpBy.isEmpty ? nil : "made up by \(maker)")
-    // Where each missed due time is made up, the range of the rest encloses those that ran.
+        ? "\(skip.count.of("scheduled run")) until \(HTML.time(last))" : nil,
+      skip.madeUpBy.isEmpty ? nil : "run later by \(maker)")
+    // If the schedule catches up on every missed run, the recorded range also includes times that
+    // did run.
     let isWhollyOpen =
       skip.madeUpBy.isEmpty && (skip.reason != .missed || schedule.catchUp != .each)
     let range = (schedule.link / "backfill").with("range.start_time", FormValues.text(of: start))
@@ -182,37 +187,38 @@ enum SchedulePage {
       key: "skip \(start.stamp)", time: start,
       badge: skip.reason == .missed
         ? Badge.html("MISSED", .warning) : Badge.html("SKIPPED", .quiet), story: story,
-      action: isWhollyOpen ? visit.button("Make up…", backfill) : "")
+      action: isWhollyOpen ? visit.button("Run missed…", backfill) : "")
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {
     func exact(_ duration: TimeSpan?) -> HTML? { duration.map { .text($0.exact) } }
     return .facts([
-      ("Expression", .code(schedule.expression)), ("Once at", .time(schedule.onceTime)),
-      ("Time zone", .text(schedule.zone)), ("Counted from", .time(schedule.anchorTime)),
+      ("Cron expression", .code(schedule.expression)), ("Run once at", .time(schedule.onceTime)),
+      ("Time zone", .text(schedule.zone)), ("Interval anchor", .time(schedule.anchorTime)),
       ("Calendars", CalendarPages.links(schedule.calendars)),
       ("Excluded times", CalendarPages.windows(schedule.exclusions)),
       ("Queue", schedule.queue.isEmpty ? nil : .link(schedule.queue, .queue(schedule.queue))),
       ("Priority", schedule.priority == 0 ? nil : .text(schedule.priority.grouped)),
-      ("If a run fails", schedule.pauseOnFailure ? .text("It pauses") : nil),
-      ("If still running", .text(ScheduleFields.label(of: schedule.overlap))),
+      ("If a run fails", schedule.pauseOnFailure ? .text("Pause the schedule") : nil),
+      ("If the previous run is active", .text(ScheduleFields.label(of: schedule.overlap))),
       (
-        "Waiting at most",
+        "Max queued runs",
         schedule.overlap == .bufferAll ? .text(schedule.bufferLimit.grouped) : nil
       ),
-      ("If missed", .text(ScheduleFields.label(of: schedule.catchUp))),
-      ("Missed after", exact(schedule.lateness)), ("Made up within", exact(schedule.catchUpWindow)),
-      ("Made up at most", schedule.catchUp == .each ? .text(schedule.catchUpLimit.grouped) : nil),
+      ("If runs were missed", .text(ScheduleFields.label(of: schedule.catchUp))),
+      ("Count as missed after", exact(schedule.lateness)),
+      ("Catch-up window", exact(schedule.catchUpWindow)),
+      ("Max catch-up runs", schedule.catchUp == .each ? .text(schedule.catchUpLimit.grouped) : nil),
       (
-        "So far",
+        "Totals",
         "\(schedule.runs.of("run")), \(schedule.skips.grouped) skipped, \(schedule.missed.grouped) missed"
       ),
       (
-        "Waiting their turn", schedule.buffered == 0 ? nil : .text(schedule.buffered.of("due time"))
+        "Queued", schedule.buffered == 0 ? nil : .text(schedule.buffered.of("run"))
       ),
-      ("At most", schedule.maxRuns == 0 ? nil : .text(schedule.maxRuns.of("run"))),
-      ("Not before", .time(schedule.startTime)),
-      ("Not after", .time(schedule.endTime)),
+      ("Max number of runs", schedule.maxRuns == 0 ? nil : .text(schedule.maxRuns.of("run"))),
+      ("Start time", .time(schedule.startTime)),
+      ("End time", .time(schedule.endTime)),
       ("Jitter", exact(schedule.jitter)), ("Spread", exact(schedule.spread)),
       ("Content type", .code(schedule.contentType)), ("Labels", .labels(schedule.labels)),
       ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.excerpt(schedule.creator))"),

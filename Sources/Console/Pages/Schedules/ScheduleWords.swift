@@ -2,15 +2,16 @@ import Cron
 import Messages
 import Units
 
-/// What an expression says by itself. Due times come from the node, which has the zones.
+/// Describes cron expressions without asking the node. Actual run times come from the node, which
+/// has the time zone data.
 enum ScheduleWords {
   static let units: [Messages.Interval.Unit: String] = [
     .second: "s", .minute: "m", .hour: "h", .day: "d", .week: "w", .month: "mo", .year: "y",
   ]
 
-  /// "at 02:00 every day"; the text itself if it cannot be read.
+  /// Returns a description such as "at 02:00 every day", or the text itself if it cannot be parsed.
   ///
-  /// - Parameter id: of the schedule, which decides what `H` stands for.
+  /// - Parameter id: the schedule's ID, which determines the value of `H`.
   static func of(cron text: String, id: String = "") -> String {
     if text.hasPrefix("@every") { return (try? Cron.Interval(parsing: text))?.words ?? text }
     let spread = RecordID(text: id)?.rawValue
@@ -20,7 +21,7 @@ enum ScheduleWords {
     return (try? CronExpression(parsing: text, spread: spread ?? 0))?.words ?? text
   }
 
-  /// How often it is due on a day on which it is due at all.
+  /// Returns the number of runs on a day on which the expression runs at all.
   static func timesPerDay(_ text: String, from now: Instant) -> Int {
     guard let recurrence = try? Recurrence(parsing: text, anchor: .epoch),
       let next = recurrence.next(after: now, in: .utc)
@@ -31,7 +32,7 @@ enum ScheduleWords {
 }
 
 extension Schedule {
-  /// As the filter `expression` compares it; empty for a single time.
+  /// The text that the filter field `expression` matches. It is empty for a one-time schedule.
   var expression: String {
     switch timing {
     case .cron(let text): text
@@ -43,12 +44,13 @@ extension Schedule {
 
   var inWords: String { expression.isEmpty ? "once" : ScheduleWords.of(cron: expression, id: id) }
 
-  /// The node's words for an interval have a timestamp, which the due times beside them make needless.
+  /// Returns the description to show above a preview. The node's description of an interval
+  /// includes a timestamp, which the listed runs make redundant.
   func words(in preview: PreviewScheduleResponse) -> String {
     expression.hasPrefix("@every") ? inWords : preview.words
   }
 
-  /// With its zone, unless the words hold in any zone.
+  /// The description with its time zone. The zone is omitted if it makes no difference.
   var when: HTML {
     if case .atTime(let time) = timing { return "once, \(HTML.time(time))" }
     let words = inWords

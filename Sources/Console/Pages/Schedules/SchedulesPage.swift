@@ -5,7 +5,17 @@ extension Schedule {
   var path: String { "\(job)/\(name)" }
   var link: Link { .schedule(job, name) }
 
-  /// Why it does not fire; empty if it does.
+  /// The name in lists. Most jobs have only the schedule `default`, so that name is omitted.
+  var title: String { name == "default" ? job : path }
+
+  /// Returns the schedule without its next run if its job is disabled, because that run would be skipped.
+  func forJob(isDisabled: Bool) -> Schedule {
+    var schedule = self
+    if isDisabled { (schedule.nextRunTime, schedule.nextRunSkipped) = (nil, false) }
+    return schedule
+  }
+
+  /// The reason why the schedule is not running, or empty if it is active.
   var standstill: HTML {
     let end: HTML = pause?.untilTime.map { " until \(HTML.time($0))" } ?? ""
     if pause != nil { return "\(Badge.html(state: "PAUSED"))\(end) \(HTML.author(of: pause))" }
@@ -22,9 +32,9 @@ extension RequestContext {
   }
 }
 
-/// `/schedules`.
+/// `/schedules`: the list of schedules.
 enum SchedulesPage {
-  static let example = "Words such as backup 02:00, or a filter"
+  static let example = "Search, such as backup 02:00, or enter a filter"
 
   static func render(_ visit: RequestContext) async throws -> Page {
     let catalog = try await ScheduleCatalog(visit)
@@ -48,7 +58,10 @@ enum SchedulesPage {
       )
     }
     let order = visit.input["order"].isEmpty ? "name" : visit.input["order"]
-    let all = sorted(group.schedules, Table.Order(order), catalog.jobs)
+    let schedules = group.schedules.map {
+      $0.forJob(isDisabled: catalog.jobs[$0.job]?.disabled == true)
+    }
+    let all = sorted(schedules, Table.Order(order), catalog.jobs)
     let shown = all.dropFirst(max(0, Int(catalog.listing.pageToken) ?? 0)).prefix(
       Int(Listing.pageSize))
     var table = table(Array(shown), visit, jobs: catalog.jobs)
@@ -60,7 +73,7 @@ enum SchedulesPage {
     let nothing = catalog.listing.nothing(
       "schedule",
       otherwise: group.key.isEmpty
-        ? "There are no schedules yet." : "None is \(group.title.lowercased()).")
+        ? "No schedules yet." : "No schedules are \(group.title.lowercased()).")
     let search = HTML.tabs("States", tabs) + catalog.listing.box(example: example)
     return Page(
       "Schedules", refresh: 5,
@@ -72,7 +85,7 @@ enum SchedulesPage {
       ])
   }
 
-  /// Those without the value come last in both directions.
+  /// Sorts the schedules. Those without a value come last in both directions.
   private static func sorted(
     _ schedules: [Schedule], _ order: Table.Order, _ jobs: [String: JobSummary]
   )
@@ -131,9 +144,9 @@ enum SchedulesPage {
       [
         Table.Column("Schedule", .plain).sorted(by: "name"),
         Table.Column("Module", .minor).sorted(by: "module"),
-        .init("When", .wide), "Runs of the job",
+        .init("Frequency", .wide), "Recent job runs",
         Table.Column("Last run", .minor).sorted(by: "last_run_time", descendingFirst: true),
-        Table.Column("Next", .named).sorted(by: "next_run_time"), .actions,
+        Table.Column("Next run", .named).sorted(by: "next_run_time"), .actions,
       ])
     for schedule in schedules {
       let job = jobs[schedule.job]
@@ -141,17 +154,18 @@ enum SchedulesPage {
       let skips = Int(schedule.skipNext) + schedule.skippedTimes.count
       let remarks = HTML.line(
         schedule.when, schedule.standstill,
-        job?.failingSince == nil ? nil : Badge.html("failing", .failed),
-        job?.disabled == true ? Badge.html("job disabled", .paused) : nil,
-        skips == 0 ? nil : "skips \(skips.of("due time"))",
-        HTML(schedule.warnings.map { .excerpt($0) }), .muted(.excerpt(schedule.description)))
+        job?.failingSince == nil ? nil : Badge.html("FAILING", .failed),
+        job?.disabled == true ? Badge.html("Job disabled", .paused) : nil,
+        skips == 0 ? nil : "will skip \(skips.of("run"))",
+        HTML(schedule.warnings.map { .excerpt(DisplayName.message($0)) }),
+        .muted(.excerpt(schedule.description)))
       let last = schedule.lastRunTime.map {
         HTML.link(markup: .time($0), .execution(schedule.lastExecution))
       }
       table.add(
         schedule.path,
         [
-          .link(schedule.path, schedule.link), .text(job?.module ?? ""), remarks,
+          .link(schedule.title, schedule.link), .text(job?.module ?? ""), remarks,
           job.map { RunBars.html($0.runs) } ?? "", last ?? "",
           .nextRun(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped),
           pauseButton(schedule, visit),

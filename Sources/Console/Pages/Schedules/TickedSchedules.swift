@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Pauses or resumes the schedules that were ticked in the list.
+/// Pauses or resumes the schedules that are selected in the list.
 enum TickedSchedules {
   static let parameter = "schedule"
 
@@ -17,14 +17,17 @@ enum TickedSchedules {
     let paths = visit.input.ticked(parameter)
     guard (1...Int(Listing.pageSize)).contains(paths.count) else {
       var form = Form(pauses ? "Pause schedules" : "Resume schedules", [], visit, back: .schedules)
-      form.about = "Tick 1 to \(Listing.pageSize) schedules in the list, not \(paths.count)."
+      form.about = """
+        Select between 1 and \(Listing.pageSize) schedules in the list. You selected \
+        \(paths.count).
+        """
       return form
     }
     var (affected, rows) = ([String](), [HTML]())
     for path in paths {
       let schedule: Schedule? = try await visit.readIfServed(
         Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: path))
-      var remark: HTML = pauses ? "is paused already, and keeps its note" : "is not paused"
+      var remark: HTML = pauses ? "is already paused, and keeps its reason" : "is not paused"
       if let schedule, (schedule.pause == nil) == pauses {
         affected.append(path)
         remark = schedule.when
@@ -36,11 +39,11 @@ enum TickedSchedules {
       "\(verb) \(affected.count.of("schedule"))", pauses ? [.note] : [], visit, back: .schedules)
     form.about =
       pauses
-      ? "They do not fire until they are resumed. Their live executions go on."
-      : "They fire again from their next due times on."
+      ? "These schedules start no runs until they are resumed. Their active executions continue."
+      : "These schedules continue with their next scheduled runs."
     form.preview = "<ul>\(rows)</ul>"
     guard !affected.isEmpty || visit.purpose == .submit else { return form }
-    // After a refusal the form comes back with those that are left.
+    // After an error, the form is shown again with the remaining schedules.
     return form.submits(verb, done: "\(verb)d \(affected.count.of("schedule")).") {
       [affected] values in
       for path in affected {

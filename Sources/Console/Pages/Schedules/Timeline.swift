@@ -1,22 +1,22 @@
 import Messages
 import Units
 
-/// A day's due times as a picture: a link with a count for each hour, and a lane for each module, or
-/// for each job if all are of one module.
+/// A timeline of one day's scheduled runs. Each hour has a link with a count. Each module has a
+/// lane, or each job does if all jobs are in one module.
 struct Timeline {
   private typealias Items = [ForecastResponse.Item]
 
   private static let maxLanes = 16
-  /// The due times of so many seconds share a mark.
+  /// Runs within this many seconds share one mark.
   private static let markSeconds: Int64 = 900
 
   let day: ForecastDay
   let jobs: [String: JobSummary]
-  /// Where the list below begins.
+  /// The time at which the list below the timeline starts.
   let chosen: Instant?
   let link: (Instant) -> Link
 
-  /// Since 1970. There are 25, unless the day begins on the hour.
+  /// The hours of the day, counted from 1970. There are 25, unless the day starts on the hour.
   private var hours: Range<Int64> { day.start.seconds / 3_600..<(day.end.seconds + 3_599) / 3_600 }
 
   var html: HTML {
@@ -27,12 +27,12 @@ struct Timeline {
       "<span>\(if: ($0 - hours.lowerBound) % 6 == 1, clock($0))</span>" as HTML
     }
     return """
-      <div class="card timeline" id="timeline" data-hours="\(hours.count)">\
-      <span class="corner">Due per hour</span><nav aria-label="Hours">\(links)</nav>\
-      \(lanes.map(lane))<div class="clock" aria-hidden="true">\(axis)</div>\
-      <p class="legend"><span class="running">due, as long as it usually runs</span>\
-      <span class="failed">the share whose job is failing</span>\
-      <span class="quiet">will not run</span></p></div>
+      <div class="card timeline" id="timeline" data-hours="\(hours.count)"><span \
+      class="corner">Runs per hour</span><nav \
+      aria-label="Hours">\(links)</nav>\(lanes.map(lane))<div class="clock" \
+      aria-hidden="true">\(axis)</div><p class="legend"><span class="running">scheduled (the \
+      width shows the typical duration)</span><span class="failed">share of failing \
+      jobs</span><span class="quiet">will not run</span></p></div>
       """
   }
 
@@ -48,9 +48,9 @@ struct Timeline {
     let isChosen = chosen.map { $0.seconds / 3_600 } == hour
     let statistic: HTML = isCut ? "?" : count == 0 ? "0" : "<b>\(count.grouped)</b>"
     return """
-      <a href="\(link(Instant(seconds: hour * 3_600)))#total"\
-      \(if: isChosen, #" aria-current="true""#)>\
-      \(clock(hour)) \(statistic)<span class="unseen"> due</span></a>
+      <a \
+      href="\(link(Instant(seconds: hour * 3_600)))#total"\(if: isChosen, #" aria-current="true""#)>\(clock(hour)) \
+      \(statistic)<span class="unseen"> scheduled</span></a>
       """
   }
 
@@ -73,7 +73,8 @@ struct Timeline {
     return #"<span title="\#(name)">\#(name)</span><svg aria-hidden="true">\#(marks)</svg>"#
   }
 
-  /// - Parameter limit: the second of the next mark, which the count must not cover.
+  /// - Parameter limit: the time of the next mark in seconds, which the count's label must not
+  ///   cover.
   private func mark(_ items: Items, before limit: Int64) -> HTML {
     guard let due = items.map(\.due).min() else { return "" }
     let running = items.filter {
@@ -101,7 +102,7 @@ struct Timeline {
       """
   }
 
-  /// Of the axis, as a percentage.
+  /// Converts seconds to a percentage of the axis.
   private func share(_ seconds: Int64) -> String {
     "\(Double(min(seconds, 90_000) * 10_000 / Int64(hours.count * 3_600)) / 100)%"
   }

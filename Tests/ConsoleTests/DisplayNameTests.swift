@@ -1,0 +1,46 @@
+import Messages
+import Testing
+
+@testable import Console
+
+@Suite struct DisplayNameTests {
+  @Test(arguments: [
+    ("FAILED", "Failed"), ("TIMEOUT", "Timed out"), ("QUEUE_PAUSED", "Queue paused"),
+    ("CHILD_FAILED", "A step, host or child failed"), ("Leader: N1", "Leader: N1"), ("", ""),
+  ])
+  func statesAndReasonsHaveLabels(_ name: String, _ label: String) {
+    #expect(DisplayName.of(name) == label)
+  }
+
+  @Test(arguments: [
+    ("omit keep_definition, or wait", "omit “Only if unchanged”, or wait"),
+    ("job.retry.max_delay: too long", "Max retry delay: too long"),
+    ("ListSecrets needs admin", "“List secrets” needs admin"),
+    ("the execution is RUNNING (QUEUE_PAUSED)", "the execution is running (queue paused)"),
+    ("validate_only is not supported", "validate only is not supported"),
+  ])
+  func apiNamesInMessagesAreReplaced(_ message: String, _ expected: String) {
+    let fields = [Field("keep_definition", "Only if unchanged")]
+    #expect(DisplayName.message(message, fields: fields) == expected)
+  }
+
+  @Test(arguments: [
+    "job 'keep_definition' and 'a RUNNING b' exist",
+    "the job's my_job at db.example.org sends JSON",
+    "run clusterctl settings reset flow_width", "set DB_PASSWORD  first...",
+  ])
+  func usersTextAndCommandsAreNotChanged(_ message: String) {
+    #expect(DisplayName.message(message) == message)
+  }
+
+  @Test(arguments: [
+    ("job.placement.required", "Where: use “Where”"),
+    ("payload/rows/0", "Payload at /rows/0: use “Where”"),
+    ("filter", "Filter: use placement.required"), ("job.steps[1].job", "Steps: use “Where”"),
+  ])
+  func aViolationBeginsWithTheLabelOfItsField(_ path: String, _ expected: String) {
+    let fields = [Field("placement.required", "Where"), Field("payload", "Payload")]
+    let failure = Failure.field(path, .fieldInvalid, "use placement.required")
+    #expect(DisplayName.message(of: failure, fields: fields) == expected)
+  }
+}
