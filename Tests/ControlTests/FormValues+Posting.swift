@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 @testable import Console

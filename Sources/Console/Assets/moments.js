@@ -1,4 +1,4 @@
-// Time pickers in the page's zone. Each sends the UTC offset of its own date, which may differ from today's.
+// Time pickers in the page's zone. Each sends the UTC offset of its own date, not that of today.
 
 import { offsetAt, zone } from "./time.js";
 

@@ -1517,7 +1517,7 @@ for (const picker of document.querySelectorAll(".picker")) {
 
 """###),
 ("moments.js", ###"""
-// Time pickers in the page's zone. Each sends the UTC offset of its own date, which may differ from today's.
+// Time pickers in the page's zone. Each sends the UTC offset of its own date, not that of today.
 
 import { offsetAt, zone } from "./time.js";
 

@@ -139,7 +139,6 @@ struct FailingJobsTable {
     let resolved =
       job.lastSuccess == nil ? Badge.html("Unacknowledged", .quiet) : Badge.html("Recovered", .done)
     let details = HTML.line(
-
       job.disabled ? Badge.html(state: "DISABLED") : nil,
       failing == nil ? shown?.why : failing?.details(of: shown),
       failing != nil && job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink

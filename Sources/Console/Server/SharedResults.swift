@@ -16,9 +16,9 @@ final class SharedResults<Value: Sendable>: Sendable {
   private let entries = Mutex<[String: Entry]>([:])
 
   /// - Parameters:
-  ///     - fresh: how long a result is reused.
-  ///     - unchanged: how long a result is reused while the node applies no new entry.
-  ///     - maximum: the number of results to keep. Further results are computed but not kept.
+  ///   - fresh: how long a result is reused.
+  ///   - unchanged: how long a result is reused while the node applies no new entry.
+  ///   - maximum: the number of results to keep. Further results are computed but not kept.
   init(fresh: TimeSpan, unchanged: TimeSpan, maximum: Int) {
     (self.fresh, self.unchanged, self.maximum) = (fresh, unchanged, maximum)
   }

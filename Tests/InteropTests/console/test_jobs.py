@@ -130,7 +130,7 @@ class Jobs(ConsoleTest):
         script = f"printf '10%%\\r50%%\\r'; until [ -e {gate} ]; do sleep 0.1; done; echo 100%"
         self.site.post("/jobs", name="progress", command=script)
         self.open(f"/executions/{self.site.enqueue('progress')}")
-        lines = self.page.locator("#lines pre > span")
+        lines = self.page.locator("#lines pre > span:not(.system)")
         expect(lines).to_have_text([re.compile(r"\.\d{3}50%\s*$")])
         gate.touch()
         expect(lines).to_have_text([re.compile(r"\.\d{3}100%\s*$")])

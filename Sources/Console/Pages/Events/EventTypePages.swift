@@ -20,7 +20,7 @@ enum EventTypePages {
       table.add(
         type.name,
         [
-          .link(type.name, type.link), owner(type), .muted(.excerpt(type.description)),
+          .link(type.name, type.link), owner(type), .muted(.excerpt(type.shownDescription)),
           type.isBuiltIn ? .muted("–") : .count(type.count, events(type)),
           .count(type.emitters.count, type.link),
           .count(type.listeners.count, type.link), .count(type.consumers.count, type.link),
@@ -71,7 +71,7 @@ enum EventTypePages {
       [
         .heading(
           "\(HTML.link("Event type", .eventTypes)) \(type.name)",
-          about: .excerpt(type.description, bytes: 4_000),
+          about: .excerpt(type.shownDescription, bytes: 4_000),
           actions: type.isBuiltIn ? [declare] : actions),
         .warnings(type.warnings),
         .columns(.section("Publishers and subscribers", users), .section("Details", details)),
@@ -94,4 +94,9 @@ enum EventTypePages {
 extension EventType {
   /// Whether this is a system event for which no type has been created.
   fileprivate var isBuiltIn: Bool { id.isEmpty }
+
+  /// The node writes the descriptions of system events, so only those may contain API names.
+  fileprivate var shownDescription: String {
+    isBuiltIn ? DisplayName.message(description) : description
+  }
 }
