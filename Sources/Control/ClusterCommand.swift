@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Units
 
-/// A command that talks to the cluster: connects, runs, and closes the connection, also after an
-/// error.
+/// A command that talks to the cluster. The connection is opened before the command runs, and is
+/// closed afterwards even if the command fails.
 protocol ClusterCommand: AsyncParsableCommand {
   var global: GlobalOptions { get }
 

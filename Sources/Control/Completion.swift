@@ -3,7 +3,7 @@ internal import Files
 internal import Messages
 internal import Units
 
-/// Completes names from the cluster in the shell. After half a second, or on an error, it silently
+/// Provides shell completions from the cluster. After half a second, or on an error, it silently
 /// offers none.
 enum Completion {
   static let jobs = CompletionKind.custom { words, _, prefix in
@@ -62,7 +62,7 @@ enum Completion {
     }
   }
 
-  /// Of the module that the word before names.
+  /// Offers the routes of the module that the previous word names.
   static let routes = CompletionKind.custom { words, index, prefix in
     await names(words, prefix) { cluster in
       let module: Module = try await cluster.read(

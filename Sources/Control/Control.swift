@@ -4,46 +4,92 @@ internal import Units
 /// `clusterctl` and its commands.
 struct Clusterctl: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "clusterctl",
-    abstract: "Manage a Carillon cluster: jobs, schedules, executions, events, members.",
+    commandName: "clusterctl", abstract: "Schedule and run jobs on a Carillon cluster.",
     discussion: """
-      The cluster's addresses come from --endpoint, else from CARILLON_ENDPOINTS, else from the
-      nearest context file, else from your last login. Exit status: 0 done; 1 the awaited execution or
-      operation, or the check, failed; 2 no leader, or no node answers; 64 usage; 65 invalid data; 66
-      not found; 69 unavailable, or TLS failed; 74 a disk failed; 75 try again; 77 not
-      permitted.
+      clusterctl finds the cluster through --endpoint, CARILLON_ENDPOINTS, the nearest context file or \
+      your last login, in that order.
+
+      Exit status:
+        0   Success.
+        1   The awaited execution, operation or check failed.
+        2   The cluster has no leader, or no node responds.
+        64  The command line is invalid.
+        65  The data is invalid.
+        66  Something was not found.
+        69  The service is unavailable, or TLS failed.
+        74  A disk failed or is full.
+        75  A temporary failure; try again.
+        77  Permission was denied.
+
+      Examples:
+        clusterctl status
+        clusterctl job create hello --command 'echo hello' --schedule '0 2 * * *'
+        clusterctl run hello --wait
+        clusterctl job list
+        clusterctl logs hello
       """,
     version: Control.version,
-    subcommands: [
-      StatusCommand.self, JobCommand.self, ScheduleCommand.self, CalendarCommand.self,
-      ExecutionCommand.self,
-      QueueCommand.self, PoolCommand.self, HoldCommand.self, FreezeCommand.self,
-      UnfreezeCommand.self, OperationCommand.self,
-      EventCommand.self, ConsumerCommand.self, NoticeCommand.self, ModuleCommand.self,
-      ImportCommand.self,
-      WorkerCommand.self, HostCommand.self, SettingsCommand.self, ConsoleCommand.self,
-      MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
-      AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
-      SecretCommand.self,
-      SnapshotCommand.self, ReleaseCommand.self, RecoverClusterCommand.self,
-      DoctorCommand.self, LogLevelCommand.self, CompactCommand.self, ZonesCommand.self,
-      VersionCommand.self, CompletionCommand.self, ReferenceCommand.self,
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Common commands",
+        subcommands: [
+          StatusCommand.self, JobCommand.self, RunShortcut.self, LogsShortcut.self,
+          ExecutionCommand.self, ScheduleCommand.self, ConsoleCommand.self,
+        ]),
+      CommandGroup(
+        name: "Setting up jobs",
+        subcommands: [
+          ImportCommand.self, SecretCommand.self, NoticeCommand.self, ModuleCommand.self,
+          CalendarCommand.self,
+        ]),
+      CommandGroup(
+        name: "Controlling what runs",
+        subcommands: [
+          QueueCommand.self, PoolCommand.self, HoldCommand.self, FreezeCommand.self,
+          UnfreezeCommand.self, OperationCommand.self,
+        ]),
+      CommandGroup(name: "Events", subcommands: [EventCommand.self, ConsumerCommand.self]),
+      CommandGroup(
+        name: "Hosts and nodes",
+        subcommands: [
+          HostCommand.self, WorkerCommand.self, MemberCommand.self, LeaderCommand.self,
+          SettingsCommand.self,
+        ]),
+      CommandGroup(
+        name: "Security",
+        subcommands: [
+          LoginCommand.self, LogoutCommand.self, AccessCommand.self, CertCommand.self,
+          AuditCommand.self,
+        ]),
+      CommandGroup(
+        name: "Maintenance and recovery",
+        subcommands: [
+          DoctorCommand.self, ClusterGroup.self, SnapshotCommand.self, ReleaseCommand.self,
+          RecoverClusterCommand.self, LogLevelCommand.self, CompactCommand.self, ZonesCommand.self,
+        ]),
+      CommandGroup(
+        name: "About clusterctl",
+        subcommands: [VersionCommand.self, CompletionCommand.self, ReferenceCommand.self]),
     ])
-
 }
 
 /// The entry point of the program `clusterctl`.
 public enum Control {
   static let version = Release.version
 
-  /// Runs the command that `arguments` (without the program's name) ask for, and returns its exit
-  /// status.
+  /// Runs the command that `arguments` (without the program's name) select, and returns its exit status.
   public static func run(_ arguments: [String]) async -> Int32 {
     Terminal.ignoreBrokenPipes()
-    let arguments = movingGlobalOptionsLast(arguments)
+    let arguments = normalized(arguments)
     do {
       var command = try await Clusterctl.asyncParseAsRoot(arguments)
-      if var command = command as? any AsyncParsableCommand {
+      // The parser returns its own `help` command for `--help`, and a group if it has no subcommand to
+      // run.
+      let configuration = type(of: command).configuration
+      if configuration.commandName == "help" || !configuration.subcommands.isEmpty {
+        let words = Array(arguments.drop { ["help", "--help", "-h"].contains($0) })
+        Terminal.print(HelpPage(path: CommandPath.resolve(words).path).text)
+      } else if var command = command as? any AsyncParsableCommand {
         try await command.run()
       } else {
         try command.run()
@@ -53,16 +99,15 @@ public enum Control {
       Terminal.printError(problem.text)
       return problem.status.rawValue
     } catch {
-      let text = Clusterctl.fullMessage(for: error)
-      let code = Clusterctl.exitCode(for: error)
+      let (text, code) = (Clusterctl.message(for: error), Clusterctl.exitCode(for: error))
       if code.isSuccess {
         Terminal.print(text)
         if text == version { warnIfUnoptimized() }
-      } else if let problem = unknownCommand(arguments) {
-        Terminal.printError(problem.text)
-        return problem.status.rawValue
       } else if !text.isEmpty {
-        Terminal.printError(text)
+        let problem =
+          code == .validationFailure
+          ? UsageError.problem(arguments, parserText: text) : Problem(text, status: .failed)
+        Terminal.printError(problem.text)
       }
       return code.rawValue
     }
@@ -72,13 +117,18 @@ public enum Control {
     if let warning = Release.unoptimizedWarning { Terminal.printError(warning) }
   }
 
-  /// Lets global options stand before and between the words of a command: `clusterctl --endpoint A
-  /// cert -o json show` means `clusterctl cert show --endpoint A -o json`.
+  /// Returns the arguments in the form that the parser expects.
+  static func normalized(_ arguments: [String]) -> [String] {
+    Synonyms.expanded(movingGlobalOptionsLast(arguments))
+  }
+
+  /// Allows global options before and between the words of a command: `clusterctl --endpoint A cert -o
+  /// json show` means `clusterctl cert show --endpoint A -o json`.
   static func movingGlobalOptionsLast(_ arguments: [String]) -> [String] {
     var rest = arguments[...]
     var words: [String] = []
     var globals: [String] = []
-    var below = Clusterctl.configuration.subcommands
+    var path = CommandPath.root
     while let word = rest.first {
       if GlobalOptions.names.contains(word), rest.count > 1 {
         globals += rest.prefix(2)
@@ -86,9 +136,9 @@ public enum Control {
       } else if GlobalOptions.names.contains(where: { word.hasPrefix($0 + "=") }) {
         globals.append(word)
         rest = rest.dropFirst()
-      } else if let command = below.first(where: { commandNames($0).contains(word) }) {
+      } else if let child = path.child(named: word) {
         words.append(word)
-        below = command.configuration.subcommands
+        path = child
         rest = rest.dropFirst()
       } else {
         break
@@ -99,41 +149,11 @@ public enum Control {
     rest.insert(contentsOf: globals, at: rest.firstIndex(of: "--") ?? rest.endIndex)
     return words + rest
   }
-
-  /// The words that select a command.
-  private static func commandNames(_ command: any ParsableCommand.Type) -> [String] {
-    [command.configuration.commandName ?? ""] + command.configuration.aliases
-  }
-
-  /// Suggests the nearest command for an unknown one.
-  private static func unknownCommand(_ arguments: [String]) -> Problem? {
-    guard arguments.first != "help" else { return nil }
-    var (path, below) = ([String](), Clusterctl.configuration.subcommands)
-    for word in arguments.prefix(while: { !$0.hasPrefix("-") }) where !below.isEmpty {
-      guard let command = below.first(where: { commandNames($0).contains(word) }) else {
-        return unknown(
-          (path + [word]).joined(separator: " "), word, below.flatMap(commandNames),
-          (["clusterctl"] + path + ["--help"]).joined(separator: " "))
-      }
-      path.append(word)
-      below = command.configuration.subcommands
-    }
-    return nil
-  }
-
-  private static func unknown(
-    _ shown: String, _ word: String, _ names: [String], _ help: String
-  ) -> Problem {
-    Problem(
-      "clusterctl does not know '\(shown)'",
-      hint: Suggestion.nearest(to: word, in: names).map { "did you mean '\($0)'? see \(help)" }
-        ?? "see \(help)", status: .usage)
-  }
 }
 
 struct VersionCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "version", abstract: "Print the version of this program.",
+    commandName: "version", abstract: "Print the version of clusterctl.",
     discussion: """
       Examples:
         clusterctl version
@@ -157,7 +177,7 @@ struct CompletionCommand: AsyncParsableCommand {
         clusterctl completion fish > ~/.config/fish/completions/clusterctl.fish
       """)
 
-  @Argument(help: "bash, zsh or fish.") var shell: Shell
+  @Argument(help: "The shell: bash, zsh or fish.") var shell: Shell
 
   func run() async throws {
     let kind: CompletionShell =

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Units
 
-/// How results are written.
+/// The format in which results are printed.
 enum OutputFormat: String, ExpressibleByArgument, CaseIterable, Sendable {
   case table
   case wide
@@ -10,30 +10,42 @@ enum OutputFormat: String, ExpressibleByArgument, CaseIterable, Sendable {
   case name
 }
 
-/// Options of every command that talks to the cluster.
+/// The options of every command that talks to the cluster.
 struct GlobalOptions: ParsableArguments {
+  @Option(
+    name: [.customShort("o"), .customLong("output")],
+    help: ArgumentHelp(
+      "The output format: table, wide, json, yaml or name. Default: table.", valueName: "format"))
+  var output: OutputFormat?
+
+  @Option(
+    help: ArgumentHelp(
+      """
+      How long to wait for each response from the cluster (default: 10s). For a command that \
+      waits, the total time to wait.
+      """,
+      valueName: "duration"))
+  var timeout: String?
+
   @Option(
     name: .customLong("endpoint"),
     help: ArgumentHelp(
-      "Addresses of nodes, separated by commas.",
+      "The addresses of the cluster's nodes, separated by commas.",
       discussion: "Overrides CARILLON_ENDPOINTS, which overrides the context file.",
       valueName: "host:port,…"))
   var endpoint: [String] = []
 
   @Option(
-    name: [.customShort("o"), .customLong("output")],
-    help: "table, wide, json, yaml or name (default: table).")
-  var output: OutputFormat?
+    help: ArgumentHelp(
+      "A file that contains your access token.",
+      discussion: "Overrides CARILLON_TOKEN, which overrides 'clusterctl login'.", valueName: "file"
+    ),
+    completion: .file())
+  var tokenFile: String?
 
   @Option(
     help: ArgumentHelp(
-      "The longest time for a call (default: 10s), or in all for a command that waits.",
-      valueName: "span"))
-  var timeout: String?
-
-  @Option(
-    help: ArgumentHelp(
-      "The certificate of the nodes' authority, for a cluster with TLS.",
+      "The CA certificate of a cluster that uses TLS.",
       discussion: "Overrides CARILLON_TLS_AUTHORITY, which overrides the context file.",
       valueName: "file"),
     completion: .file())
@@ -41,24 +53,18 @@ struct GlobalOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Your own certificate, if you have one (CARILLON_TLS_CERTIFICATE).", valueName: "file"),
+      "Your client certificate. Overrides CARILLON_TLS_CERTIFICATE.", valueName: "file"),
     completion: .file())
   var tlsCertificate: String?
 
   @Option(
-    help: ArgumentHelp("The key of that certificate (CARILLON_TLS_KEY).", valueName: "file"),
+    help: ArgumentHelp(
+      "The private key of your client certificate. Overrides CARILLON_TLS_KEY.", valueName: "file"),
     completion: .file())
   var tlsKey: String?
 
-  @Option(
-    help: ArgumentHelp(
-      "A file with your token, for a cluster with access control.",
-      discussion: "Overrides CARILLON_TOKEN, which overrides 'clusterctl login'.", valueName: "file"
-    ),
-    completion: .file())
-  var tokenFile: String?
-
-  /// The options above as they are typed. Each takes a value, and may also stand before the command.
+  /// The spellings of the options above. Each takes a value, and may also appear before the
+  /// command.
   static let names = [
     "--endpoint", "-o", "--output", "--timeout", "--tls-authority", "--tls-certificate",
     "--tls-key", "--token-file",
@@ -67,11 +73,12 @@ struct GlobalOptions: ParsableArguments {
   /// The timeout as text, or its default.
   var timeoutText: String { timeout ?? "10s" }
 
-  /// The longest time for one call.
+  /// Returns the timeout for one call.
   func callTimeout() throws(Problem) -> TimeSpan {
     guard let timeout = DurationText.parse(timeoutText), timeout > .zero else {
       throw Problem(
-        "'\(timeoutText)' is no time span", hint: "write a number and ms, s, m or h: 10s",
+        "--timeout: invalid duration '\(timeoutText)'",
+        hint: "use a number above 0 and a unit (ms, s, m or h), such as 10s",
         status: .usage)
     }
     return timeout

@@ -17,8 +17,13 @@ struct ExecutionAbandon: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: ExecutionID.help) var execution: String
-  @Option(help: "Why; it is stored with the attempt and in the audit log.") var reason = ""
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
+  @Option(
+    name: .reason,
+    help: ArgumentHelp(
+      "The reason, which is stored with the attempt and in the audit log.", valueName: "text"))
+  var reason =
+    ""
   @Flag(help: "Also cancel the execution, so that it does not run again.") var cancel = false
   @Flag(help: "Abandon the attempt even if its worker is in contact with the cluster.")
   var force = false
@@ -31,7 +36,8 @@ struct ExecutionAbandon: ClusterCommand {
     let request = AbandonExecutionRequest(
       execution: id, reason: reason, attempt: found.attempt, cancel: cancel, force: force)
     if isPossible {
-      let next = cancel || found.cancelling ? "" : ", and another attempt may start beside it"
+      let next =
+        cancel || found.cancelling ? "" : ", and another attempt may start at the same time"
       try confirmation.ask(
         "abandon attempt \(found.attempt) of \(found.job) on the worker '\(found.worker)', although its "
           + "process may still be running\(next)")

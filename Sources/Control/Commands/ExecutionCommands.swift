@@ -4,12 +4,19 @@ internal import Units
 
 struct ExecutionCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "execution", abstract: "Run, list, cancel and requeue executions.",
+    commandName: "execution",
+    abstract: "List, inspect, cancel and requeue executions, the individual runs of jobs.",
     subcommands: [
-      ExecutionList.self, ExecutionGet.self, ExecutionRun.self, ExecutionLogs.self,
-      ExecutionFlow.self, ExecutionAbandon.self,
-      ExecutionCancel.self, ExecutionRequeue.self, ExecutionDiscard.self, ExecutionDelete.self,
-      ExecutionApprovals.self, ExecutionApprove.self, ExecutionRefuse.self,
+      ExecutionList.self, ExecutionGet.self, ExecutionLogs.self, ExecutionRun.self,
+      ExecutionCancel.self, ExecutionRequeue.self, ExecutionFlow.self,
+    ],
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Approval",
+        subcommands: [ExecutionApprovals.self, ExecutionApprove.self, ExecutionRefuse.self]),
+      CommandGroup(
+        name: "Cleaning up",
+        subcommands: [ExecutionDiscard.self, ExecutionDelete.self, ExecutionAbandon.self]),
     ], defaultSubcommand: ExecutionList.self, aliases: ["executions", "exec"])
 }
 
@@ -21,14 +28,14 @@ enum ExecutionText {
     }
   }
 
-  /// Why it waits, or what went wrong.
+  /// Returns why the execution is waiting, or what went wrong.
   static func reason(_ execution: Execution) -> String {
     if let waiting = execution.waiting, waiting.reason != .unspecified {
       let name = waiting.reason.protoName ?? ""
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
     if execution.workerLostTime != nil { return "its worker has stopped answering" }
-    if execution.cancelling { return "is being cancelled" }
+    if execution.cancelling { return "being cancelled" }
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
       return "approval \(approval.summary)"
     }
@@ -48,27 +55,27 @@ enum ExecutionText {
       .blocked where execution.waiting?.reason == .children && execution.startTime != nil:
       return execution.startTime.map { TimeText.duration(now - $0) } ?? "–"
     case .pending, .delayed, .blocked:
-      return execution.createTime.map { "waits \(TimeText.duration(now - $0))" } ?? "–"
+      return execution.createTime.map { "waiting \(TimeText.duration(now - $0))" } ?? "–"
     default: return "–"
     }
   }
 
-  /// What its request has set, beside queue, labels and payload.
+  /// Returns the settings from the execution's request, except its queue, labels and payload.
   static func settings(_ execution: Execution) -> [String] {
     let isJSON = execution.contentType == "application/json"
     let all: [(String, String)] = [
       ("priority", "\(execution.priority)"),
-      ("origin", execution.origin == .boot ? "the boot of its host" : ""),
+      ("origin", execution.origin == .boot ? "host boot" : ""),
       ("repeats", execution.requeuedFrom), ("repeated by", execution.requeuedAs),
       ("runs on", execution.placement?.required ?? ""),
       ("prefers", execution.placement?.preferred ?? ""),
-      ("key", execution.concurrencyKey), ("fair key", execution.fairnessKey),
+      ("key", execution.concurrencyKey), ("fairness key", execution.fairnessKey),
       ("pools", execution.pools.map(\.text).joined(separator: " ")),
       ("not before", execution.notBeforeTime.map(TimeText.utc) ?? ""),
       ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
       ("finish by", execution.finishByTime.map(TimeText.utc) ?? ""),
       ("approval", execution.approval?.summary ?? ""),
-      ("dedup key", execution.dedupKey), ("causation", execution.causation),
+      ("deduplication key", execution.dedupKey), ("causation", execution.causation),
       ("correlation", execution.correlation), ("content type", isJSON ? "" : execution.contentType),
     ]
     let own = FieldValues(of: Job(retry: execution.retry, timeouts: execution.timeouts))
@@ -102,7 +109,7 @@ enum ExecutionText {
 
 struct ExecutionGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show one execution with its attempts.",
+    commandName: "get", abstract: "Show an execution and its attempts.",
     discussion: """
       Examples:
         clusterctl execution get 0000000D80001
@@ -110,7 +117,7 @@ struct ExecutionGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var execution: String
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
@@ -173,8 +180,8 @@ enum ExecutionEnd {
     return [line]
   }
 
-  /// Prints what an execution led to, once all of that has ended or after ten seconds: events by
-  /// name, and executions by job and state.
+  /// Prints the events and executions that an execution caused, once they have all finished or
+  /// after ten seconds. Events are counted by name, and executions by job and state.
   static func showConsequences(of ended: Execution, on cluster: Cluster) async throws {
     var trace = TraceEventResponse()
     let end = TimeText.now() + .seconds(10)
@@ -193,7 +200,7 @@ enum ExecutionEnd {
     if let line = consequences(trace) { Terminal.print(line) }
   }
 
-  /// Nil where nothing followed.
+  /// Returns nil if the execution caused nothing.
   static func consequences(_ trace: TraceEventResponse) -> String? {
     let root = trace.nodes.first?.id
     var events: [(name: String, count: Int)] = []
@@ -208,7 +215,7 @@ enum ExecutionEnd {
     for node in trace.nodes where node.id != root {
       switch node.kind {
       case .event(let event):
-        // The runtime publishes these events for every execution, so they tell nothing here.
+        // These system events are published for every execution, so they add no information.
         if !event.name.hasPrefix("execution.") { count(event.name, in: &events) }
       case .execution(let execution): count("\(execution.job) \(execution.state)", in: &executions)
       case .stopped, nil: break
@@ -237,10 +244,16 @@ struct ExecutionLogs: ClusterCommand {
       """, aliases: ["log"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var execution: String
-  @Flag(name: [.short, .long], help: "Print new lines until it ends.") var follow = false
-  @Option(help: "Only this attempt (default: the newest).") var attempt: UInt32 = 0
-  @Option(help: "Only the last N lines, from 1.") var tail: UInt32?
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
+  @Flag(name: [.short, .long], help: "Keep printing new lines until the execution finishes.")
+  var follow = false
+  @Option(
+    help: ArgumentHelp("Show the log of this attempt. Default: the latest attempt.", valueName: "n")
+  ) var attempt: UInt32 =
+    0
+  @Option(
+    name: [.customShort("n"), .long],
+    help: ArgumentHelp("Show only this many lines from the end.", valueName: "n")) var tail: UInt32?
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
@@ -270,35 +283,43 @@ struct ExecutionLogs: ClusterCommand {
         Methods.ExecutionService.listLogs, request)
       if isText { ExecutionLogs.reportAttempt(of: page.lines, request) }
       for line in page.lines { printer.show(line) }
-      // A log that is still written has a token at its end too, and the page after it is empty.
+      // A log that is still being written also has a token at its end, and the page after that is
+      // empty.
       request.pageToken = page.lines.isEmpty ? "" : page.nextPageToken
     } while !request.pageToken.isEmpty
     printer.finish()
   }
 
-  /// Errors are left to the call that reads the log.
+  /// Points to the logs of an execution's children. Errors are ignored, because reading the log
+  /// reports them.
   private func reportChildren(of id: String, on cluster: Cluster) async {
     let found: Execution? = try? await cluster.read(
       Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true),
       timeout: .seconds(1))
     guard let found, found.children > 0, found.attempt == 0 else { return }
     Terminal.printError(
-      "its steps, hosts or children have the logs: clusterctl execution flow \(id)")
+      """
+      this execution has no log of its own; list its steps, hosts or children with 'clusterctl \
+      execution flow \(id)'
+      """)
   }
 
-  /// Without `--attempt` the newest one is shown. Says once, at the beginning, that there were
-  /// others.
+  /// Mentions earlier attempts once, before the log, because only the latest is shown without
+  /// `--attempt`.
   private static func reportAttempt(of lines: [LogLine], _ request: ListLogsRequest) {
     guard request.attempt == 0, request.pageToken.isEmpty || request.tail, let line = lines.first,
       line.attempt > 1
     else { return }
     let last = line.attempt - 1
     Terminal.printError(
-      "this is attempt \(line.attempt); for what came before: "
-        + "--attempt \(last == 1 ? "1" : "1 to \(last)")")
+      """
+      showing attempt \(line.attempt); for earlier attempts, use --attempt \
+      \(last == 1 ? "1" : "1 to \(last)")
+      """)
   }
 
-  /// A page holds whole pieces of the log, as the worker sent them, so lines are counted here.
+  /// Prints the last lines. A page holds whole chunks as the worker sent them, so lines are counted
+  /// here.
   private func show(
     last count: Int, of id: String, _ printer: LogPrinter, on cluster: Cluster
   ) async throws {
@@ -309,7 +330,7 @@ struct ExecutionLogs: ClusterCommand {
       let page: ListLogsResponse = try await cluster.read(
         Methods.ExecutionService.listLogs, request)
       pages.append(page.lines)
-      // A line that is redrawn again and again has many pieces, which count as one line.
+      // A line that is redrawn repeatedly has many chunks, which count as one line.
       found += page.lines.count { !$0.text.utf8.contains(UInt8(ascii: "\r")) }
       request.pageToken = page.nextPageToken
     } while found <= count && !request.pageToken.isEmpty
@@ -322,7 +343,7 @@ struct ExecutionLogs: ClusterCommand {
 
 struct ExecutionDelete: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "delete", abstract: "Delete an ended execution and its log.",
+    commandName: "delete", abstract: "Delete a finished execution and its log.",
     discussion: """
       Examples:
         clusterctl execution delete 0000000D80001 --yes
@@ -331,7 +352,7 @@ struct ExecutionDelete: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: ExecutionID.help) var execution: String
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)

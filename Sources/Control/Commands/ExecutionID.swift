@@ -2,22 +2,26 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// An execution as people name it: a job, for its newest execution; an id; or the end of one.
+/// Resolves the ways to name an execution: a job name for its latest execution, an id, or the end
+/// of an id.
 ///
-/// A job's name takes precedence, even if it looks like an id: `240001` may be a job's name and
-/// also the end of another job's execution. With `…` or `...` in front the text is an id or the end
-/// of one, never a name.
+/// A job name takes precedence, even if it looks like an id: `240001` may be a job's name and also
+/// the end of another job's execution id. Text that starts with `…` or `...` is always an id or the
+/// end of one.
 enum ExecutionID {
   static let help = ArgumentHelp(
-    "A job for its newest execution, an id, or the end of one; with … in front never a job.")
+    """
+    An execution id, the end of an id, or a job name for its latest execution. Start with ... \
+    to rule out a job name.
+    """)
 
-  /// What a text can stand for, in the order in which it is tried.
+  /// The possible meanings of a text, in the order in which they are tried.
   struct Reading: Hashable {
     /// A job's name.
     var name: String?
-    /// A whole id, as it is printed.
+    /// A complete id in its printed form.
     var id: String?
-    /// The end of ids.
+    /// The suffix of an id.
     var end: String?
 
     init(_ text: String) {
@@ -29,8 +33,8 @@ enum ExecutionID {
       }
       if !isMarked && !bare.isEmpty && isPlain { name = bare }
       id = RecordID(text: bare)?.text
-      // A text with small letters is a name, so that a misspelled one never matches another job's
-      // execution.
+      // Text with lower-case letters is a name, so that a misspelled name never matches another
+      // job's execution.
       let isShort = (3...12).contains(bare.utf8.count)
       if isShort, isMarked || !bare.utf8.contains(where: { (0x61...0x7A).contains($0) }) {
         let padding = String(repeating: "0", count: 13 - bare.utf8.count)
@@ -48,29 +52,30 @@ enum ExecutionID {
       return newest
     }
     if let id = reading.id {
-      // A text that cannot be a name is an id. Any other may be the name of a deleted job.
+      // Text that cannot be a name is an id. Any other text may be the name of a deleted job.
       if reading.name == nil || takesEvents { return id }
       if try await exists(id, on: cluster) { return id }
-      throw Problem.noJob(text, "there is neither a job nor an execution '\(text)'")
+      throw Problem.noJob(text, "no job or execution matches '\(text)'")
     }
     guard let end = reading.end else {
       if let name = reading.name {
-        throw Problem.noJob(name, "there is no job '\(name)'")
+        throw Problem.noJob(name, "job '\(name)' does not exist")
       }
       throw Problem(
-        "'\(text)' is no id", hint: "13 characters, or at least the last 3 of them",
+        "invalid execution id '\(text)'",
+        hint: "use the 13-character id, or at least its last 3 characters",
         status: .usage)
     }
     return try await whole(end, of: text, reading, on: cluster)
   }
 
-  /// Nil if there is neither a job of that name nor an execution of one. Executions stay when their
-  /// job is deleted or its module is disabled.
+  /// Returns nil if there is no job with this name and no execution of such a job. Executions
+  /// remain when their job is deleted or its module is disabled.
   private static func newest(of name: String, on cluster: Cluster) async throws -> String? {
     let job: Job
     do {
       job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: name))
-      // The cluster also finds a job by its id, which the text may have been.
+      // The cluster also finds a job by its id, but only a name counts here.
       guard job.name == name else { return nil }
     } catch let problem as Problem where problem.status == .missing {
       var request = ListExecutionsRequest(pageSize: 1)
@@ -84,17 +89,21 @@ enum ExecutionID {
     guard let newest = page.executions.first else {
       guard job.lastExecution.isEmpty else {
         throw Problem(
-          "job '\(name)' has run, but its executions are gone: retention removed them, or somebody "
-            + "deleted them",
-          hint: "retention.keep_last, of the job or in the settings, keeps its last runs",
+          "job '\(name)' has run, but its executions were deleted or removed by retention",
+          hint: """
+            to keep a job's latest runs, set retention.keep_last on the job (--keep-last) or in \
+            the settings
+            """,
           status: .missing)
       }
       throw Problem(
-        "job '\(name)' has no execution yet",
-        hint: Reading(name).end.map { "for an execution whose id ends so write …\($0)" },
+        "job '\(name)' has not run yet",
+        hint: Reading(name).end.map {
+          "if you mean the execution whose id ends with these characters, use …\($0)"
+        },
         status: .missing)
     }
-    // One run of a job with a target is the parent of its hosts.
+    // For a job with a target, the run is the parent of the executions on the hosts.
     return newest.host.isEmpty ? newest.id : newest.parent
   }
 
@@ -121,18 +130,21 @@ enum ExecutionID {
       request.pageToken = page.nextPageToken
     } while !request.pageToken.isEmpty && seen < 10_000
     guard let first = matches.first else {
-      let all = request.pageToken.isEmpty ? "no execution" : "none of the newest \(seen) executions"
-      let hint = request.pageToken.isEmpty ? nil : "give the whole id"
+      let all =
+        request.pageToken.isEmpty ? "no execution id" : "none of the latest \(seen) execution ids"
+      let hint = request.pageToken.isEmpty ? nil : "use the complete id"
       guard reading.name != nil else {
         throw Problem("\(all) ends with '\(end)'", hint: hint, status: .missing)
       }
       throw Problem.noJob(
-        text, "there is no job '\(text)', and \(all) ends with '\(end)'", hint: hint)
+        text, "job '\(text)' does not exist, and \(all) ends with '\(end)'", hint: hint)
     }
     guard matches.count == 1 else {
       throw Problem(
-        "'\(end)' is the end of \(matches.count) ids",
-        hint: "give more of it: \(matches.prefix(3).joined(separator: ", "))", status: .usage)
+        "'\(end)' is ambiguous: \(matches.count) ids end with it",
+        hint:
+          "use more characters; the matches include \(matches.prefix(3).joined(separator: ", "))",
+        status: .usage)
     }
     return first
   }

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The flags of `execution run`: one row for each field.
+/// The flags of `execution run`, with one row for each field.
 enum ExecutionOptions: FlagTable {
   static let type = MessageType(EnqueueRequest.self)
 
@@ -14,26 +14,33 @@ enum ExecutionOptions: FlagTable {
 
   private static let own: [FlagRow] = [
     FlagRow(
-      "content_type", "content-type", "Of the payload (default: application/json).",
+      "content_type", "content-type", "The content type of the payload. Default: application/json.",
       valueName: "type"),
-    FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
+    FlagRow("payload", "payload", "The payload, as JSON, @FILE, or @- for standard input."),
     FlagRow(
-      "queue", "queue", "Instead of the job's queue.", valueName: "name",
+      "queue", "queue", "The queue to use. Default: the job's queue.", valueName: "name",
       completion: Completion.queues),
-    FlagRow("priority", "priority", "1 (highest) to 9."),
-    FlagRow("labels", "label", "A label to find it by; may be repeated."),
-    FlagRow("delay", "delay", "Start no sooner than after this span."),
-    FlagRow("not_before_time", "not-before", "Start no sooner than at this local time."),
-    FlagRow("start_by_time", "start-by", "It expires if it has not started by this local time."),
     FlagRow(
-      "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
+      "priority", "priority", "The priority, from 1 (highest) to 9. Default: the job's priority."),
+    FlagRow("labels", "label", "A label for finding the execution later. May be repeated."),
+    FlagRow("delay", "delay", "Wait at least this long before starting, such as 2h."),
+    FlagRow("not_before_time", "not-before", "Do not start before this local time."),
+    FlagRow(
+      "start_by_time", "start-by", "Expire the execution if it has not started by this local time."),
+    FlagRow(
+      "dedup_key", "dedup-key",
+      "A deduplication key. The job has at most one unfinished execution with this key.",
       valueName: "key"),
     FlagRow(
       "deduplication.conflict", "on-duplicate",
-      "If that key is taken (default: as the job says, or keep)."
+      "What to do if the deduplication key is in use. Default: the job's setting, or keep."
     ),
-    FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
-    FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
+    FlagRow(
+      "causation", "causation", "The id of the event or execution that caused this one.",
+      valueName: "id"),
+    FlagRow(
+      "correlation", "correlation", "An id that groups related events and executions in traces.",
+      valueName: "id"),
     FlagRow(
       "finish_by_time", "finish-by",
       "Report the execution as late if it has not finished by this local time."),
@@ -41,7 +48,8 @@ enum ExecutionOptions: FlagTable {
 }
 
 struct ExecutionRun: ClusterCommand {
-  /// A manual trigger where that has all the fields that are given, and else an enqueue.
+  /// The request to send: a manual run if that supports all the given fields, and otherwise an
+  /// enqueue.
   enum Request: Hashable {
     case execute(ExecuteJobRequest)
     case enqueue(EnqueueRequest)
@@ -49,24 +57,31 @@ struct ExecutionRun: ClusterCommand {
 
   static let configuration = CommandConfiguration(
     commandName: "run",
-    abstract: "Run a job, now or later; with --wait, print its log until it ends.",
+    abstract: "Run a job, now or later.",
     discussion: """
+      The flags override the job's settings for this execution only.
+
       Examples:
         clusterctl execution run sync-inventory --wait
         clusterctl execution run report --payload '{"month":"2027-03"}' -o name
         clusterctl execution run report --delay 2h --dedup-key 2027-03
-        clusterctl execution run patch --on role=hypervisor --target all --wave 5 --stop-after 2 --wait
+        clusterctl execution run patch --on role=hypervisor --target all --wave 5 --stop-after \
+      2 --wait
       """, aliases: ["enqueue"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<ExecutionOptions>
-  @Flag(help: "Print its log, waves or steps until it ends, and exit with 1 unless it completes.")
+  @Flag(
+    help: """
+      Print the log, waves or steps until the execution finishes. Exit with status 1 if it does \
+      not succeed.
+      """)
   var wait = false
-  @Flag(help: "With --wait: also print the events and executions that it led to.")
+  @Flag(help: "With --wait: also print the events and executions that it caused.")
   var events = false
-  @Flag(help: "Run it whatever the job's deduplication says.") var force = false
-  @Flag(help: "Check the request, and run nothing.") var dryRun = false
+  @Flag(help: "Ignore the job's deduplication rule.") var force = false
+  @Flag(help: "Validate the request without running the job.") var dryRun = false
 
   func request(_ inherited: FieldValues = [:]) async throws -> Request {
     let values = try await settings.given.applied(
@@ -80,7 +95,7 @@ struct ExecutionRun: ClusterCommand {
     }
     guard !force else {
       let flag = ExecutionOptions.rows.first { other.isOrIsIn($0.path) }?.flag ?? other
-      throw Problem("give one of --force and --\(flag), not both", status: .usage)
+      throw Problem("--force and --\(flag) cannot be used together", status: .usage)
     }
     return .enqueue(try values.message())
   }
@@ -88,7 +103,11 @@ struct ExecutionRun: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let made = try await submit(on: cluster)
     if made.waiting?.reason == .approval, cluster.output == .table {
-      Terminal.printError("it waits for approval: clusterctl execution approve \(made.id)")
+      Terminal.printError(
+        """
+        the execution is waiting for approval; to approve it, use 'clusterctl execution approve \
+        \(made.id)'
+        """)
     }
     if made.waiting?.reason == .jobDisabled {
       Terminal.warn([
@@ -98,7 +117,7 @@ struct ExecutionRun: ClusterCommand {
     }
     guard wait, !dryRun else {
       if let waiting = made.waiting, waiting.reason == .noWorker, cluster.output == .table {
-        Terminal.warn(["it waits: \(waiting.detail)"])
+        Terminal.warn(["the execution is waiting: \(waiting.detail)"])
       }
       return Printer(format: cluster.output).object(made, name: made.id) {
         [
@@ -115,12 +134,18 @@ struct ExecutionRun: ClusterCommand {
   private func duplicateLine(_ made: Execution) -> String? {
     let gets = dryRun ? "would get" : "gets"
     return switch made.disposition {
-    case .kept: "execution \(made.id) is live with this key; no other is created"
+    case .kept:
+      "execution \(made.id) already holds this deduplication key, so no new execution is created"
     case .replaced: "execution \(made.id) has not started, and \(gets) this payload"
     case .debounced:
       "execution \(made.id) has not started, and \(gets) this payload and a new window"
-    case .after: "execution \(made.id) runs after the one that has this key"
-    case .throttled: "execution \(made.id) began this key's window; no other is created"
+    case .after:
+      "execution \(made.id) will run after the execution that holds this deduplication key"
+    case .throttled:
+      """
+      execution \(made.id) opened the throttle window for this key, so no new execution is \
+      created
+      """
     default: nil
     }
   }
@@ -134,7 +159,8 @@ struct ExecutionRun: ClusterCommand {
         Methods.ExecutionService.enqueue, request)
       var made = Execution(id: answer.execution, state: answer.state)
       if !wait, !made.id.isEmpty, [.json, .yaml].contains(cluster.output) {
-        // It exists whether or not it can be read, so a failed read must not fail the command.
+        // The execution exists even if it cannot be read, so a failed read must not fail the
+        // command.
         let read: Execution? = try? await cluster.read(
           Methods.ExecutionService.getExecution, GetExecutionRequest(execution: made.id))
         made = read ?? made
@@ -143,21 +169,4 @@ struct ExecutionRun: ClusterCommand {
       return made
     }
   }
-}
-
-/// The same below `job`. A type that has two parents would name the first in the help of both.
-struct JobRun: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "run", abstract: "Run a job, as 'execution run' does.",
-    discussion: """
-      Examples:
-        clusterctl job run backup --wait
-        clusterctl job run backup --on host=db2
-      """)
-
-  @OptionGroup var command: ExecutionRun
-
-  var global: GlobalOptions { command.global }
-
-  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
 }

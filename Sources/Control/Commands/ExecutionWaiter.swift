@@ -1,10 +1,11 @@
 internal import Messages
 internal import Units
 
-/// Waits for an execution that may not have started, and says why it has not. Gives up after
+/// Waits for an execution that may not have started, and reports why it is waiting. Gives up after
 /// `--timeout`, if that was given.
 enum ExecutionWaiter {
-  /// Returns the result of `body`. Meanwhile standard error says why the execution waits.
+  /// Returns the result of `body`, and meanwhile reports on standard error why the execution is
+  /// waiting.
   static func wait<Value: Sendable>(
     for execution: String, on cluster: Cluster, except silent: Waiting.Reason = .unspecified,
     _ body: @escaping @Sendable () async throws -> Value
@@ -19,8 +20,11 @@ enum ExecutionWaiter {
         group.addTask {
           try await Task.sleep(for: .microseconds(limit.microseconds))
           throw Problem(
-            "execution \(execution) has not ended within \(TimeText.duration(limit)), and goes on",
-            hint: "clusterctl execution logs \(execution) --follow, or cancel it",
+            """
+            execution \(execution) did not finish within \(TimeText.duration(limit)), and \
+            continues in the cluster
+            """,
+            hint: "follow it with 'clusterctl logs \(execution) --follow', or cancel it",
             status: .tryAgain)
         }
       }
@@ -32,8 +36,8 @@ enum ExecutionWaiter {
     }
   }
 
-  /// Polls after a second and then less and less often, since a retry may wait too. Says a reason
-  /// only when it changes.
+  /// Polls after a second and then at growing intervals, since a retry may wait too. Reports a
+  /// reason only when it changes.
   private static func explain(
     _ execution: String, on cluster: Cluster, except silent: Waiting.Reason
   ) async throws {
@@ -51,7 +55,7 @@ enum ExecutionWaiter {
       let waiting = state.state == .running ? nil : state.waiting
       let reason = waiting?.reason ?? .unspecified
       if let waiting, reason != reportedReason, reason != .unspecified, reason != silent {
-        Terminal.printError("execution \(execution) waits: \(text(waiting))")
+        Terminal.printError("execution \(execution) is waiting: \(text(waiting))")
       }
       reportedReason = reason
     }

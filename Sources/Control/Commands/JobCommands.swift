@@ -4,37 +4,60 @@ internal import Units
 
 struct JobCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "job", abstract: "Manage jobs: the definitions of what can be run.",
+    commandName: "job", abstract: "Create and manage jobs, which define what to run.",
     subcommands: [
-      JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobEnable.self, JobDisable.self,
-      JobRun.self, JobOutcomes.self, JobExport.self, JobApply.self, JobDelete.self,
+      JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobRun.self, JobLogs.self,
+      JobEnable.self, JobDisable.self, JobOutcomes.self, JobExport.self, JobApply.self,
+      JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
-struct JobList: ClusterCommand {
+struct JobList: WatchableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all jobs.",
+    commandName: "list", abstract: "List jobs with their schedules and health.",
     discussion: """
       Examples:
         clusterctl job list
-        clusterctl job list --failing
+        clusterctl job list --health unhealthy
         clusterctl job list --filter 'module = "datacenter"' -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Only jobs that match (AIP-160).") var filter = ""
-  @Flag(help: "Only jobs that have failed and not succeeded since.") var failing = false
-  @Option(help: "The most jobs to list.") var limit = 1_000
+  @Option(help: "Show only jobs that match this filter, such as 'queue = \"nightly\"'.")
+  var filter = ""
+  @Flag(help: "Show only jobs that have failed and not succeeded since.") var failing = false
+  @Option(
+    help: ArgumentHelp(
+      "Show only jobs with this health. Use unhealthy for any problem.", valueName: "state"))
+  var health: Health?
+  @Option(name: .limit, help: ArgumentHelp("The maximum number of jobs to list.", valueName: "n"))
+  var limit = 1_000
+
+  enum Health: String, ExpressibleByArgument, CaseIterable {
+    case healthy, unhealthy, failing, overdue, stuck, stale
+
+    /// Selects jobs in the client, because the filter of ListJobs has no field for their health.
+    func select(_ jobs: [Job]) throws(Problem) -> [Job] {
+      guard jobs.isEmpty || jobs.contains(where: { $0.health != nil }) else {
+        throw Problem(
+          "the cluster's release does not report the health of jobs",
+          hint: "use --failing until the nodes are upgraded", status: .unavailable)
+      }
+      return jobs.filter { job in
+        guard let state = job.health?.state, state != .unspecified else { return false }
+        return self == .unhealthy ? state != .healthy : ChoiceText.name(state) == rawValue
+      }
+    }
+  }
 
   func run(on cluster: Cluster) async throws {
-    // OR binds tighter than AND, so the filter needs no parentheses.
-    let terms = [self.filter, failing ? "failing = true" : ""]
-    let filter = terms.filter { !$0.allSatisfy(\.isWhitespace) }.joined(separator: " AND ")
+    let filter = FilterText.all([self.filter, failing ? "failing = true" : ""])
     let jobs = try await Listing<Job>(limit: max(1, limit)) { size, token in
       let page: ListJobsResponse = try await cluster.read(
         Methods.JobService.listJobs,
-        ListJobsRequest(pageSize: size, pageToken: token, filter: filter))
-      return (page.jobs, page.nextPageToken)
+        ListJobsRequest(pageSize: health == nil ? size : 1_000, pageToken: token, filter: filter))
+      return (try health?.select(page.jobs) ?? page.jobs, page.nextPageToken)
     }
     let isTable = cluster.output == .table || cluster.output == .wide
     let schedules = isTable ? try await schedules(of: jobs.items, on: cluster) : []
@@ -47,11 +70,11 @@ struct JobList: ClusterCommand {
     {
       Terminal.printError("NEXT and the other times are in \(local), the time zone of this machine")
     }
-    jobs.reportTruncation("--limit")
+    jobs.reportTruncation("-n")
   }
 
-  /// A job has only the expression of its schedule `default`. The bound keeps the list quick in a
-  /// cluster with very many schedules.
+  /// Reads the schedules, because a job includes only the expression of its `default` schedule. The
+  /// limit keeps the list fast in a cluster with very many schedules.
   private func schedules(of jobs: [Job], on cluster: Cluster) async throws -> [Schedule] {
     guard !jobs.isEmpty else { return [] }
     return try await Listing<Schedule>(limit: 5_000) { size, token in
@@ -65,7 +88,7 @@ struct JobList: ClusterCommand {
 
 struct JobGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show one job with all its settings.",
+    commandName: "get", abstract: "Show a job and its settings.",
     discussion: """
       Examples:
         clusterctl job get sync-inventory
@@ -73,7 +96,7 @@ struct JobGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
@@ -118,7 +141,8 @@ enum JobText {
     return table
   }
 
-  /// The time zone of the schedule that the list shows for each job, if that is a cron expression.
+  /// Maps each job to the time zone of the schedule that the list shows, if that is a cron
+  /// expression.
   static func zones(of jobs: [Job], _ schedules: [Schedule]) -> [String: String] {
     let first = Dictionary(schedules.map { ($0.job, $0) }) { first, _ in first }
     var zones: [String: String] = [:]
@@ -135,7 +159,7 @@ enum JobText {
     return zones
   }
 
-  /// The handler, or the beginning of the command.
+  /// Returns the handler, or the beginning of the command.
   private static func program(of job: Job, wide: Bool) -> String {
     if !job.steps.isEmpty { return NumberText.count(UInt64(job.steps.count), "step") }
     guard job.isCommand else { return job.handler }
@@ -154,7 +178,7 @@ enum JobText {
       .joined(separator: ": ")
   }
 
-  /// The fields that `lines` words by itself. It shows all others by their names.
+  /// The fields that `lines` formats itself. All other fields are shown with their labels.
   private static let ownLines: Set = [
     "name", "module", "handler", "enabled", "description", "queue", "priority", "config",
     "retry.retries", "timeouts.attempt", "schedule", "zone", "labels", "payload_schema",
@@ -228,24 +252,30 @@ enum JobText {
 struct JobCreate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "create",
-    abstract: "Define a job: a command, a script, or a handler that some worker offers.",
+    abstract: "Create a job that runs a command, a script, a handler or a flow of steps.",
     discussion: """
       Examples:
-        clusterctl job create backup --command 'backup.sh --full' --schedule '0 2 * * *' --on host=db1
-        clusterctl job create dump --script dump.sh --user postgres --secret db/password=PGPASSWORD
-        clusterctl job create resync --module datacenter --handler jobs/sync-inventory.py --retries 2
-        clusterctl job create nightly --handler sync --schedule '30 2 * * *' --zone Europe/Berlin
+        clusterctl job create backup --command 'backup.sh --full' --schedule '0 2 * * *' --on \
+      db1
+        clusterctl job create dump --script dump.sh --user postgres --secret \
+      db/password=PGPASSWORD
+        clusterctl job create resync --module datacenter --handler jobs/sync-inventory.py \
+      --retries 2
+        clusterctl job create nightly --handler sync --schedule '30 2 * * *' --zone \
+      Europe/Berlin
         clusterctl job create release --step build --step test:build --step ship=deploy:test
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Lower-case letters, digits, dots, dashes and underscores.") var name: String
+  @Argument(help: "The name of the job: lower-case letters, digits, dots, dashes and underscores.")
+  var name: String
   @OptionGroup var settings: FieldFlags<JobOptions>
-  @Flag(help: "Check the definition, and create nothing.") var dryRun = false
+  @Flag(help: "Validate the definition without creating anything.") var dryRun = false
 
   func validate() throws {
     guard settings.given.paths.contains(where: ["handler", "command", "steps"].contains) else {
-      throw ValidationError("say what it runs: --command, --script, --handler or --step")
+      throw ValidationError(
+        "the job has nothing to run: use --command, --script, --handler or --step")
     }
   }
 
@@ -258,7 +288,7 @@ struct JobCreate: ClusterCommand {
     let job = try await definition()
     let made: Job = try await cluster.write(
       Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: dryRun))
-    var meaning = made.atBoot ? ["runs on each host that may run it, when that has booted"] : []
+    var meaning = made.atBoot ? ["runs on each matching host after that host boots"] : []
     if !made.schedule.isEmpty {
       var timing = Schedule(zone: job.zone)
       timing.timing = .cron(job.schedule)
@@ -273,15 +303,15 @@ struct JobCreate: ClusterCommand {
 
 struct JobEnable: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "enable", abstract: "Enable a job, so that its executions start.",
+    commandName: "enable", abstract: "Enable a job, so that its executions can start.",
     discussion: """
       Examples:
         clusterctl job enable report
         clusterctl job enable report -o json
-      """)
+      """, aliases: ["resume"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.write(
@@ -293,16 +323,20 @@ struct JobEnable: ClusterCommand {
 struct JobDisable: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "disable",
-    abstract: "Disable a job: running executions continue, and waiting ones do not start.",
+    abstract: "Disable a job. Running executions continue, but no new ones start.",
     discussion: """
       Examples:
         clusterctl job disable report
         clusterctl job disable report --note 'until the disk is replaced'
-      """)
+      """, aliases: ["pause"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
-  @Option(help: "Why, for whoever finds it stopped.") var note = ""
+  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Option(
+    name: .note,
+    help: ArgumentHelp(
+      "The reason for disabling the job, which other users will see.", valueName: "text"))
+  var note = ""
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.write(
@@ -324,8 +358,13 @@ struct JobDelete: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
-  @Option(help: "What to do if it has live executions: refuse, cancel or orphan.")
+  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Option(
+    help: ArgumentHelp(
+      """
+      What to do with unfinished executions: refuse to delete the job, cancel them, or orphan \
+      them so that they continue.
+      """, valueName: "action"))
   var live = Live.refuse
 
   func run(on cluster: Cluster) async throws {

@@ -8,8 +8,12 @@ internal import Units
 enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
-  static let rows: [FlagRow] = FieldInfo.job.filter(\.isEditable).flatMap { info in
-    info.path == "command" ? [row(for: info), scriptRow(beside: info)] : [row(for: info)]
+  static let rows: [FlagRow] = FieldInfo.job.filter(\.isEditable).flatMap { info -> [FlagRow] in
+    switch info.path {
+    case "command": [row(for: info), scriptRow(beside: info)]
+    case "resources.cpu_permille": cpuRows(for: info)
+    default: [row(for: info)]
+    }
   }
 
   /// Returns the flag of a job's field, for another message that has the same field.
@@ -25,6 +29,10 @@ enum JobOptions: FlagTable {
   private static func row(for info: FieldInfo, showsDefault: Bool = true) -> FlagRow {
     var row = FlagRow(info, showsDefault: showsDefault)
     switch info.path {
+    case "schedule": row = row.alsoNamed("cron")
+    case "retry.multiplier_permille":
+      row = multiplierRow(info.path, showsDefault: showsDefault)
+      row.group = info.group
     case "module": row.completion = Completion.modules
     case "queue": row.completion = Completion.queues
     case "config": row.help += " Give the JSON itself, or @file."
@@ -38,9 +46,11 @@ enum JobOptions: FlagTable {
     case "indexed_labels":
       row.read = { ["indexed_labels": .list(try $0.map { FieldValues(of: try indexedLabel($0)) })] }
     case "secrets":
+      row.completion = Secret.completion
       row.help += " Write \(SecretReference.textForms)."
       row.read = { ["secrets": .list(try $0.map { FieldValues(of: try secret($0)) })] }
     case "steps":
+      row.completion = Completion.steps
       row.help += " JSON after a space is the step's payload."
       row.read = { ["steps": .list(try $0.map { FieldValues(of: try FlowFlags.step($0)) })] }
     case "target":
@@ -58,6 +68,42 @@ enum JobOptions: FlagTable {
     return row
   }
 
+  /// Returns `--cpu`, followed by the older flag that takes thousandths.
+  private static func cpuRows(for info: FieldInfo) -> [FlagRow] {
+    var row = FlagRow(
+      info.path, "cpu", "The maximum CPU use of an attempt in cores, such as 0.5 or 2.",
+      valueName: "cores"
+    ) { [path = info.path] texts in
+      guard let value = Thousandths.parse(texts[0]) else {
+        throw Problem(
+          "--cpu: invalid number of cores '\(Table.cut(texts[0], to: 80))'",
+          hint: "use a number with at most three decimals, such as 0.5", status: .usage)
+      }
+      return [path: .number(value)]
+    }
+    var older = FlagRow(info)
+    (row.group, older.isHidden) = (info.group, true)
+    return [row, older]
+  }
+
+  /// Returns `--retry-multiplier`. Older scripts give thousandths, which are unambiguous because they
+  /// start at 1000, whereas a plain multiplier ends at 100.
+  static func multiplierRow(_ path: String, showsDefault: Bool = true) -> FlagRow {
+    let help = "The factor by which exponential backoff increases each retry delay, from 1 to 100."
+    return FlagRow(
+      path, "retry-multiplier", help + (showsDefault ? " Default: 2.0." : ""), valueName: "factor"
+    ) { texts in
+      let whole = UInt32(texts[0]).flatMap { $0 >= 1_000 ? UInt64($0) : nil }
+      let parsed = whole ?? Thousandths.parse(texts[0])
+      guard let value = parsed, value == 0 || (1_000...100_000).contains(value) else {
+        throw Problem(
+          "--retry-multiplier: invalid factor '\(Table.cut(texts[0], to: 80))'",
+          hint: "use a number from 1 to 100, such as 1.5", status: parsed == nil ? .usage : .data)
+      }
+      return [path: .number(value)]
+    }
+  }
+
   private static func scriptRow(beside command: FieldInfo) -> FlagRow {
     var row = FlagRow(
       command.path, "script",
@@ -68,7 +114,8 @@ enum JobOptions: FlagTable {
     return row
   }
 
-  /// Makes the flag of a message set one enum field in it. An empty value removes the whole message.
+  /// Makes the flag of a message field set one enum field in that message. An empty value removes
+  /// the whole message.
   private static func rule(_ row: FlagRow, _ field: String, _ words: [String]) -> FlagRow {
     let (path, flag, list) = ("\(row.path).\(field)", row.flag, words.joined(separator: ", "))
     var row = row
@@ -85,22 +132,23 @@ enum JobOptions: FlagTable {
     return row
   }
 
-  /// Also takes `@file`, as `--config` does.
+  /// Reads a schema from a file. The name may start with `@`, as for `--config`.
   static func schema(_ file: String, removedBy command: String = "job update --no-payload-schema")
     throws -> Bytes
   {
     let path = file.hasPrefix("@") ? String(file.dropFirst()) : file
     if path.hasPrefix("{") {
       throw Problem(
-        "--payload-schema takes a file, not JSON", hint: "- reads standard input", status: .usage)
+        "--payload-schema takes a file name, not JSON",
+        hint: "use - to read the schema from standard input", status: .usage)
     }
     guard let bytes = try JSONFile.text(path, limit: 4 << 20) else {
-      throw Problem("there is no file \(path)", status: .missing)
+      throw Problem("file \(path) does not exist", status: .missing)
     }
     let name = path == "-" ? "standard input" : path
     guard !bytes.isEmpty else {
       throw Problem(
-        "\(name) is empty", hint: "to remove a schema: clusterctl \(command)",
+        "\(name) is empty", hint: "to remove a schema, use 'clusterctl \(command)'",
         status: .data)
     }
     try JSONFile.check(bytes, of: name)
@@ -111,8 +159,11 @@ enum JobOptions: FlagTable {
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard !parts[0].isEmpty, parts.count == 1 || parts[1].hasPrefix("/") else {
       throw Problem(
-        "--index-label '\(text)' is neither a key nor key=/pointer",
-        hint: "as in customer, or customer=/order/customer for that field of the payload",
+        "invalid --index-label '\(text)'",
+        hint: """
+          use a key such as customer, or customer=/order/customer to take the value from the \
+          payload
+          """,
         status: .usage)
     }
     return IndexedLabel(key: String(parts[0]), pointer: parts.count == 1 ? "" : String(parts[1]))
@@ -121,13 +172,15 @@ enum JobOptions: FlagTable {
   private static func script(_ path: String) throws -> String {
     guard let bytes = try JSONFile.text(path, limit: 1 << 20) else {
       throw Problem(
-        "there is no file \(path)", hint: "--command takes the line itself", status: .missing)
+        "file \(path) does not exist",
+        hint: "to give a command line instead of a file, use --command", status: .missing)
     }
     let name = path == "-" ? "standard input" : path
     guard !bytes.isEmpty else { throw Problem("\(name) is empty", status: .data) }
     guard let text = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else {
       throw Problem(
-        "\(name) is no text in UTF-8", hint: "a program belongs into a module, or onto the host",
+        "\(name) is not valid UTF-8 text",
+        hint: "put binary programs in a module, or install them on the host",
         status: .data)
     }
     return text
@@ -136,7 +189,8 @@ enum JobOptions: FlagTable {
   private static func secret(_ text: String) throws -> SecretReference {
     guard let secret = SecretReference(text: text) else {
       throw Problem(
-        "--secret takes \(SecretReference.textForms)", hint: "as in db/password=PGPASSWORD",
+        "--secret takes \(SecretReference.textForms)",
+        hint: "for example, --secret db/password=PGPASSWORD",
         status: .usage)
     }
     return secret
@@ -144,14 +198,15 @@ enum JobOptions: FlagTable {
 }
 
 extension GivenFields {
-  /// The job that has `values` and what was typed.
+  /// Returns the job that results from applying the given flags to `values`.
   func job(_ values: FieldValues, isNew: Bool = false) async throws -> Job {
     let stated = try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }
     if isNew { Terminal.warn(StatedJob.warnings(stated)) }
     return try StatedJob.job(stated)
   }
 
-  /// In the API and in manifests, `timeout` is the job's limit, so people expect that of the flag too.
+  /// Warns about `--timeout`, which people mistake for the job's `timeout` in the API and in
+  /// manifests.
   func warnings(about global: GlobalOptions) -> [String] {
     guard let timeout = global.timeout, self["timeouts.attempt"] == nil else { return [] }
     return [
@@ -164,30 +219,33 @@ extension GivenFields {
 struct JobUpdate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "update",
-    abstract: "Change the settings of a job that are given; the others stay.",
+    abstract: "Change the given settings of a job.",
     discussion: """
-      An empty value, as in --retry-delay '', puts a setting back to its default. --label replaces all
-      labels of the job, --env all variables, and so does each flag that may be repeated. --set-env and
-      --unset-env change single variables.
+      An empty value, such as --retry-delay '', resets a setting to its default. A flag that \
+      may be repeated replaces the whole list: --label replaces all labels, and --env all \
+      environment variables. To change a single variable, use --set-env or --unset-env.
 
       Examples:
-        clusterctl job update invoice --payload-schema invoice.json --index-label customer=/customer
-        clusterctl job update invoice --retries 5 --retry-delay 30s --keep-failed 90d --memory ''
+        clusterctl job update backup --schedule '0 3 * * *' --zone Europe/Berlin
         clusterctl job update backup --set-env LANG=C --unset-env DEBUG
+        clusterctl job update invoice --retries 5 --retry-delay 30s --keep-failed 90d --memory \
+      ''
+        clusterctl job update invoice --payload-schema invoice.json --index-label \
+      customer=/customer
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<Updating<JobOptions>>
   @Option(
     help: ArgumentHelp(
-      "Set one variable, and keep the others; may be repeated.", valueName: "key=value"))
+      "Set one environment variable and keep the others. May be repeated.", valueName: "key=value"))
   var setEnv: [String] = []
   @Option(
     help: ArgumentHelp(
-      "Remove one variable, and keep the others; may be repeated.", valueName: "key"))
+      "Remove one environment variable and keep the others. May be repeated.", valueName: "key"))
   var unsetEnv: [String] = []
-  @Flag(help: "Check the definition, and change nothing.") var dryRun = false
+  @Flag(help: "Validate the change without applying it.") var dryRun = false
 
   /// The fields that the flags change.
   private var paths: [String] {
@@ -215,7 +273,9 @@ struct JobUpdate: ClusterCommand {
     let mask = StatedJob.mask(for: paths)
     // An empty mask would replace the whole definition.
     guard !mask.isEmpty else {
-      throw Problem("no setting is given", hint: "see clusterctl job update --help", status: .usage)
+      throw Problem(
+        "no settings to change were given",
+        hint: "run 'clusterctl job update --help' to see the settings", status: .usage)
     }
     let touched = Set(mask.map(\.topLevelField) + ["name"])
     let kept = StatedJob.values(of: stored).filter { touched.contains($0.key.topLevelField) }
@@ -228,7 +288,8 @@ struct JobUpdate: ClusterCommand {
       job: job, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)
   }
 
-  /// Names what `--env` and `--label` drop, since they look as if they only added something.
+  /// Reports the values that `--env` and `--label` remove, since these flags look as if they only
+  /// add values.
   func warnings(from stored: Job, to changed: Job) -> [String] {
     func dropped(_ member: KeyPath<Job, [Label]>, _ path: String, except: [String] = []) -> String?
     {
@@ -239,7 +300,10 @@ struct JobUpdate: ClusterCommand {
     }
     let verb = dryRun ? "would remove" : "removed"
     let variables = dropped(\.environment, "environment", except: unsetEnv).map {
-      "--env replaces all variables, and \(verb) \($0); --set-env changes one and keeps the others"
+      """
+      --env replaces all variables, and \(verb) \($0); use --set-env to change one and keep the \
+      others
+      """
     }
     let labels = dropped(\.labels, "labels").map {
       "--label replaces all labels, and \(verb) \($0)"

@@ -8,7 +8,7 @@ struct JobOutcomes: ClusterCommand {
   enum Step: String, ExpressibleByArgument, CaseIterable { case hour, minute }
 
   static let configuration = CommandConfiguration(
-    commandName: "outcomes", abstract: "Show how executions ended in the last day, hour by hour.",
+    commandName: "outcomes", abstract: "Count the outcomes of executions in the last 24 hours.",
     discussion: """
       Examples:
         clusterctl job outcomes
@@ -16,16 +16,24 @@ struct JobOutcomes: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id (default: all jobs).", completion: Completion.jobs) var job: String?
-  @Option(help: "A row for each hour or minute in which something ended.") var by = Step.hour
-  @Option(help: "A span before now, or a time (local unless it has Z or an offset).")
+  @Argument(help: "The name or id of the job. Default: all jobs.", completion: Completion.jobs)
+  var job: String?
+  @Option(
+    help: ArgumentHelp(
+      "The period that each row covers. Periods without a finished execution are omitted.",
+      valueName: "period"))
+  var by = Step.hour
+  @Option(
+    help: ArgumentHelp(
+      "Start this long ago, such as 1h, or at this time (local unless it has Z or an offset).",
+      valueName: "time"))
   var since: String?
 
   func run(on cluster: Cluster) async throws {
     let now = TimeText.now()
     let start = try since.map { try MomentText.local(.past, now: now).read($0, "--since").local }
     if let start, now - start > .hours(24) {
-      Terminal.printError("warning: outcomes are kept for 24 hours")
+      Terminal.printError("warning: outcomes are only kept for 24 hours")
     }
     let answer: ListOutcomesResponse = try await cluster.read(
       Methods.ExecutionService.listOutcomes, ListOutcomesRequest(job: job ?? "", startTime: start))
@@ -35,7 +43,7 @@ struct JobOutcomes: ClusterCommand {
     }
   }
 
-  /// Sums minutes by the hours of the wall clock, which in some zones begin at half past in UTC.
+  /// Sums the minutes by local hour. In some time zones, these hours begin at half past in UTC.
   static func hours(_ minutes: [Counts], _ wall: (Instant) -> Instant) -> [Counts] {
     var hours: [Counts] = []
     for minute in minutes {
@@ -55,7 +63,7 @@ struct JobOutcomes: ClusterCommand {
     var total = Counts()
     for row in rows {
       total.add(row)
-      // Rounded up, so that a single failure shows.
+      // Round up, so that a single failure is visible.
       func bar(_ mark: String, _ count: UInt64) -> String {
         String(repeating: mark, count: Int((Double(count) * 16 / Double(maximum)).rounded(.up)))
       }

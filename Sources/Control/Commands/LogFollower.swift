@@ -1,7 +1,7 @@
 internal import Messages
 internal import Units
 
-/// Follows one execution to its end, across changes of leader and deaths of nodes.
+/// Follows an execution until it finishes, across leader changes and node failures.
 final class LogFollower {
   private let cluster: Cluster
   private let id: String

@@ -13,28 +13,31 @@ struct QueueCommand: AsyncParsableCommand {
     defaultSubcommand: QueueList.self, aliases: ["queues"])
 }
 
-struct QueueList: ClusterCommand {
+struct QueueList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all queues: what waits, what runs, what is paused.",
+    commandName: "list", abstract: "List queues with their waiting and running executions.",
     discussion: """
       Examples:
         clusterctl queue list
         clusterctl queue list -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
+  @Option(help: "Show only queues that match this filter, such as 'paused = true'.") var filter = ""
 
   func run(on cluster: Cluster) async throws {
-    let queues = try await Listing<Queue> { size, token in
+    let queues = try await Listing<Queue>(limit: listing.limit, filter: filter) { size, token in
       let page: ListQueuesResponse = try await cluster.read(
-        Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size, pageToken: token))
+        Methods.QueueService.listQueues,
+        ListQueuesRequest(pageSize: size, pageToken: token, filter: filter))
       return (page.queues, page.nextPageToken)
     }
     Printer(format: cluster.output).list(queues.items, names: \.name) { queues, _ in
       var table = Table([
         .init("QUEUE"), .init("PENDING", .right), .init("RUNNING", .right),
         .init("DELAYED", .right), .init("BLOCKED", .right), .init("LIMIT", .right),
-        .init("WHY THEY WAIT"), .init("PAUSED"),
+        .init("WAITING FOR"), .init("PAUSED"),
       ])
       for queue in queues {
         table.add([
@@ -46,7 +49,7 @@ struct QueueList: ClusterCommand {
       }
       return table
     }
-    queues.reportTruncation()
+    queues.reportTruncation("-n")
   }
 }
 
@@ -54,29 +57,36 @@ enum QueueOptions: FlagTable {
   static let type = MessageType(Queue.self)
 
   static let rows: [FlagRow] = [
-    FlagRow("concurrency", "concurrency", "The most executions that run at a time; 0 is no limit."),
+    FlagRow(
+      "concurrency", "concurrency",
+      "The maximum number of executions that run concurrently; 0 means no limit."),
     FlagRow(
       "depth_limit", "depth-limit",
-      "The most executions that it holds; more are refused. 0 is 10,000,000."),
+      """
+      The maximum number of executions in the queue, beyond which new ones are rejected; 0 \
+      means 10,000,000.
+      """),
     JobOptions.row("rate"), JobOptions.row("rate.burst"),
     FlagRow(
-      "concurrency_per_key", "concurrency-per-key", "Like --concurrency, for each fairness key."),
+      "concurrency_per_key", "concurrency-per-key",
+      "The maximum number of concurrent executions for each fairness key."),
     FlagRow(
       "depth_limit_per_key", "depth-limit-per-key",
-      "Like --depth-limit, for each fairness key; 0 is no limit."),
+      "The maximum number of executions in the queue for each fairness key; 0 means no limit."),
     LimitFlags.weights,
-    .windows("windows", "window", "A time in which nothing starts"),
-    FlagRow("description", "description", "What it is for."),
-    FlagRow("labels", "label", "A label of the queue; may be repeated.", clearFlag: "no-labels"),
+    .windows("windows", "window", "A time window in which no execution starts"),
+    FlagRow("description", "description", "A description of the queue."),
+    FlagRow("labels", "label", "A label for the queue. May be repeated.", clearFlag: "no-labels"),
   ]
 }
 
 struct QueueUpdate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "update",
-    abstract: "Change the settings of a queue that are given; the others stay.",
+    abstract: "Change the given settings of a queue.",
     discussion: """
-      A queue that does not exist is created, so that it can have its limits before its first job.
+      If the queue does not exist, it is created, so you can set its limits before any job uses \
+      it.
 
       Examples:
         clusterctl queue update nightly --concurrency 4 --description 'reads from the array'
@@ -85,9 +95,9 @@ struct QueueUpdate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
+  @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
   @OptionGroup var settings: FieldFlags<Updating<QueueOptions>>
-  @Flag(help: "Check the settings, and change nothing.") var dryRun = false
+  @Flag(help: "Validate the change without applying it.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let request = try await request()
@@ -96,7 +106,7 @@ struct QueueUpdate: ClusterCommand {
     let fields = settings.given.paths.joined(separator: ", ")
     Printer(format: cluster.output).object(changed, name: changed.name) {
       let name = "queue \(changed.name)"
-      // A misspelled name shows as a creation.
+      // Saying "created" reveals a misspelled name.
       guard let stored else { return ["\(name) \(dryRun ? "would be " : "")created: \(fields)"] }
       if dryRun { return ["\(name) would be updated: \(fields)"] }
       return changed.version == stored.version
@@ -105,14 +115,15 @@ struct QueueUpdate: ClusterCommand {
   }
 
   func request() async throws -> UpdateQueueRequest {
-    // Another rate keeps the burst, and none removes it.
+    // Changing the rate keeps the burst, and removing the rate removes the burst too.
     let mask = settings.given.paths.flatMap {
       $0 == "rate" && settings.given[$0] != "" ? ["rate.permits", "rate.period"] : [$0]
     }
     // An empty mask would replace all settings.
     guard !mask.isEmpty else {
       throw Problem(
-        "no setting is given", hint: "see clusterctl queue update --help", status: .usage)
+        "no settings to change were given",
+        hint: "run 'clusterctl queue update --help' to see the settings", status: .usage)
     }
     let changed: Queue = try await settings.given.message(["name": .text(queue)])
     return UpdateQueueRequest(queue: changed, updateMask: mask, validateOnly: dryRun)
@@ -130,7 +141,8 @@ struct QueueUpdate: ClusterCommand {
 
 struct QueuePause: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "pause", abstract: "Pause a queue: running executions continue, no others start.",
+    commandName: "pause",
+    abstract: "Pause a queue. Running executions continue, but no new ones start.",
     discussion: """
       Examples:
         clusterctl queue pause nightly --note 'the array is being replaced'
@@ -138,18 +150,25 @@ struct QueuePause: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
-  @Option(help: "Why, for whoever finds it stopped.") var note = ""
+  @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
+  @Option(
+    name: .note,
+    help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
+  var note = ""
   @Option(
     help: ArgumentHelp(
-      "When it resumes: the next 06:00 on this machine, or as 2027-03-27T06:00:00Z.",
+      "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
       valueName: "time"))
   var until: String?
-  @Option(name: .customLong("for"), help: "How long it pauses, as 90m or 2h.") var span: String?
+  @Option(
+    name: .customLong("for"),
+    help: ArgumentHelp(
+      "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
+  var span: String?
 
   func request(_ moments: MomentText) throws(Problem) -> PauseQueueRequest {
     guard until == nil || span == nil else {
-      throw Problem("give one of --until and --for, not both", status: .usage)
+      throw Problem("--until and --for cannot be used together", status: .usage)
     }
     var request = PauseQueueRequest(queue: queue, note: note)
     if let until { request.untilTime = try moments.read(until, "--until").local }
@@ -179,7 +198,7 @@ struct QueueResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
+  @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
 
   func run(on cluster: Cluster) async throws {
     let resumed: Queue = try await cluster.write(
@@ -187,82 +206,5 @@ struct QueueResume: ClusterCommand {
     Printer(format: cluster.output).object(resumed, name: resumed.name) {
       ["queue \(resumed.name) resumed"]
     }
-  }
-}
-
-struct WorkerCommand: AsyncParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "worker", abstract: "List, add and drain workers, which run the handlers.",
-    subcommands: [WorkerList.self, WorkerGet.self, WorkerJoin.self, WorkerDrain.self],
-    defaultSubcommand: WorkerList.self,
-    aliases: ["workers"])
-}
-
-struct WorkerList: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all workers, with their load and their queues.",
-    discussion: """
-      The hosts that are away follow the table. Other output formats list only the workers.
-
-      Examples:
-        clusterctl worker list
-        clusterctl worker list -o wide
-        clusterctl worker list -o json
-      """, aliases: ["ls"])
-
-  @OptionGroup var global: GlobalOptions
-
-  func run(on cluster: Cluster) async throws {
-    let workers = try await Listing<Worker> { size, token in
-      let page: ListWorkersResponse = try await cluster.read(
-        Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size, pageToken: token))
-      return (page.workers, page.nextPageToken)
-    }
-    let absent = try await HostList.absentLines(on: cluster)
-    Printer(format: cluster.output).list(workers.items, names: \.name, footer: absent) {
-      workers, isWide in
-      let now = TimeText.now()
-      let hasNotes = workers.contains { $0.drain?.note.isEmpty == false }
-      let hasBuilds = workers.contains { !WorkerList.builds(of: $0).isEmpty }
-      var columns: [Table.Column] = [
-        .init("WORKER"), .init("STATE"), .init("BUSY", .right), .init("QUEUES"), .init("SINCE"),
-        .init("VERSION"), .init("SESSION"), .init("HOST"), .init("USERS"), .init("RUNTIMES"),
-      ]
-      if isWide { columns += [.init("FEATURES"), .init("LABELS")] }
-      if hasNotes { columns.append(.init("NOTE")) }
-      if hasBuilds { columns.append(.init("HANDLERS")) }
-      var table = Table(columns)
-      for worker in workers {
-        let idle = worker.seenTime.map { "takes nothing for \(TimeText.duration(now - $0))" }
-        let capabilities = worker.capabilities ?? Capabilities()
-        var cells: [String] = [
-          worker.name, idle ?? worker.state.protoName?.lowercased() ?? "",
-          "\(worker.busy)/\(worker.capacity)",
-          worker.queues.isEmpty ? "all" : worker.queues.joined(separator: ","),
-          worker.createTime.map { TimeText.moment($0, now: now) } ?? "", worker.softwareVersion,
-          worker.id, worker.hostLabel, capabilities.userNames.joined(separator: ","),
-          capabilities.runtimes.joined(separator: ","),
-        ]
-        if isWide {
-          cells.append(capabilities.features.joined(separator: ","))
-          cells.append(worker.labels.map { "\($0.key)=\($0.value)" }.joined(separator: ","))
-        }
-        if hasNotes { cells.append(worker.drain?.note ?? "") }
-        if hasBuilds { cells.append(WorkerList.builds(of: worker)) }
-        table.add(cells)
-      }
-      return table
-    }
-    workers.reportTruncation()
-  }
-
-  /// The first handlers that the worker has named with a version or a bundle.
-  private static func builds(of worker: Worker) -> String {
-    let builds = worker.handlers.filter { !$0.version.isEmpty || !$0.bundle.isEmpty }
-    let shown = builds.prefix(3).map {
-      [$0.name, $0.version, $0.bundle.prefix(bytes: 12)].filter { !$0.isEmpty }.joined(
-        separator: " ")
-    }
-    return shown.joined(separator: ", ") + (builds.count > 3 ? ", …" : "")
   }
 }

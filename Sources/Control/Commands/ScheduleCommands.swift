@@ -4,12 +4,16 @@ internal import Units
 
 struct ScheduleCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "schedule", abstract: "Manage schedules: when jobs run.",
+    commandName: "schedule", abstract: "Manage schedules, which define when jobs run.",
     subcommands: [
       ScheduleList.self, ScheduleGet.self, ScheduleCreate.self, ScheduleUpdate.self,
-      SchedulePreview.self, SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self,
-      ScheduleForecast.self, ScheduleSkip.self, ScheduleSkips.self, ScheduleBackfill.self,
-      ScheduleDelete.self,
+      SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self, ScheduleDelete.self,
+    ],
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Upcoming runs",
+        subcommands: [SchedulePreview.self, ScheduleForecast.self, ScheduleSkip.self]),
+      CommandGroup(name: "Missed runs", subcommands: [ScheduleSkips.self, ScheduleBackfill.self]),
     ], defaultSubcommand: ScheduleList.self, aliases: ["schedules"])
 }
 
@@ -23,7 +27,7 @@ enum ScheduleText {
     }
   }
 
-  /// `every 10 minutes` for 600 seconds, as the cluster says it in a preview.
+  /// Returns `every 10 minutes` for 600 seconds, matching the cluster's wording in a preview.
   private static func words(_ interval: Interval) -> String {
     let larger: [Interval.Unit: (size: UInt32, unit: Interval.Unit)] = [
       .second: (60, .minute), .minute: (60, .hour), .day: (7, .week), .month: (12, .year),
@@ -36,7 +40,7 @@ enum ScheduleText {
     return count == 1 ? "every \(name)" : "every \(count) \(name)s"
   }
 
-  /// The next due time, marked if it will not run.
+  /// Returns the next scheduled time, marked if that run will be skipped.
   static func next(_ time: Instant?, isSkipped: Bool, now: Instant) -> String? {
     time.map { TimeText.moment($0, now: now) + (isSkipped ? " (skipped)" : "") }
   }
@@ -45,7 +49,7 @@ enum ScheduleText {
     pause?.untilTime.map { " until \(TimeText.minute($0))" } ?? ""
   }
 
-  /// The fields that `lines` words by itself. It shows all others by their names.
+  /// The fields that `lines` formats itself. All other fields are shown with their labels.
   private static let ownLines: Set = [
     "name", "job", "cron", "interval.every", "interval.unit", "at_time", "zone", "enabled",
     "description", "exclusions",
@@ -88,35 +92,39 @@ enum ScheduleText {
   }
 }
 
-struct ScheduleList: ClusterCommand {
+struct ScheduleList: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List all schedules with their next and last runs.",
+    commandName: "list", abstract: "List schedules with their next and last runs.",
     discussion: """
       Examples:
         clusterctl schedule list
         clusterctl schedule list --job sync-inventory
       """, aliases: ["ls"])
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Only schedules of this job.") var job = ""
+  @Option(help: "Show only the schedules of this job.", completion: Completion.jobs) var job = ""
+  @Option(help: "Show only schedules that match this filter, such as 'paused = true'.") var filter =
+    ""
 
   func run(on cluster: Cluster) async throws {
-    let schedules = try await Listing<Schedule> { size, token in
+    let schedules = try await Listing<Schedule>(limit: listing.limit, filter: filter) {
+      size, token in
       let page: ListSchedulesResponse = try await cluster.read(
         Methods.ScheduleService.listSchedules,
-        ListSchedulesRequest(pageSize: size, pageToken: token, job: job))
+        ListSchedulesRequest(pageSize: size, pageToken: token, filter: filter, job: job))
       return (page.schedules, page.nextPageToken)
     }
     Printer(format: cluster.output).list(schedules.items, names: \.id) {
       ScheduleText.table($0, wide: $1)
     }
-    schedules.reportTruncation()
+    schedules.reportTruncation("-n")
   }
 }
 
 struct ScheduleGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show one schedule.",
+    commandName: "get", abstract: "Show a schedule and its settings.",
     discussion: """
       Examples:
         clusterctl schedule get sync-inventory/default
@@ -124,7 +132,7 @@ struct ScheduleGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
 
   func run(on cluster: Cluster) async throws {
@@ -144,10 +152,10 @@ struct ScheduleCreate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name among the schedules of the job.") var name: String
-  @Option(help: "The job that it runs.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name of the schedule, which must be unique within its job.") var name: String
+  @Option(help: "The job to run.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<ScheduleOptions>
-  @Flag(help: "Check the schedule, and create nothing.") var dryRun = false
+  @Flag(help: "Validate the definition without creating anything.") var dryRun = false
 
   func definition(time: GivenFields.ReadTime) async throws -> Schedule {
     try await settings.given.schedule(["name": .text(name), "job": .text(job)], time: time)
@@ -174,19 +182,21 @@ enum Timing {
   static func interval(every text: String) throws -> Interval {
     guard let interval = interval(text) else {
       throw Problem(
-        "'\(text)' is no interval", hint: "as in 90s, 1h30m, 6h, 1d, 2w, 1mo or 1y", status: .usage)
+        "invalid interval '\(text)'",
+        hint: "use a number and a unit, such as 90s, 1h30m, 6h, 1d, 2w, 1mo or 1y", status: .usage)
     }
     return interval
   }
 
-  /// Removes the line end and the special spaces that come along when an expression is copied.
+  /// Removes the line breaks and special spaces that a copied expression may contain.
   static func trimmed(_ cron: String) -> String {
     guard cron.contains(where: { $0.isWhitespace && $0 != " " && $0 != "\t" }) else { return cron }
     return cron.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  /// `90s` and `1h30m` are spans; `1d`, `2w`, `1mo` and `1y` count on the wall clock of the
-  /// schedule's zone, where a day may have 23 or 25 hours, and so cannot be added to hours.
+  /// Parses an interval. `90s` and `1h30m` are fixed durations. `1d`, `2w`, `1mo` and `1y` follow
+  /// the calendar in the schedule's time zone, where a day may have 23 or 25 hours, so they cannot
+  /// be combined with hours.
   static func interval(_ text: String) -> Interval? {
     let digits = text.prefix { $0.isASCII && $0.isNumber }
     let calendar: [String: Interval.Unit] = ["d": .day, "w": .week, "mo": .month, "y": .year]
@@ -205,7 +215,7 @@ enum Timing {
 struct SchedulePreview: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "preview",
-    abstract: "Show the next due times, and how changes of clocks affect them.",
+    abstract: "Show the next scheduled times, including the effects of daylight saving time.",
     discussion: """
       Examples:
         clusterctl schedule preview --cron '30 2 * * *' --zone Europe/Berlin --after 2027-03-27 -n 3
@@ -213,18 +223,32 @@ struct SchedulePreview: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "A stored schedule: id, name, or job/name.") var schedule: String?
-  @Option(help: "A cron expression.") var cron: String?
-  @Option(help: "An interval, as in 90s, 6h, 1d, 1mo.") var every: String?
-  @Option(help: "An IANA zone (default UTC).") var zone = ""
-  @Option(help: "Start at this time (default: now): in the zone, unless it has Z or an offset.")
+  @Argument(
+    help: "An existing schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  var schedule: String?
+  @Option(name: [.long, .customLong("schedule")], help: "A cron expression to preview.") var cron:
+    String?
+  @Option(
+    help: ArgumentHelp("An interval to preview, such as 90s, 6h, 1d or 1mo.", valueName: "interval")
+  ) var every: String?
+  @Option(
+    name: .zone, help: "The time zone, such as Europe/Berlin. Default: UTC.",
+    completion: Completion.zones) var zone = ""
+  @Option(
+    help: ArgumentHelp(
+      """
+      Start after this time, which is in the schedule's time zone unless it has Z or an offset. \
+      Default: now.
+      """, valueName: "time"))
   var after: String?
-  @Option(name: .short, help: "How many due times.") var n: UInt32 = 5
+  @Option(
+    name: [.short, .customLong("limit"), .customLong("count")],
+    help: ArgumentHelp("The number of scheduled times to show.", valueName: "n")) var n: UInt32 = 5
 
   func run(on cluster: Cluster) async throws {
-    // A name counts more than an expression beside it.
+    // A schedule name takes precedence over an expression.
     guard schedule != nil || (cron == nil) != (every == nil) else {
-      throw Problem("give one of a schedule's name, --cron and --every", status: .usage)
+      throw Problem("give a schedule name, or exactly one of --cron and --every", status: .usage)
     }
     var request = PreviewScheduleRequest(count: n)
     var zone = zone
@@ -244,7 +268,9 @@ struct SchedulePreview: ClusterCommand {
     }
     if let after {
       guard let time = DurationText.moment(after, now: TimeText.now()) else {
-        throw Problem("'\(after)' is no moment", hint: "as in 2027-03-27", status: .usage)
+        throw Problem(
+          "--after: invalid time '\(after)'",
+          hint: "use a date or a time, such as 2027-03-27 or 2027-03-27T02:30", status: .usage)
       }
       request.afterTime = try await time.resolved(in: zone, on: cluster)
     }
@@ -262,7 +288,7 @@ struct SchedulePreview: ClusterCommand {
     }
   }
 
-  /// `01:30`, with seconds where there are some.
+  /// Formats a time as `01:30`, with seconds if they are not zero.
   private func utcClock(_ time: Instant) -> String {
     let clock = time.description.dropFirst(11)
     return String(clock.prefix(time.seconds % 60 == 0 ? 5 : 8))
@@ -271,7 +297,7 @@ struct SchedulePreview: ClusterCommand {
 
 struct SchedulePause: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "pause", abstract: "Pause a schedule until a time, or until it is resumed.",
+    commandName: "pause", abstract: "Pause a schedule until a given time, or until it is resumed.",
     discussion: """
       Examples:
         clusterctl schedule pause nightly --note 'stocktaking'
@@ -279,15 +305,22 @@ struct SchedulePause: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
-  @Option(help: "Why, for whoever finds it stopped.") var note = ""
+  @Option(
+    name: .note,
+    help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
+  var note = ""
   @Option(
     help: ArgumentHelp(
-      "When it resumes: the next 06:00 on this machine, or as 2027-03-27T06:00:00Z.",
+      "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
       valueName: "time"))
   var until: String?
-  @Option(name: .customLong("for"), help: "How long it pauses, as 90m or 2h.") var span: String?
+  @Option(
+    name: .customLong("for"),
+    help: ArgumentHelp(
+      "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
+  var span: String?
 
   func run(on cluster: Cluster) async throws {
     let paused: Schedule = try await cluster.write(
@@ -304,7 +337,7 @@ struct SchedulePause: ClusterCommand {
 struct ScheduleResume: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "resume",
-    abstract: "Resume a schedule; due times within the pause are not made up.",
+    abstract: "Resume a schedule. Runs that were scheduled during the pause are skipped.",
     discussion: """
       Examples:
         clusterctl schedule resume nightly
@@ -312,7 +345,7 @@ struct ScheduleResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
 
   func run(on cluster: Cluster) async throws {
@@ -326,7 +359,8 @@ struct ScheduleResume: ClusterCommand {
 
 struct ScheduleTrigger: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "trigger", abstract: "Run the job of a schedule now; its due times stay.",
+    commandName: "trigger",
+    abstract: "Run a schedule's job now, without affecting its scheduled runs.",
     discussion: """
       Examples:
         clusterctl schedule trigger nightly
@@ -335,14 +369,18 @@ struct ScheduleTrigger: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
   @Option(
     help: ArgumentHelp(
-      "For this run: allow, skip, buffer-one, buffer-all, cancel-other or terminate-other.",
+      """
+      The overlap policy for this run: allow, skip, buffer-one, buffer-all, cancel-other or \
+      terminate-other.
+      """,
       valueName: "policy"), completion: Completion.choices(Schedule.Overlap.self))
   var overlap: String?
-  @Option(help: "For this run: JSON, or @file.") var payload: String?
+  @Option(help: ArgumentHelp("The payload for this run, as JSON or @FILE.", valueName: "json"))
+  var payload: String?
 
   func request() throws -> TriggerScheduleRequest {
     var request = TriggerScheduleRequest(schedule: schedule)
@@ -357,7 +395,7 @@ struct ScheduleTrigger: ClusterCommand {
     Printer(format: cluster.output).object(fired, name: fired.execution) {
       if fired.skipped { return ["skipped: \(fired.reason)"] }
       return fired.execution.isEmpty
-        ? ["it waits until the schedule's live execution has ended"]
+        ? ["the run will start when the schedule's current execution has finished"]
         : ["execution \(fired.execution)"]
     }
   }
@@ -365,7 +403,7 @@ struct ScheduleTrigger: ClusterCommand {
 
 struct ScheduleDelete: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "delete", abstract: "Delete a schedule; its executions stay.",
+    commandName: "delete", abstract: "Delete a schedule, but keep its executions.",
     discussion: """
       Examples:
         clusterctl schedule delete nightly --yes
@@ -374,7 +412,7 @@ struct ScheduleDelete: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
 
   func run(on cluster: Cluster) async throws {

@@ -2,71 +2,96 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The flags of `schedule create` and `schedule update`: one row for each field.
+/// The flags of `schedule create` and `schedule update`, with one row for each field.
 enum ScheduleOptions: FlagTable {
   static let type = MessageType(Schedule.self)
 
   static let rows: [FlagRow] = [
     FlagRow(
-      "cron", "cron", "A cron expression: five fields, or six with seconds.", valueName: "cron"
-    ) { ["cron": .text(Timing.trimmed($0[0]))] },
-    FlagRow("interval.every", "every", "An interval, as in 90s, 6h, 1d, 1mo.", valueName: "span") {
+      "cron", "cron", "Run on this cron expression, which has five fields, or six with seconds.",
+      valueName: "cron"
+    ) { ["cron": .text(Timing.trimmed($0[0]))] }.alsoNamed("schedule"),
+    FlagRow(
+      "interval.every", "every", "Run at this interval, such as 90s, 6h, 1d or 1mo.",
+      valueName: "interval"
+    ) {
       var schedule = Schedule()
       schedule.timing = .interval(try Timing.interval(every: $0[0]))
       return FieldValues(of: schedule)
     },
     FlagRow(
       "interval.anchor_time", "anchor",
-      "A due time of --every, from which the others follow (default: its start or creation)."),
+      """
+      With --every: a scheduled time from which the intervals are counted. Default: the \
+      schedule's start or creation time.
+      """),
     FlagRow(
       "at_time", "at",
-      "One time, as in 2027-03-28T02:30: in the zone, unless it has Z or an offset."
+      """
+      Run once at this time, such as 2027-03-28T02:30. The time is in the schedule's time zone \
+      unless it has Z or an offset.
+      """
     ),
-    FlagRow("zone", "zone", "An IANA zone (default: UTC).", valueName: "zone"),
-    FlagRow("start_time", "start", "Nothing is due before this time."),
-    FlagRow("end_time", "end", "Nothing is due after this time."),
     FlagRow(
-      "calendars", "calendar", "It does not fire on the days of this calendar; may be repeated.",
+      "zone", "zone", "The time zone, such as Europe/Berlin. Default: UTC.", valueName: "zone"),
+    FlagRow("start_time", "start", "Do not run before this time."),
+    FlagRow("end_time", "end", "Do not run after this time."),
+    FlagRow(
+      "calendars", "calendar", "Do not run on the days of this calendar. May be repeated.",
       valueName: "name", completion: Calendar.completion, clearFlag: "no-calendars"),
-    .windows("exclusions", "exclude", "A time in which it does not fire"),
-    FlagRow("pause_on_failure", "pause-on-failure", "Whether a failed run pauses it."),
+    .windows("exclusions", "exclude", "A time window in which the schedule does not run"),
+    FlagRow("pause_on_failure", "pause-on-failure", "Pause the schedule when a run fails."),
     FlagRow(
-      "queue", "queue", "Of its runs (default: the job's).", valueName: "queue",
+      "queue", "queue", "The queue for the runs. Default: the job's queue.", valueName: "queue",
       completion: Completion.queues),
-    FlagRow("priority", "priority", "Of its runs, 1 to 9 (default: the job's)."),
-    FlagRow("max_runs", "max-runs", "The most runs; 0 is no limit."),
-    FlagRow("jitter", "jitter", "Each run is later by a random part of this."),
-    FlagRow("spread", "spread", "Each due time is later by the same part of this."),
-    FlagRow("overlap", "overlap", "For a due time while an execution is live (default: skip)."),
     FlagRow(
-      "buffer_limit", "buffer-limit", "The most due times that buffer-all holds (default: 1000)."),
+      "priority", "priority",
+      "The priority of the runs, from 1 (highest) to 9. Default: the job's priority."),
+    FlagRow("max_runs", "max-runs", "The maximum number of runs; 0 means no limit."),
+    FlagRow("jitter", "jitter", "Delay each run by a random duration of up to this length."),
+    FlagRow(
+      "spread", "spread",
+      """
+      Delay all runs by the same offset, which is chosen for this schedule and is at most this \
+      long.
+      """),
+    FlagRow(
+      "overlap", "overlap",
+      "What to do if the previous run has not finished at a scheduled time. Default: skip."),
+    FlagRow(
+      "buffer_limit", "buffer-limit",
+      "The maximum number of runs that --overlap buffer-all holds back. Default: 1000."),
     FlagRow(
       "lateness", "lateness",
-      "A due time that is decided later than this is missed (default: the cluster's setting)."),
-    FlagRow("catch_up", "catch-up", "Which missed due times run (default: latest)."),
+      """
+      Count a run as missed if the scheduler is later than this. Default: the cluster's setting.
+      """),
+    FlagRow("catch_up", "catch-up", "Which missed runs to start late. Default: latest."),
     FlagRow(
       "catch_up_window", "catch-up-window",
-      "Older due times are never made up (default: the cluster's setting)."),
+      "Never start missed runs that are older than this. Default: the cluster's setting."),
     FlagRow(
-      "catch_up_limit", "catch-up-limit", "The most due times that 'each' makes up (default: 100)."),
+      "catch_up_limit", "catch-up-limit",
+      "The maximum number of missed runs that --catch-up each starts. Default: 100."),
     FlagRow(
-      "content_type", "content-type", "Of the payload (default: application/json).",
+      "content_type", "content-type", "The content type of the payload. Default: application/json.",
       valueName: "type"),
-    FlagRow("payload", "payload", "JSON, or @file."),
-    FlagRow("description", "description", "What it is for."),
-    FlagRow("enabled", "enable", "Whether it fires; a new schedule is enabled."),
-    FlagRow("labels", "label", "A label of the schedule; may be repeated.", clearFlag: "no-labels"),
+    FlagRow("payload", "payload", "The payload, as JSON, @FILE, or @- for standard input."),
+    FlagRow("description", "description", "A description of the schedule."),
+    FlagRow("enabled", "enable", "Enable or disable the schedule. Default: enabled."),
+    FlagRow(
+      "labels", "label", "A label for the schedule. May be repeated.", clearFlag: "no-labels"),
   ]
 
-  /// The members of the `oneof`, of which a schedule has one.
+  /// The members of the `oneof` for the timing. A schedule has exactly one of them.
   static let timings = ["cron", "interval", "at_time"]
 
-  /// The cluster takes only top-level fields of a schedule in a mask.
+  /// Returns the update mask. The cluster accepts only top-level fields in the mask of a schedule.
   static func mask(for paths: [String]) -> [String] {
     paths.map(\.topLevelField).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }
 
-  /// Reads times in a schedule's zone, by the cluster's zone data.
+  /// Returns a parser for times in a schedule's time zone, which uses the cluster's zone data.
   static func time(in zone: String, on cluster: Cluster) -> GivenFields.ReadTime {
     { text, flag in
       try await MomentText.inZone(zone, .future, on: cluster).read(text, flag)
@@ -76,7 +101,8 @@ enum ScheduleOptions: FlagTable {
 }
 
 extension GivenFields {
-  /// The schedule that has `values` and what was typed. A new timing replaces the old one.
+  /// Returns the schedule that results from applying the given flags to `values`. A new timing
+  /// replaces the old one.
   func schedule(_ values: FieldValues, time: ReadTime) async throws -> Schedule {
     let typed = ["cron", "interval.every", "at_time"].filter { self[$0] != nil }
     let kept = values.filter { path, _ in
@@ -90,11 +116,11 @@ extension GivenFields {
     }
     guard typed.count == 1 || typed.isEmpty && hasTiming else {
       throw Problem(
-        "give exactly one of --cron, --every and --at, not \(typed.count)", status: .usage)
+        "use exactly one of --cron, --every and --at (\(typed.count) given)", status: .usage)
     }
     let all = try await applied(to: kept, time: time)
     guard self["interval.anchor_time"] == nil || all["interval.every"] != nil else {
-      throw Problem("--anchor is for a schedule with --every", status: .usage)
+      throw Problem("--anchor requires a schedule with --every", status: .usage)
     }
     return try all.message()
   }
@@ -103,10 +129,10 @@ extension GivenFields {
 struct ScheduleUpdate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "update",
-    abstract: "Change the settings of a schedule that are given; the others stay.",
+    abstract: "Change the given settings of a schedule.",
     discussion: """
-      An empty value, as in --end '', puts a setting back to its default. Times are in the schedule's
-      zone, unless they have Z or an offset.
+      An empty value, such as --end '', resets a setting to its default. Times are in the \
+      schedule's time zone, unless they have Z or an offset.
 
       Examples:
         clusterctl schedule update nightly --cron '0 3 * * *' --zone Europe/Berlin
@@ -114,10 +140,10 @@ struct ScheduleUpdate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
   @OptionGroup var settings: FieldFlags<Updating<ScheduleOptions>>
-  @Flag(help: "Check the schedule, and change nothing.") var dryRun = false
+  @Flag(help: "Validate the change without applying it.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let stored: Schedule = try await cluster.read(
@@ -150,10 +176,11 @@ struct ScheduleUpdate: ClusterCommand {
     // An empty mask would replace the whole definition.
     guard !mask.isEmpty else {
       throw Problem(
-        "no setting is given", hint: "see clusterctl schedule update --help", status: .usage)
+        "no settings to change were given",
+        hint: "run 'clusterctl schedule update --help' to see the settings", status: .usage)
     }
     var schedule = try await settings.given.schedule(FieldValues(of: stored), time: time)
-    // The id tells it from a later schedule of that name.
+    // The id distinguishes this schedule from a later one with the same name.
     schedule.id = stored.id
     return UpdateScheduleRequest(
       schedule: schedule, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)

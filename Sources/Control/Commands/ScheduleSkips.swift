@@ -2,28 +2,30 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-struct ScheduleSkips: ClusterCommand {
+struct ScheduleSkips: ListCommand {
   static let configuration = CommandConfiguration(
-    commandName: "skipped", abstract: "List the due times that did not run, and why.",
+    commandName: "skipped", abstract: "List the scheduled runs that were skipped, and why.",
     discussion: """
       Examples:
         clusterctl schedule skipped nightly
         clusterctl schedule skipped report/hourly --filter 'reason = EXCLUDED' -o name
       """)
 
+  @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
-  @Option(help: "As in 'reason = FROZEN'.") var filter = ""
+  @Option(help: "Show only entries that match this filter, such as 'reason = FROZEN'.") var filter =
+    ""
 
   func run(on cluster: Cluster) async throws {
     let list: ListSkipsResponse = try await cluster.read(
       Methods.ScheduleService.listSkips,
       ListSkipsRequest(pageSize: 100, filter: filter, schedule: schedule))
-    Printer(format: cluster.output).list(list.skips, names: \.id) { skips, _ in
+    Printer(format: cluster.output).list(listing.limited(list.skips), names: \.id) { skips, _ in
       var table = Table([
         .init("SKIP"), .init("FIRST"), .init("LAST"), .init("COUNT", .right), .init("REASON"),
-        .init("ON"), .init("MADE UP BY"),
+        .init("ON"), .init("BACKFILLED BY"),
       ])
       for skip in skips {
         table.add([

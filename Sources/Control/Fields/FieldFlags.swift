@@ -3,20 +3,20 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The flag that sets a field. The field's type decides how its value is read.
+/// Describes the flag that sets a field. The field's type determines how the value is parsed.
 struct FlagRow: Sendable {
   var path: String
   var flag: String
   var help: String
   var valueName: String?
   var completion: CompletionKind?
-  /// Whether a command that creates needs it.
+  /// Whether the flag is required when a record is created.
   var isRequired = false
-  /// Whether `read` makes one value of several flags.
+  /// Whether the flag may be repeated, with `read` combining the values into one.
   var repeats = false
   /// The flag with which an update removes the value.
   var clearFlag: String?
-  /// Reads the values of a flag whose type does not say how.
+  /// Parses the values of a flag that has a syntax of its own.
   var read: (@Sendable ([String]) throws -> FieldValues)?
   /// The heading under which the help lists the flag.
   var group = FieldGroup.other
@@ -81,8 +81,8 @@ enum Updating<Table: FlagTable>: FlagTable {
   static var isUpdate: Bool { true }
 }
 
-/// The options of a table. ArgumentParser finds a type's options through its mirror, so this one
-/// shows a property for each row.
+/// The options of a flag table. ArgumentParser finds a type's options through its mirror, so the
+/// mirror has a property for each row.
 struct FieldFlags<Table: FlagTable>: ParsableArguments, CustomReflectable {
   private(set) var given = GivenFields(type: Table.type)
 
@@ -97,33 +97,33 @@ struct FieldFlags<Table: FlagTable>: ParsableArguments, CustomReflectable {
   }
 }
 
-/// The flags of a table that were typed.
+/// The flags of a table that were given on the command line.
 struct GivenFields: Sendable {
-  /// Turns the value of a flag into a moment; the second argument is the flag.
+  /// Parses the value of a flag as a time. The second argument is the flag's name.
   typealias ReadTime = (String, String) async throws -> Instant
 
   let type: MessageType
-  /// A row without texts removes its value.
+  /// The given flags with their values. A row without values clears its field.
   private var rows: [(row: FlagRow, texts: [String])] = []
 
   init(type: MessageType) { self.type = type }
 
-  /// In the order of the table.
+  /// The paths of the given fields, in the order of the table.
   var paths: [String] { rows.map(\.row.path) }
 
-  /// The text that was typed for a field.
+  /// Returns the text that was given for a field.
   subscript(path: String) -> String? {
     rows.first { $0.row.path == path }.map { $0.texts.last ?? "" }
   }
 
-  /// `values` with what was typed. An empty text removes a value.
+  /// Applies the given flags to `values`. An empty text removes a value.
   func applied(to values: FieldValues, time: ReadTime) async throws -> FieldValues {
     var values = values
     for (row, texts) in rows {
       let rivals = rows.filter { $0.row.path == row.path }
         .map { $0.texts.isEmpty ? $0.row.clearFlag ?? "" : $0.row.flag }
       guard rivals.count == 1 else {
-        throw Problem("give one of --\(rivals[0]) and --\(rivals[1]), not both", status: .usage)
+        throw Problem("--\(rivals[0]) and --\(rivals[1]) cannot be used together", status: .usage)
       }
       let (kind, flag) = (row.kind(in: type), "--\(row.flag)")
       values[row.path] = nil
@@ -141,7 +141,7 @@ struct GivenFields: Sendable {
         values[row.path] = try FieldValue(ChoiceText.split(texts), as: kind, for: flag)
       case .labels: values[row.path] = .labels(try texts.map { try Label(flag: $0, of: flag) })
       case .json:
-        // The content type has its row before the payload.
+        // The row of the content type precedes that of the payload, so it has been applied already.
         let isJSON = row.path != "payload" || values.hasJSONPayload
         values[row.path] = .bytes(try Payload.read(text, as: row.flag, isJSON: isJSON))
       default: values[row.path] = try FieldValue(text, as: kind, for: flag)
@@ -150,7 +150,8 @@ struct GivenFields: Sendable {
     return values
   }
 
-  /// The message that has `values` and what was typed. Times are local, and spans lie ahead.
+  /// Returns the message that results from applying the given flags to `values`. Times are local,
+  /// and durations count from now.
   func message<Message: WireMessage>(_ values: FieldValues) async throws -> Message {
     try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }.message()
   }
@@ -235,7 +236,7 @@ extension FlagRow {
     guard isUpdate, let clearFlag else { return [(flag, argument)] }
     let clear = Flag<Bool>(
       wrappedValue: false, name: .customLong(clearFlag),
-      help: ArgumentHelp("Remove what --\(flag) has set."))
+      help: ArgumentHelp("Remove all values of --\(flag)."))
     return [(flag, argument), (clearFlag, clear)]
   }
 

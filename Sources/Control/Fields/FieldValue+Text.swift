@@ -1,34 +1,39 @@
+internal import APISchema
 internal import Messages
 internal import Units
 
-/// Values as people type and read them. What is printed can be typed again, and loses nothing.
+/// Parses and formats field values. A printed value can be typed again without loss.
 extension FieldValue {
   typealias Kind = MessageType.Field.Kind
 
-  /// - Parameter name: the flag or the field, for the error.
+  /// - Parameter name: the flag or field to name in an error.
   init(_ text: String, as kind: Kind, for name: String) throws(Problem) {
     func wrong(_ what: String, _ hint: String) -> Problem {
-      Problem("\(name): '\(Table.cut(text, to: 80))' is no \(what)", hint: hint, status: .usage)
+      Problem("\(name): invalid \(what) '\(Table.cut(text, to: 80))'", hint: hint, status: .usage)
     }
     switch kind {
     case .bool:
-      guard let flag = Bool(text.lowercased()) else { throw wrong("truth value", "true or false") }
+      guard let flag = Bool(text.lowercased()) else { throw wrong("value", "use true or false") }
       self = .number(flag ? 1 : 0)
     case .number(let max):
       guard let number = UInt64(text), number <= max else {
-        throw wrong("whole number that fits", "write digits only, from 0 to \(max)")
+        throw wrong("number", "use a whole number from 0 to \(max)")
       }
       self = .number(number)
     case .size:
       guard let size = SizeText.parse(text) else {
-        throw wrong("size", "write a whole number and B, KiB, MiB, GiB or TiB: 512MiB")
+        throw wrong("size", "use a whole number and B, KiB, MiB, GiB or TiB, such as 512MiB")
       }
       self = .number(size)
     case .duration: self = .duration(try DurationText.read(text, name))
     case .time:
       guard DurationText.parse(text) == nil,
         case .instant(let time)? = DurationText.moment(text, now: .epoch)
-      else { throw wrong("moment with an offset", "as in 2027-03-28T02:30:00Z or …+01:00") }
+      else {
+        throw wrong(
+          "time",
+          "use a time with an offset, such as 2027-03-28T02:30:00Z or 2027-03-28T02:30:00+01:00")
+      }
       self = .time(time)
     case .choice(let choices):
       let names = choices.map { FieldValue.word($0.name) }
@@ -36,16 +41,16 @@ extension FieldValue {
         let nearest = Suggestion.nearest(to: FieldValue.word(text), in: names)
         throw wrong(
           "choice",
-          nearest.map { "did you mean \($0)?" } ?? "one of \(names.joined(separator: ", "))")
+          nearest.map { "did you mean \($0)?" } ?? "use one of \(names.joined(separator: ", "))")
       }
       self = .number(choices[index].number)
     case .text: self = .text(text)
     case .json, .texts, .choices, .numbers, .labels, .list, .message, .other:
-      throw Problem("\(name) takes no single value", status: .usage)
+      throw Problem("\(name) cannot be set to a single value", status: .usage)
     }
   }
 
-  /// The value of a field that takes a list of texts or of choices.
+  /// Parses the values of a field that takes a list of texts, numbers or choices.
   init(_ texts: [String], as kind: Kind, for name: String) throws(Problem) {
     if kind == .numbers {
       let one = Kind.number(max: UInt64(Int32.max))
@@ -63,7 +68,7 @@ extension FieldValue {
     self = .texts(texts.map(FieldValue.word))
   }
 
-  /// `buffer-one` for `BUFFER_ONE`.
+  /// Returns `buffer-one` for `BUFFER_ONE`.
   static func word(_ name: String) -> String { name.lowercased().replacing("_", with: "-") }
 
   func text(as kind: Kind) -> String {
@@ -94,17 +99,44 @@ extension FieldValue {
 }
 
 extension FieldValues {
-  /// A line for each top-level field that has a value: `retry  delay 2s, max_delay 1m`.
+  /// Returns an aligned line for each field that has a value, such as `max retry delay  1m`.
   func lines(of type: MessageType, except shown: Set<String>) -> [String] {
-    let set = type.leaves.filter { !shown.contains($0.path) }.compactMap { leaf in
-      self[leaf.path].map { (path: leaf.path, text: $0.text(as: leaf.field.kind)) }
-    }
-    return type.fields.compactMap { field in
-      let parts = set.filter { $0.path.isOrIsIn(field.name) }.map {
-        $0.path == field.name ? $0.text : "\($0.path.dropFirst(field.name.count + 1)) \($0.text)"
+    // Only the fields of a job have labels that are clear without their parents. A consumer shares some.
+    let infos =
+      type.name == Job.typeName
+      ? FieldInfo.job : FieldInfo.all(of: type.name).filter { $0.path.isOrIsIn("backoff") }
+    let rows = type.leaves.compactMap { leaf -> (label: String, text: String)? in
+      guard !shown.contains(leaf.path), let value = self[leaf.path] else { return nil }
+      let info = infos.first { $0.path == leaf.path && $0.isEditable }
+      let label = Self.label(
+        of: leaf, declared: info?.label)
+      switch value {
+      case .number(let number) where leaf.path.hasSuffix("_permille"):
+        return (label, Thousandths.text(number))
+      case .number(let number) where leaf.field.kind == .bool:
+        return (label, number == 0 ? "no" : "yes")
+      default: return (label, value.text(as: leaf.field.kind))
       }
-      return parts.isEmpty ? nil : FieldLine.text(field.name, parts.joined(separator: ", "))
     }
+    let width = rows.map(\.label.count).max() ?? 0
+    return rows.map { FieldLine.text($0.label, $0.text, width: width + 2) }
+  }
+
+  /// Returns the field's label from `proto/` in lower case, or else the words of its path.
+  private static func label(of leaf: MessageType.Leaf, declared: String?) -> String {
+    switch leaf.field.name {
+    case "cpu_permille": return "CPU"
+    case "multiplier_permille": return "backoff multiplier"
+    case "reenter": return "max reentries"
+    case "consumers_win": return "keep for consumers"
+    default: break
+    }
+    guard let declared else {
+      let words = leaf.path.split { $0 == "." || $0 == "_" }
+      return words.map { $0 == "bytes" ? "size" : $0 }.joined(separator: " ")
+    }
+    let isAcronym = declared.dropFirst().first?.isUppercase == true
+    return isAcronym ? declared : declared.prefix(1).lowercased() + declared.dropFirst()
   }
 }
 
@@ -112,6 +144,6 @@ extension String {
   /// Whether this path is `parent` or names a field in it.
   func isOrIsIn(_ parent: String) -> Bool { self == parent || hasPrefix(parent + ".") }
 
-  /// `retry` for `retry.delay`.
+  /// The first component of a path: `retry` for `retry.delay`.
   var topLevelField: String { String(prefix { $0 != "." }) }
 }

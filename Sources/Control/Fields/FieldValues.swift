@@ -1,13 +1,13 @@
 internal import Messages
 internal import Units
 
-/// The value of a field, whatever its message.
+/// The value of a field of any message.
 enum FieldValue: Hashable, Sendable {
-  /// Also a size, a choice, and a bool as 0 or 1.
+  /// Also holds a size, a choice, or a Boolean as 0 or 1.
   case number(UInt64)
   case text(String)
   case texts([String])
-  /// JSON, unless a content type beside it says otherwise.
+  /// JSON, unless the message's content type says otherwise.
   case bytes(Bytes)
   case duration(TimeSpan)
   case time(Instant)
@@ -15,7 +15,7 @@ enum FieldValue: Hashable, Sendable {
   case list([FieldValues])
 }
 
-/// What a request may set of a message, by the paths of an update mask.
+/// The writable fields of a message, keyed by their paths in an update mask.
 typealias FieldValues = [String: FieldValue]
 
 extension FieldValues {
@@ -37,7 +37,7 @@ extension FieldValues {
     if case .text(let text)? = self[path] { text } else { "" }
   }
 
-  /// Whether the payload is JSON by its content type.
+  /// Whether the content type says that the payload is JSON.
   var hasJSONPayload: Bool { ["", "application/json"].contains(text("content_type")) }
 
   private init(_ wire: WireView, _ type: MessageType) {

@@ -10,15 +10,15 @@ struct MessageType: Sendable {
       case number(max: UInt64)
       /// A number of bytes.
       case size
-      /// The values that are served, by their names in the proto.
+      /// An enum with its supported values, by their names in the proto.
       case choice([Choice])
-      /// Several of them. Its value is `texts`, with their words.
+      /// A list of enum values, which is stored as `texts` with their words.
       case choices([Choice])
-      /// Several small numbers. Its value is `texts`, with their digits.
+      /// A list of small numbers, which is stored as `texts` with their digits.
       case numbers
       case message(String)
       case list(of: String)
-      /// A type that no field with a flag has.
+      /// A type that is not used by any field with a flag.
       case other
     }
 
@@ -31,20 +31,21 @@ struct MessageType: Sendable {
     var jsonName: String
     var number: Int
     var kind: Kind
-    /// The index of its `oneof`. Such a field tells zero from absent.
+    /// The index of the field's `oneof`. Such a field distinguishes zero from absent.
     var oneof: Int?
   }
 
   /// A field that holds a value, at any depth.
   struct Leaf: Sendable {
-    /// As in an update mask: `retry.max_delay`.
+    /// The path as in an update mask, such as `retry.max_delay`.
     var path: String
     var field: Field
   }
 
-  /// The fields that are served, and are not output only.
+  /// The fields that are supported and not output-only.
   private(set) var fields: [Field] = []
-  /// The others, by both their names: whether they are output only.
+  let name: String
+  /// Maps both names of each remaining field to whether it is output-only.
   private(set) var unwritable: [String: Bool] = [:]
 
   init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
@@ -58,6 +59,7 @@ struct MessageType: Sendable {
     uniqueKeysWithValues: Schema.api.messages.map { ($0.name, MessageType(declared: $0)) })
 
   private init(declared: APISchema.MessageType) {
+    name = declared.name
     for field in declared.declaredFields {
       guard field.isWritable else {
         unwritable[field.name] = field.options.isOutputOnly
@@ -82,7 +84,7 @@ struct MessageType: Sendable {
     }
   }
 
-  /// The field at a path; nil if a request cannot set it.
+  /// Returns the field at a path, or nil if a request cannot set it.
   subscript(path: String) -> Field? {
     let parts = path.split(separator: ".", maxSplits: 1)
     guard let field = fields.first(where: { $0.name == parts.first ?? "" }) else { return nil }

@@ -1,15 +1,20 @@
 internal import ArgumentParser
 internal import Messages
 
-/// `--on` and `--prefer`: as options of their own, and as rows for a table.
+/// The flags `--on` and `--prefer`, both as standalone options and as rows for a flag table.
 struct PlacementFlags: ParsableArguments {
   private static let onHelp =
-    "Run only on workers that have this label, such as host=db1, or match this selector. May be repeated."
+    """
+    Run only on this host, such as db1, or on workers that match a label or selector, such as \
+    rack=b4. May be repeated.
+    """
   private static let preferHelp =
     "Like --on, but other workers are used if the matching ones have no capacity."
 
-  @Option(help: ArgumentHelp(onHelp, valueName: "key=value")) var on: [String] = []
-  @Option(help: ArgumentHelp(preferHelp, valueName: "key=value")) var prefer: [String] = []
+  @Option(help: ArgumentHelp(onHelp, valueName: "host"), completion: Completion.placements) var on:
+    [String] = []
+  @Option(help: ArgumentHelp(preferHelp, valueName: "host"), completion: Completion.placements)
+  var prefer: [String] = []
 
   func placement() throws -> Placement? {
     let placement = Placement(
@@ -21,17 +26,21 @@ struct PlacementFlags: ParsableArguments {
   static func adapting(_ row: FlagRow) -> FlagRow {
     let (path, flag) = (row.path, row.flag)
     var row = row.repeating
-    (row.help, row.valueName) = (flag == "on" ? onHelp : preferHelp, "key=value")
+    (row.help, row.valueName) = (flag == "on" ? onHelp : preferHelp, "host")
+    row.completion = Completion.placements
     row.read = { texts in texts == [""] ? [:] : [path: .text(try selector(texts, flag))] }
     return row
   }
 
-  /// All of `texts` have to hold. A worker has one value for a key, so several values are alternatives.
+  /// Combines `texts` into a selector that requires all of them. Several values for one key are
+  /// alternatives, because a worker has only one value for each key. A bare name means a host.
   static func selector(_ texts: [String], _ flag: String) throws(Problem) -> String {
     var groups: [(key: Substring?, terms: [String])] = []
-    for text in texts {
+    for text in texts.flatMap(expandingHosts) {
       guard !text.isEmpty, !text.hasSuffix("=") else {
-        throw Problem("--\(flag) '\(text)' has no value", hint: "as in host=db1", status: .usage)
+        throw Problem(
+          "--\(flag) '\(text)' has no value",
+          hint: "use a host name such as db1, or a label such as rack=b4", status: .usage)
       }
       guard let (_, key, value) = text.wholeMatch(of: /([\w.\/-]+)=([^\s"'\\(),=]+)/)?.output else {
         groups.append((nil, [text]))
@@ -48,5 +57,14 @@ struct PlacementFlags: ParsableArguments {
       let text = terms.joined(separator: " OR ")
       return groups.count > 1 && (key == nil || terms.count > 1) ? "(\(text))" : text
     }.joined(separator: " AND ")
+  }
+
+  /// Turns `db1` or `db1,db2` into `host=` labels, and returns any other text unchanged.
+  private static func expandingHosts(_ text: String) -> [String] {
+    let names = text.split(separator: ",", omittingEmptySubsequences: false)
+    let areHosts = names.allSatisfy { name in
+      !name.isEmpty && name.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
+    }
+    return areHosts ? names.map { "host=\($0)" } : [text]
   }
 }

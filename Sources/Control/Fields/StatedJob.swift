@@ -2,9 +2,9 @@ internal import Messages
 internal import StateMachine
 internal import Units
 
-/// Converts between a job and what a person states about it. The two differ in one rule: a policy
-/// with any field about waits has no jitter unless it names one, while a person who names only a
-/// delay keeps the default jitter.
+/// Converts between a job and the settings that a user gives for it. They differ in one rule: in
+/// the API, a retry policy with any backoff field has no jitter unless it sets one, whereas a user
+/// who sets only a delay keeps the default jitter.
 enum StatedJob {
   static let type = MessageType(Job.self)
 
@@ -27,7 +27,7 @@ enum StatedJob {
     return values
   }()
 
-  /// What differs from the defaults.
+  /// Returns the values that differ from the defaults.
   static func values(of job: Job) -> FieldValues {
     var values = FieldValues(of: job)
     if waits.contains(where: { values[$0] != nil }), values[jitter] == nil {
@@ -41,7 +41,7 @@ enum StatedJob {
     var values = stated
     if waits.contains(where: { values[$0] != nil }) {
       values[jitter] = values[jitter] ?? defaults[jitter]
-      // A jitter of 0 is absent on the wire, so another field has to show that waits are meant.
+      // A jitter of 0 is absent on the wire, so another field has to show that the backoff is set.
       if values[jitter] == .number(0) {
         values["retry.backoff"] = values["retry.backoff"] ?? defaults["retry.backoff"]
       }
@@ -49,24 +49,26 @@ enum StatedJob {
     return try values.message()
   }
 
-  /// The cluster cannot tell this `false` from an absent field, so it cannot warn of it.
+  /// Warns about `--no-network` without a sandbox. The cluster cannot, because `false` looks like
+  /// an absent field.
   static func warnings(_ stated: FieldValues) -> [String] {
     let isSandboxed = stated["isolation"] == .number(UInt64(Isolation.Mode.sandbox.rawValue))
     guard stated["resources.network"] == .number(0), !isSandboxed else { return [] }
     return [
-      "resources.network has no effect: it acts in a sandbox, and the job's isolation is not sandbox"
+      "resources.network has no effect, because the job's isolation is not sandbox"
     ]
   }
 
-  /// The mask that changes `paths`. The fields about waits depend on each other, and go together.
+  /// Returns the update mask for `paths`. The backoff fields depend on each other, so they are
+  /// updated together.
   static func mask(for paths: [String]) -> [String] {
     paths.contains(where: waits.contains) ? paths + waits.filter { !paths.contains($0) } : paths
   }
 }
 
 extension Cluster {
-  /// Updates a job whose request has all its values. Before release 0.3.0 is in force, the cluster
-  /// takes few paths into a message, and is then given the whole messages.
+  /// Updates a job from a request that contains all its values. A cluster older than release 0.3.0
+  /// accepts few nested paths, so the request is then repeated with the top-level fields.
   func update(_ request: UpdateJobRequest) async throws -> Job {
     do {
       return try await write(Methods.JobService.updateJob, request)

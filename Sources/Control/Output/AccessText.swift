@@ -1,11 +1,11 @@
 internal import Messages
 internal import Units
 
-/// Roles, identities and reports for people.
+/// Formats roles, identities and access reports.
 enum AccessText {
   static func date(_ time: Instant) -> String { String(time.description.prefix(10)) }
 
-  /// `module datacenter, in queue nightly`.
+  /// Returns a binding's scope, such as `module datacenter, in queue nightly`.
   static func scope(_ binding: Binding) -> String {
     let parts = [("names", binding.names), ("module", binding.modules), ("queue", binding.queues)]
       .filter { !$1.isEmpty }.map { "\($0) \($1.joined(separator: " or "))" }
@@ -21,24 +21,27 @@ enum AccessText {
     return parts.joined(separator: ", ")
   }
 
-  /// `operator of module datacenter, at maximum 100 calls/s`.
+  /// Returns a binding's role, such as `operator of module datacenter, at most 100 calls/s`.
   static func role(_ binding: Binding) -> String {
     "\(binding.role.name) of \(scope(binding))" + (quota(binding).map { ", at most \($0)" } ?? "")
   }
 
   static func lines(_ identity: WhoAmIResponse) -> [String] {
     var first = "you are \(identity.principal)"
-    if !identity.means.isEmpty { first += ", by \(identity.means)" }
-    if let end = identity.expireTime { first += ", until \(date(end))" }
+    if !identity.means.isEmpty { first += ", authenticated by \(identity.means)" }
+    if let end = identity.expireTime { first += ", valid until \(date(end))" }
     if identity.accessEnabled && identity.role == .unspecified { first += ", and have no role" }
     return [first] + identity.bindings.map { "  \(role($0)) (binding \($0.name))" }
-      + (identity.accessEnabled ? [] : ["access control is off: everybody may do everything"])
+      + (identity.accessEnabled
+        ? [] : ["access control is disabled, so everyone may do everything"])
   }
 
   static func lines(_ report: AccessReport) -> [String] {
-    if report.enabled { return ["access control is on already: see 'clusterctl audit --refused'"] }
+    if report.enabled {
+      return ["access control is already enabled; see 'clusterctl audit --refused'"]
+    }
     func why(_ principal: String) -> String {
-      principal == "anonymous" ? "no token" : "\(principal) lacks the role"
+      principal == "anonymous" ? "no token" : "\(principal) lacks the required role"
     }
     var refused = report.workers.map { "  external worker '\($0.worker)' (\(why($0.principal)))" }
     for caller in report.callers {
@@ -51,10 +54,11 @@ enum AccessText {
     }
     let heading =
       refused.isEmpty
-      ? "nobody who called in the last hour would be refused" : "would be refused from now on:"
+      ? "no caller from the last hour would be denied"
+      : "these callers would be denied from now on:"
     return [heading] + refused
-      + report.silentNodes.map { "\($0) does not answer, so its callers are missing" }
-      + report.obstacles.map { "cannot be switched on: \($0)" }
+      + report.silentNodes.map { "\($0) is not responding, so its callers are not included" }
+      + report.obstacles.map { "access control cannot be enabled: \($0)" }
   }
 
   private static func counted(_ count: UInt64, _ noun: String) -> String {

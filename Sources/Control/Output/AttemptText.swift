@@ -1,7 +1,7 @@
 internal import Messages
 internal import Units
 
-/// What a worker has reported about an attempt besides its outcome.
+/// Formats the details that a worker has reported about an attempt.
 enum AttemptText {
   static func details(_ attempt: Attempt) -> [String] {
     func size(_ bytes: UInt64) -> String? { bytes == 0 ? nil : ByteCount(bytes).description }

@@ -3,7 +3,8 @@ internal import Messages
 internal import Units
 
 extension CertificateText {
-  /// The line of `status` about the certificate that ends first; nil if no node reports any.
+  /// Returns the line of `status` about the certificate that expires first, or nil if no node
+  /// reports any.
   static func firstToEnd(in status: ClusterStatus) -> String? {
     let all = status.members.flatMap { member in
       member.certificates.compactMap(CertificateInUse.init).map { (node: member.name, one: $0) }
@@ -11,12 +12,12 @@ extension CertificateText {
     guard let first = all.min(by: { $0.one.end < $1.one.end }), let now = status.time else {
       return nil
     }
-    return "CERTIFICATES  first to end: \(first.one.sentence(of: first.node, at: now))"
+    return "CERTIFICATES  first to expire: \(first.one.sentence(of: first.node, at: now))"
   }
 }
 
 extension CertificateInUse {
-  /// Nil for a use that this release does not know.
+  /// Returns nil for a use that this release does not know.
   fileprivate init?(_ term: CertificateTerm) {
     let use: Use? =
       switch term.use {

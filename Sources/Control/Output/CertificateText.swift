@@ -2,14 +2,14 @@ internal import Certificates
 internal import Messages
 internal import Units
 
-/// Certificates as people and programs read them.
+/// Formats certificates as tables and as JSON.
 enum CertificateText {
-  /// Most characters of a name, and of a list of hosts or an issuer. A longer one would widen every
-  /// line.
+  /// The maximum widths of a name, and of an issuer or a list of hosts. A longer value would widen
+  /// every line.
   private static let nameWidth = 40
   private static let listWidth = 80
 
-  /// - Parameter wide: shows every text whole.
+  /// - Parameter wide: whether to show every value in full.
   static func table(_ found: [FoundCertificate], now: Instant, wide: Bool) -> Table {
     func cut(_ text: String, to width: Int) -> String {
       wide ? text : Table.cut(text, to: width)
@@ -22,7 +22,7 @@ enum CertificateText {
     for one in found {
       let certificate = one.certificate
       let fingerprint = certificate.fingerprint.description
-      // The node's or client's name is also that of its directory.
+      // A directory is named after its node or client, so the same limit applies.
       let place = one.place.split(separator: "/", omittingEmptySubsequences: false)
         .map { cut(String($0), to: nameWidth) }
       let name = certificate.node.map { "node \($0)" } ?? certificate.commonName
@@ -50,15 +50,15 @@ enum CertificateText {
     ])
   }
 
-  /// How long the certificate is still valid, in whole days.
+  /// Returns the remaining validity of the certificate, in whole days.
   static func left(_ certificate: ParsedCertificate, _ now: Instant) -> String {
-    if certificate.end <= now { return "ended" }
+    if certificate.end <= now { return "expired" }
     if certificate.start > now { return "from \(date(certificate.start))" }
     let days = (certificate.end - now).microseconds / TimeSpan.hours(24).microseconds
     return days == 1 ? "1 day" : "\(days) days"
   }
 
-  /// The day in UTC.
+  /// Returns the date in UTC.
   static func date(_ time: Instant) -> String { String(time.description.prefix(10)) }
 
   // MARK: What `cert init` and `cert renew` made
@@ -69,8 +69,8 @@ enum CertificateText {
     ])
   }
 
-  /// The paths that are for nodes. Their certificates tell, since `dc1/n1` has the directory
-  /// `dc1%2Fn1`.
+  /// Returns the paths that belong to nodes. This reads the certificates, because a directory name
+  /// may be escaped: `dc1/n1` has the directory `dc1%2Fn1`.
   static func nodes(among made: [CertificateDirectory.Made]) -> [String] {
     made.map(\.path).filter { path in
       let found = try? FoundCertificate.read(path + "/certificate.pem")
@@ -78,38 +78,44 @@ enum CertificateText {
     }
   }
 
-  /// - Parameter nodes: those of the paths that are for nodes. The others are for clients.
+  /// - Parameter nodes: the paths that belong to nodes. The others belong to clients.
   static func created(
     _ made: [CertificateDirectory.Made], in directory: String, nodes: [String]
   ) -> [String] {
-    guard !made.isEmpty else { return ["\(directory) has all of that: nothing was made"] }
+    guard !made.isEmpty else {
+      return ["\(directory) already has all these certificates, so nothing was created"]
+    }
     let authority = "\(directory)/ca"
     let clients = made.map(\.path).filter { $0 != authority && !nodes.contains($0) }
     var lines: [String] = []
     if let root = made.first(where: { $0.path == authority }) {
       lines.append(
-        "made \(authority): a private authority, valid until \(date(root.end)). "
-          + "Keep its key.pem away from the nodes")
+        """
+        created \(authority): a private certificate authority (CA), valid until \
+        \(date(root.end)). Do not copy its key.pem to the nodes
+        """)
     }
     if !nodes.isEmpty {
       lines.append(
-        "made \(nodes.joined(separator: ", ")): copy each to its node, and start that with "
-          + "--tls-directory")
+        """
+        created \(nodes.joined(separator: ", ")): copy each directory to its node, and start \
+        the node with --tls-directory
+        """)
     }
-    let rest = "need \(directory)/authority.pem only"
+    let rest = "only need \(directory)/authority.pem"
     lines.append(
       clients.isEmpty
         ? "clients \(rest)"
-        : "made \(clients.joined(separator: ", ")); clients without a certificate \(rest)")
+        : "created \(clients.joined(separator: ", ")); clients without a certificate \(rest)")
     return lines
   }
 
   static func renewed(_ made: [CertificateDirectory.Made]) -> [String] {
     guard !made.isEmpty else {
-      return ["nothing ends within 30 days; to renew a certificate anyway, name it"]
+      return ["no certificate expires within 30 days; to renew one anyway, give its name"]
     }
     var lines: [String] = []
-    // With a new certificate of the authority, everybody else has to trust that too.
+    // Clients must be given the new CA certificate, so that they trust it.
     if let root = made.first(where: { $0.path.hasSuffix("/ca") }) {
       lines.append(
         "renewed \(root.path), valid until \(date(root.end)): give clients the new authority.pem")
@@ -117,8 +123,10 @@ enum CertificateText {
     let others = made.filter { !$0.path.hasSuffix("/ca") }
     if let end = others.map(\.end).min() {
       lines.append(
-        "renewed \(others.map(\.path).joined(separator: ", ")), valid until \(date(end)): copy each "
-          + "to its place. A running node takes it within seconds")
+        """
+        renewed \(others.map(\.path).joined(separator: ", ")), valid until \(date(end)): copy \
+        each directory to its node or client. A running node loads it within seconds
+        """)
     }
     return lines
   }

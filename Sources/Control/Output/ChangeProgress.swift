@@ -16,8 +16,8 @@ struct ChangeProgress {
     self.asLearner = asLearner
   }
 
-  /// Polls the cluster's status until `isDone`, and ignores transient errors, such as a change of
-  /// leader. Throws after `limit`; the change then continues by itself.
+  /// Polls the cluster's status until `isDone`, and ignores transient errors such as a leader
+  /// change. Throws after `limit`, although the change continues in the cluster.
   mutating func wait(
     on cluster: Cluster, within limit: TimeSpan, since start: Instant,
     _ isDone: (ClusterStatus) -> Bool
@@ -33,9 +33,10 @@ struct ChangeProgress {
       guard TimeText.now() < start + limit else {
         clear()
         throw Problem(
-          "the change of \(name) is not complete after \(TimeText.duration(limit)): "
-            + (shownSteps.last ?? "nobody answers"),
-          hint: "it continues by itself; see 'clusterctl member list'", status: .tryAgain)
+          "the membership change for \(name) is not complete after \(TimeText.duration(limit)): "
+            + (shownSteps.last ?? "no node is responding"),
+          hint: "the change continues in the cluster; see 'clusterctl member list'",
+          status: .tryAgain)
       }
       try await Task.sleep(for: .milliseconds(100))
     }
@@ -59,20 +60,20 @@ struct ChangeProgress {
     hasLine = false
   }
 
-  /// A text that changes only with the step, and how far the step is.
+  /// Returns a text that changes only with the step, and the progress within that step.
   static func step(_ name: String, _ member: ClusterMember?) -> (text: String, detail: String?)? {
     guard let member else { return nil }
     let displayName = MemberText.displayName(member)
     if member.role == .announced {
-      return ("\(displayName) is expected at \(member.address): start it there, with --join", nil)
+      return ("waiting for \(displayName) at \(member.address): start it there with --join", nil)
     }
-    if !member.up { return ("\(displayName) does not answer", nil) }
-    if member.voter { return ("\(displayName) votes", nil) }
+    if !member.up { return ("\(displayName) is not responding", nil) }
+    if member.voter { return ("\(displayName) is a voter", nil) }
     if member.snapshotPercent > 0 {
-      return ("\(displayName) gets a snapshot", "\(member.snapshotPercent) %")
+      return ("\(displayName) is receiving a snapshot", "\(member.snapshotPercent) %")
     }
     return (
-      "\(displayName) is a learner and catches up", "\(NumberText.grouped(member.lag)) behind"
+      "\(displayName) is catching up as a learner", "\(NumberText.grouped(member.lag)) behind"
     )
   }
 
@@ -84,7 +85,7 @@ struct ChangeProgress {
     guard let member = status.members.last(where: { $0.name == name }) else { return }
     Printer(format: format).object(member, name: name) {
       var text = "\(MemberText.displayName(member)) is a \(asLearner ? "learner" : "voter")"
-      if let replaces { text += " in the place of \(replaces)" }
+      if let replaces { text += " and replaces \(replaces)" }
       return [
         "\(text)   \(MemberText.voters(status))   \(TimeText.duration(TimeText.now() - start))"
       ]

@@ -1,11 +1,12 @@
 internal import Messages
 
-/// The findings of all nodes. Every node judges the whole cluster, and the worst verdict counts: a broken
-/// link shows only from its ends.
+/// The findings of all nodes. Every node checks the whole cluster and the worst verdict wins,
+/// because a broken link is visible only from its ends.
 struct DoctorReport {
   private var all: [DiagnoseResponse] = []
 
-  /// Adds a node's answer, or a finding for the lack of one. Throws if the caller may not ask.
+  /// Adds a node's findings, or a finding about its failure to respond. Throws if the caller lacks
+  /// permission.
   mutating func add(_ result: Result<[DiagnoseResponse], Problem>, of node: String) throws(Problem)
   {
     switch result {
@@ -15,27 +16,30 @@ struct DoctorReport {
       add(
         DiagnoseResponse(
           node: node, check: "doctor", verdict: .warning,
-          finding: "its release cannot check its own machine", remedy: "upgrade it"))
+          finding: "the node's release is too old to check its own machine",
+          remedy: "upgrade the node"))
     case .failure(let problem):
       add(
         DiagnoseResponse(
           node: node, check: "member", verdict: .bad, finding: problem.message,
-          remedy: "start it, or restart it if it hangs, and check the network"))
+          remedy: "start the node, or restart it if it hangs, and check the network"))
     }
   }
 
-  /// For a cluster in which no node can diagnose.
+  /// Adds a quorum finding if no node was able to run the checks.
   mutating func addQuorumIfMissing(_ status: ClusterStatus) {
     guard !all.contains(where: { $0.check == "quorum" }) else { return }
     let isLed = !status.leader.isEmpty
     add(
       DiagnoseResponse(
         check: "quorum", verdict: isLed ? .good : .bad,
-        finding: isLed ? "\(status.leader) leads" : "\(status.node) knows no leader",
-        remedy: isLed ? "" : "bring back a majority of the voters"))
+        finding: isLed
+          ? "\(status.leader) is the leader" : "\(status.node) does not know of a leader",
+        remedy: isLed ? "" : "bring a majority of the voters back online"))
   }
 
-  /// Nodes before release 0.4.0 check their cluster without its jobs, which must not pass for "all good".
+  /// Adds a warning for nodes before release 0.4.0, which do not check jobs and so must not report
+  /// "all good".
   mutating func addJobsIfMissing() {
     guard all.contains(where: { $0.check == "version" }),
       !all.contains(where: { $0.check == "jobs" })
@@ -52,7 +56,7 @@ struct DoctorReport {
     all.contains { $0.node == node && $0.check == "member" && $0.verdict == .bad }
   }
 
-  /// Those about the cluster, and then those of each node.
+  /// Returns the findings about the cluster, followed by those of each node.
   func findings(of nodes: [String]) -> [DiagnoseResponse] {
     ([""] + nodes).flatMap { node in all.filter { $0.node == node } }
   }
@@ -68,7 +72,7 @@ struct DoctorReport {
     "\(finding.node.isEmpty ? "cluster" : finding.node)/\(finding.check)"
   }
 
-  /// Unless `all`, the good findings of a node share one line.
+  /// Formats the findings. Unless `all` is set, the good findings of a node share one line.
   static func lines(_ findings: [DiagnoseResponse], all: Bool) -> [String] {
     var rows: [[String]] = []
     var nodes: [String] = []

@@ -1,13 +1,13 @@
 internal import Messages
 internal import Units
 
-/// A moment as it was typed.
+/// A point in time as the user typed it.
 enum Moment: Hashable {
   case instant(Instant)
-  /// A wall clock time, stored as if it were UTC. Which moment it is depends on a zone.
+  /// A wall clock time, stored as if it were UTC. The actual instant depends on a time zone.
   case wall(Instant)
 
-  /// The moment in this machine's zone, which tables use too.
+  /// The instant in this machine's time zone, which tables also use.
   var local: Instant {
     switch self {
     case .instant(let time): time
@@ -15,14 +15,13 @@ enum Moment: Hashable {
     }
   }
 
-  /// The moment in a zone, by the cluster's zone data; empty is UTC. As in schedules, a time that a
-  /// change of clocks skips is the moment right after the gap, and of a time that occurs twice the
-  /// first counts.
+  /// Returns the instant in a time zone, using the cluster's zone data; an empty zone means UTC. As
+  /// in schedules, a time that daylight saving skips becomes the instant right after the gap, and a
+  /// time that occurs twice means its first occurrence.
   func resolved(in zone: String, on cluster: Cluster) async throws -> Instant {
     guard case .wall(let wall) = self else { return local }
     if zone.isEmpty || zone == "UTC" { return wall }
-    // The cluster's own zone data decides: this previews a schedule that is due once a year at that
-    // time.
+    // To use the cluster's zone data, preview a schedule that runs once a year at that time.
     let clock = wall.description
     let fields = clock.split { "-T:.Z".contains($0) }.compactMap { Int($0) }
     let cron = "\(fields[5]) \(fields[4]) \(fields[3]) \(fields[2]) \(fields[1]) ?"
@@ -33,8 +32,8 @@ enum Moment: Hashable {
       PreviewScheduleRequest(definition: schedule, afterTime: wall - .hours(48), count: 1))
     guard let item = preview.items.first, let due = item.dueTime, due < wall + .hours(48) else {
       throw Problem(
-        "\(clock.prefix(16)) cannot be placed in \(zone)",
-        hint: "give it with an offset: 02:30+01:00",
+        "cannot convert \(clock.prefix(16)) to a time in \(zone)",
+        hint: "add an offset, such as 02:30+01:00",
         status: .usage)
     }
     if !item.note.isEmpty { Terminal.printError("\(clock.prefix(10)), \(zone): \(item.note)") }
@@ -42,26 +41,27 @@ enum Moment: Hashable {
   }
 }
 
-/// Spans and moments as people type them.
+/// Parses the durations and times that users type.
 enum DurationText {
-  /// Reads `250ms`, `10s`, `5m`, `24h`, `7d`, and sums such as `1h30m`. Nil for anything else.
+  /// Parses `250ms`, `10s`, `5m`, `24h`, `7d`, and sums such as `1h30m`. Returns nil for anything
+  /// else.
   static func parse(_ text: String) -> TimeSpan? { TimeSpan(text: text) }
 
-  /// - Parameter flag: the flag or the field, for the error.
+  /// - Parameter flag: the flag or field to name in an error.
   static func read(_ text: String, _ flag: String) throws(Problem) -> TimeSpan {
     guard let duration = text == "0" ? .zero : parse(text.filter { $0 != " " }) else {
       throw Problem(
-        "\(flag): '\(Table.cut(text, to: 80))' is no time span",
-        hint: "write a whole number and its unit, as in 90s, 5m, 1h30m or 7d", status: .usage)
+        "\(flag): invalid duration '\(Table.cut(text, to: 80))'",
+        hint: "use a whole number and a unit, such as 90s, 5m, 1h30m or 7d", status: .usage)
     }
     return duration
   }
 
-  /// As `parse` reads it, without rounding: `1h30m`.
+  /// Formats a duration without rounding, such as `1h30m`, so that `parse` can read it back.
   static func exact(_ duration: TimeSpan) -> String { duration.exactText }
 
-  /// Reads `2027-03-27`, `2027-03-27T02:30`, `2027-03-27T02:30:00[.123456][Z|±hh:mm]`, or a span before
-  /// `now` such as `24h`. Nil for anything else.
+  /// Parses `2027-03-27`, `2027-03-27T02:30`, `2027-03-27T02:30:00[.123456][Z|±hh:mm]`, or a
+  /// duration before `now` such as `24h`. Returns nil for anything else.
   static func moment(_ text: String, now: Instant) -> Moment? {
     if let duration = parse(text) { return .instant(now - duration) }
     var rest = Substring(text)

@@ -1,9 +1,9 @@
-/// What clusterctl's exit status means: sysexits, and three of its own.
+/// The exit statuses of clusterctl: 0, 1, 2 and those of sysexits.
 enum ExitStatus: Int32, Sendable {
   case done = 0
-  /// What the command asked about has failed, such as an awaited execution.
+  /// The subject of the command has failed, such as an awaited execution.
   case failed = 1
-  /// No leader, or nobody answers.
+  /// The cluster has no leader, or no node responds.
   case noLeader = 2
   case usage = 64
   case data = 65

@@ -1,6 +1,6 @@
-/// Writes terms of a list's filter.
+/// Builds the terms of a list filter.
 enum FilterText {
-  /// The value stays one value, whatever quotes it has.
+  /// Returns a term with the value quoted and escaped.
   static func term(_ field: String, _ value: String, by comparison: String = "=") -> String {
     var quoted = ""
     for scalar in value.unicodeScalars {
@@ -10,7 +10,7 @@ enum FilterText {
     return "\(field) \(comparison) \"\(quoted)\""
   }
 
-  /// A term that holds for any of the values; empty without values.
+  /// Returns a term that matches any of the values, or an empty string if there are none.
   static func any(_ field: String, _ values: [String]) -> String {
     let terms = values.map { term(field, $0) }.joined(separator: " OR ")
     return values.count > 1 ? "(\(terms))" : terms
@@ -21,14 +21,14 @@ enum FilterText {
     terms.filter { !$0.allSatisfy(\.isWhitespace) }.joined(separator: " AND ")
   }
 
-  /// Whether the text can be a part of a field's name, which has no quotes around it.
+  /// Whether the text can be part of a field name, which is never quoted.
   static func isPlain(_ text: String) -> Bool {
     !text.utf8.contains { $0 <= 0x20 || "=!<>:\"'()\\".utf8.contains($0) }
   }
 }
 
 extension Problem {
-  /// Makes a call, and marks the place in its filter if that is refused.
+  /// Makes a call and, if the cluster rejects the filter, marks the position of the mistake.
   static func showing<Value>(filter: String?, _ call: () async throws -> Value) async throws
     -> Value
   {
@@ -39,7 +39,7 @@ extension Problem {
     }
   }
 
-  /// Shows the filter that the cluster refused, since flags have written a part of it.
+  /// Adds the rejected filter to the error, because flags may have generated part of it.
   func showing(filter: String, example: String? = #"state = FAILED AND job = "report""#) -> Problem
   {
     guard code.hasSuffix("FILTER_SYNTAX"), excerpt.isEmpty, filter.utf8.count <= 512 else {
@@ -47,7 +47,7 @@ extension Problem {
     }
     var problem = self
     problem.excerpt = [filter]
-    problem.hint = hint ?? example.map { "a filter reads like: \($0)" }
+    problem.hint = hint ?? example.map { "an example of a filter: \($0)" }
     if let index = filterPosition {
       let before = String(filter.unicodeScalars.prefix(index - 1))
       problem.excerpt.append(String(repeating: " ", count: before.count) + "^")

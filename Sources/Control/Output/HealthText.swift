@@ -1,10 +1,10 @@
 internal import Messages
 internal import Units
 
-/// The health of jobs and the cluster's other alerts, as the node has decided and worded them.
+/// Formats job health and the cluster's other alerts. The node decides their states and messages.
 enum HealthText {
   private static let maxRows = 5
-  /// The kinds besides jobs, with the words for one of them.
+  /// The kinds of alert other than unhealthy jobs, each with its state and singular noun.
   private static let kinds: [(kind: Alert.Kind, state: String, noun: String)] = [
     (.absentHost, "away", "absent host"),
     (.unreachableRecipient, "undelivered", "unreachable recipient"),
@@ -12,19 +12,19 @@ enum HealthText {
     (.expiringToken, "expiring", "expiring token"),
   ]
 
-  /// A dash if the node's release does not report the health.
+  /// Returns a dash if the node's release does not report health.
   static func state(_ health: JobHealth?) -> String {
     health.flatMap { $0.state == .unspecified ? nil : $0.state.protoName }?.lowercased() ?? "–"
   }
 
-  /// For `job get`.
+  /// Returns the health lines of `job get`.
   static func lines(_ health: JobHealth?) -> [String] {
     guard let health else { return [] }
     let reason = health.message.isEmpty ? "" : ": \(oneLine(health.message))"
     return FieldLine.all(["health": state(health) + reason, "next step": oneLine(health.nextStep)])
   }
 
-  /// For `status`: a line with the counts, and the first alerts of each kind.
+  /// Returns the alert lines of `status`: the counts, followed by the first alerts of each kind.
   static func lines(_ status: ClusterStatus) -> [String] {
     guard !status.alertCounts.isEmpty else {
       // A node that belongs to no cluster has nothing to report.
@@ -57,10 +57,10 @@ enum HealthText {
   private static func listCommand(of kind: Alert.Kind) -> String {
     switch kind {
     case .absentHost: "clusterctl host list"
-    case .unreachableRecipient: "clusterctl notice list --undelivered"
+    case .unreachableRecipient: "clusterctl notification list --undelivered"
     case .laggingConsumer: "clusterctl consumer list --filter 'lagging = true'"
     case .expiringToken: "clusterctl access tokens"
-    default: "clusterctl job list"
+    default: "clusterctl job list --health unhealthy"
     }
   }
 
@@ -68,7 +68,7 @@ enum HealthText {
     "  " + state + String(repeating: " ", count: max(1, 13 - state.count)) + oneLine(text)
   }
 
-  /// A message may quote a job's error or a mail server's reply.
+  /// Flattens and escapes a message, which may quote a job's error or a mail server's reply.
   private static func oneLine(_ text: String) -> String {
     LogText.printable(text.split(whereSeparator: \.isNewline).joined(separator: " "))
   }

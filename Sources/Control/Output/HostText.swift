@@ -2,7 +2,7 @@ internal import Messages
 internal import Units
 
 enum HostText {
-  /// `online`, or `AWAY since 03:36:10 (its worker stopped answering)`.
+  /// Returns `online`, or a text such as `AWAY since 03:36:10 (its worker stopped answering)`.
   static func state(of host: Host, now: Instant) -> String {
     guard let since = host.awayTime else { return "online" }
     return "AWAY since \(TimeText.moment(since, now: now)) (\(reason(of: host)))"

@@ -4,7 +4,8 @@ internal import Units
 /// Prints JSON on one line. Payloads are kept as they were sent, and may have line breaks between
 /// their tokens.
 enum JSONLine {
-  /// Removes white space outside strings if the text has line breaks. Strings in JSON have none.
+  /// Removes white space outside strings if the text has line breaks. JSON strings cannot contain
+  /// any.
   static func text(_ json: some StringProtocol) -> String {
     guard json.utf8.contains(where: { $0 == 10 || $0 == 13 }) else { return String(json) }
     var line: Bytes = []
@@ -25,8 +26,8 @@ enum JSONLine {
     return String(decoding: line, as: UTF8.self)
   }
 
-  /// A payload, a result or a config for people. If it is no JSON, its lines are joined with
-  /// spaces.
+  /// Formats a payload, result or configuration on one line. If it is not JSON, its lines are
+  /// joined with spaces.
   static func payload(_ bytes: Bytes) -> String {
     let whole = String(decoding: bytes, as: UTF8.self)
     guard (try? JSON.validate(bytes)) != nil else {

@@ -5,7 +5,7 @@ internal import Units
 enum JobSuggestion {
   private static let (maxJobs, maxNames) = (10_000, 3)
 
-  /// The error with a hint, if it is about an unknown job and there are similar names.
+  /// Adds a hint to the error if it is about an unknown job and similar names exist.
   static func added(to error: any Error, on cluster: Cluster) async -> any Error {
     guard var problem = error as? Problem, problem.hint == nil, let name = problem.unknownJob
     else { return error }
@@ -20,7 +20,7 @@ enum JobSuggestion {
     return problem
   }
 
-  /// Names that contain the word, or else the nearest name, with or without its ending.
+  /// Returns the names that contain the word, or else the nearest name, with or without its suffix.
   static func names(like word: String, in known: [String]) -> [String] {
     guard !known.contains(word) else { return [] }
     let word = word.lowercased()

@@ -1,14 +1,13 @@
-/// Records from the pages of a list, up to a limit.
+/// The records from the pages of a list, up to a limit.
 struct Listing<Item> {
   private(set) var items: [Item] = []
   private(set) var isWhole = false
 
-  /// The limit of commands that have no flag for it.
+  /// The default limit.
   static var maximum: Int { 100_000 }
 
-  /// - Parameter filter: what `page` asks for, to be shown if it is refused.
-  /// - Parameter page: reads at most `size` records that follow a token, and returns the next
-  ///   token.
+  /// - Parameter filter: the filter that `page` uses, which is shown if the cluster rejects it.
+  /// - Parameter page: reads about `size` records after a token, and returns the next token.
   init(
     limit: Int = Listing.maximum, filter: String? = nil,
     page: (_ size: UInt32, _ token: String) async throws -> (items: [Item], next: String)
@@ -20,20 +19,20 @@ struct Listing<Item> {
       items += found
       token = next
     } while !token.isEmpty && items.count < limit
-    isWhole = token.isEmpty
+    isWhole = token.isEmpty && items.count <= limit
+    items.removeLast(max(0, items.count - limit))
   }
 
-  /// The message that there are more records; nil if there are none. A script must not take a part
-  /// for the whole list.
-  /// - Parameter flag: the flag that raises the limit; nil if there is none.
+  /// Returns a message if the list is incomplete, so that nobody mistakes a part for the whole.
+  /// - Parameter flag: the flag that raises the limit, or nil if there is none.
   func truncationNotice(_ flag: String?) -> String? {
-    isWhole ? nil : Listing.notice(items.count, "newest", flag)
+    isWhole ? nil : Listing.notice(items.count, "first", flag)
   }
 
   /// - Parameter end: which end of the list is shown.
   static func notice(_ count: Int, _ end: String, _ flag: String?) -> String {
-    let hint = flag.map { "; \($0) \(max(count, 1) * 20) lists up to that" } ?? ""
-    return "the \(end) \(count) of more\(hint)"
+    let hint = flag.map { "; use \($0) \(max(count, 1) * 20) to list more" } ?? ""
+    return "showing only the \(end) \(count) \(count == 1 ? "entry" : "entries")\(hint)"
   }
 
   func reportTruncation(_ flag: String? = nil) {

@@ -1,18 +1,18 @@
 internal import Messages
 
-/// Lines of logs as people read them.
+/// Formats log lines for a terminal.
 enum LogText {
   static func line(_ line: LogLine) -> String {
     let time = line.time.map(TimeText.precise) ?? ""
     let mark = line.stream == .stderr ? "! " : line.stream == .system ? "* " : "  "
-    // The runtime's own messages already say so.
+    // System messages already mention dropped bytes.
     let dropped =
       line.droppedBytes > 0 && line.stream != .system
       ? "  [\(line.droppedBytes) bytes dropped]" : ""
     return "  \(time)\(mark)\(printable(newest(of: line.text)))\(dropped)"
   }
 
-  /// What a terminal shows in the end of a line that was redrawn.
+  /// Returns the final state of a line that was redrawn with carriage returns.
   static func newest(of text: String) -> String {
     var scalars = drawnLast(text).unicodeScalars
     while scalars.last == "\r" { scalars.removeLast() }
@@ -28,11 +28,11 @@ enum LogText {
     return String(scalars[scalars.index(after: last)...])
   }
 
-  /// Escapes control characters except the tab, so that the output of a handler cannot steer the
-  /// reader's terminal.
+  /// Escapes control characters except the tab, so that a job's output cannot control the reader's
+  /// terminal.
   static func printable(_ text: String) -> String { printable(text, isControl) }
 
-  /// The same for a text of several lines.
+  /// Like `printable`, but keeps line breaks.
   static func printableLines(_ text: String) -> String {
     printable(text) { $0 != "\n" && isControl($0) }
   }

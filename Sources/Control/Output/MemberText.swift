@@ -1,9 +1,9 @@
 internal import Messages
 internal import Units
 
-/// Members as people read them.
+/// Formats cluster members.
 enum MemberText {
-  /// The condition of each member, for `status`.
+  /// Returns the table of `status`, with the condition of each member.
   static func status(_ members: [ClusterMember]) -> Table {
     var table = Table([
       .init("NODE"), .init("ROLE"), .init("ADDRESS"), .init("APPLIED", .right),
@@ -30,7 +30,7 @@ enum MemberText {
     return table
   }
 
-  /// The identity of each member, for `member list`.
+  /// Returns the table of `member list`, with the identity of each member.
   static func list(_ members: [ClusterMember], now: Instant?) -> Table {
     var table = Table([
       .init("NODE"), .init("ID"), .init("ROLE"), .init("ADDRESS"), .init("MATCH", .right),
@@ -52,12 +52,12 @@ enum MemberText {
 
   static func id(_ id: UInt64) -> String { NodeID(id).description }
 
-  /// `n4 (#4)`
+  /// Returns the name and id, such as `n4 (#4)`.
   static func displayName(_ member: ClusterMember) -> String {
     member.id == 0 ? member.name : "\(member.name) (\(id(member.id)))"
   }
 
-  /// Free space on the member's disk, with a mark if it is low.
+  /// Returns the free space on the member's disk, with a mark if it is low.
   private static func room(_ member: ClusterMember) -> String {
     let free = member.freeBytes == 0 ? "–" : ByteCount(member.freeBytes).description
     return switch member.disk {
@@ -92,10 +92,10 @@ enum MemberText {
     if !member.voter && member.replaces != 0 { role = "\(role) for \(id(member.replaces))" }
     if !member.up { return member.voter ? "down" : "\(role), down" }
     if member.snapshotPercent > 0 { role += ", snapshot \(member.snapshotPercent) %" }
-    return member.draining ? "\(role), drains" : role
+    return member.draining ? "\(role), draining" : role
   }
 
-  /// `voters n1 n2 n4`
+  /// Returns a text such as `voters n1 n2 n4`.
   static func voters(_ status: ClusterStatus) -> String {
     "voters " + status.members.filter(\.voter).map(\.name).joined(separator: " ")
   }

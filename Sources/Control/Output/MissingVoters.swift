@@ -1,6 +1,6 @@
 internal import Messages
 
-/// Why a cluster has fewer voters than a command has waited for.
+/// Explains why a cluster has fewer voters than a command waited for.
 enum MissingVoters {
   static func problem(_ status: ClusterStatus, wanted: UInt32, after duration: String) -> Problem {
     let down = status.members.filter { $0.voter && !$0.up }.map(\.name)
@@ -12,14 +12,14 @@ enum MissingVoters {
       let others = status.members.filter { !$0.voter }.map(\.name)
       reasons.append(
         others.isEmpty
-          ? "the cluster has \(status.voters)"
+          ? "the cluster has only \(NumberText.count(UInt64(status.voters), "voter"))"
           : "\(others.joined(separator: ", ")) \(others.count == 1 ? "does" : "do") not vote yet")
     }
-    if status.leader.isEmpty { reasons.append("none leads") }
+    if status.leader.isEmpty { reasons.append("there is no leader") }
     let count = "\(status.votersUp) of \(wanted) voters are up after \(duration)"
     return Problem(
       reasons.isEmpty ? count : "\(count): \(reasons.joined(separator: "; "))",
-      // What the other nodes report of them.
+      // Include what the other nodes report about the voters that are down.
       excerpt: status.codedWarnings.filter {
         [.memberSilent, .memberUnreachable].contains($0.code)
           && $0.subjects.contains(where: down.contains)

@@ -1,19 +1,19 @@
 internal import Messages
 internal import Units
 
-/// What a change of a module does to its jobs, schedules and listeners, in sentences.
+/// Describes how a change to a module affects its jobs, schedules and listeners.
 struct ModuleChanges {
   enum Tense {
-    /// Before it is done.
+    /// The change is about to be made.
     case will
-    /// By a dry run.
+    /// The change is a dry run.
     case would
     case done
   }
 
   let tense: Tense
 
-  /// One or two lines for each change. What stays the same is only counted.
+  /// Returns one or two lines for each change. Unchanged items are only counted.
   func lines(_ changes: [ApplyModuleResponse.Change]) -> [String] {
     var lines: [String] = []
     var unchanged = 0
@@ -39,7 +39,11 @@ struct ModuleChanges {
     switch change.change {
     case "unchanged": break
     case "absent":
-      lines.append("\(name) stays deleted: the manifest says the same as when it was deleted")
+      lines.append(
+        """
+        \(name) stays deleted, because its definition in the manifest has not changed since it \
+        was deleted
+        """)
     case "updated": lines.append("\(name) \(verb("updated"))\(fields(change.changedFields))")
     case "created":
       let schedule = change.changedFields.contains("schedule") ? ", with its schedule" : ""
@@ -52,14 +56,17 @@ struct ModuleChanges {
       lines.append("\(name) stays paused\(who(pause))")
     } else if let pause = change.disabled {
       lines.append(
-        "\(name) stays disabled\(who(pause)); to enable it: clusterctl job enable \(change.name)")
+        """
+        \(name) stays disabled\(who(pause)); to enable it, use 'clusterctl job enable \
+        \(change.name)'
+        """)
     } else if change.kind == "schedule", change.keptFields.contains("enabled") {
       lines.append("\(name) stays disabled")
     }
     let kept = change.keptFields.filter { $0 != "enabled" || change.disabled == nil }
       .filter { $0 != "enabled" || change.kind == "job" }
     if !kept.isEmpty {
-      lines.append("\(name) keeps what was set by hand: \(kept.joined(separator: ", "))")
+      lines.append("\(name) keeps its manually changed settings: \(kept.joined(separator: ", "))")
     }
     return lines
   }
@@ -77,19 +84,25 @@ struct ModuleChanges {
     return plain.isEmpty ? "" : ": \(plain.joined(separator: ", "))"
   }
 
-  /// Live executions of a job that goes out of service.
+  /// Describes the unfinished executions of a job that is being deleted or disabled.
   private func liveExecutions(_ change: ApplyModuleResponse.Change) -> String {
     let (waiting, running) = (change.waiting, change.running)
     guard waiting + running > 0 else { return "" }
     var parts: [String] = []
     if waiting > 0 {
-      parts.append("\(waiting) of its executions \(waiting == 1 ? "waits" : "wait")")
+      parts.append("\(NumberText.count(UInt64(waiting), "execution")) waiting")
     }
-    if running > 0 { parts.append("\(running) \(running == 1 ? "runs" : "run")") }
+    if running > 0 { parts.append("\(NumberText.count(UInt64(running), "execution")) running") }
     let counts = parts.joined(separator: ", ")
     return change.change == "deleted"
-      ? "; \(counts), and they go on; to stop them: clusterctl job delete \(change.name) --live cancel"
-      : "; \(counts): what runs ends by itself, what waits starts when the module is enabled"
+      ? """
+      ; \(counts), which will continue; to stop them, use 'clusterctl job delete \
+      \(change.name) --live cancel'
+      """
+      : """
+      ; \(counts): running executions will finish, and waiting ones will start when the \
+      module is enabled
+      """
   }
 
   private func who(_ pause: Pause) -> String {

@@ -1,23 +1,23 @@
 internal import Messages
 internal import Units
 
-/// Reads the ends of a range of time: what `DurationText.moment` reads, and `now`, `yesterday`, `today`,
-/// `tomorrow` and a time of day such as `06:00`.
+/// Parses the start or end of a time range: everything that `DurationText.moment` accepts, as well
+/// as `now`, `yesterday`, `today`, `tomorrow` and a time of day such as `06:00`.
 struct MomentText {
-  /// Where spans and times of day lie, seen from now.
+  /// Whether durations and times of day refer to the past or the future.
   enum Direction { case past, future }
 
   let direction: Direction
   let now: Instant
-  /// What the wall clock shows now, stored as if it were UTC.
+  /// The current wall clock time, stored as if it were UTC.
   let wall: Instant
 
-  /// For this machine's zone.
+  /// Returns a parser for this machine's time zone.
   static func local(_ direction: Direction, now: Instant = TimeText.now()) -> MomentText {
     MomentText(direction: direction, now: now, wall: TimeText.wall(now))
   }
 
-  /// For a schedule's zone, by the cluster's zone data.
+  /// Returns a parser for a schedule's time zone, which uses the cluster's zone data.
   static func inZone(
     _ zone: String, _ direction: Direction, on cluster: Cluster
   ) async throws -> MomentText {
@@ -31,20 +31,23 @@ struct MomentText {
       direction: direction, now: now, wall: now + (preview.items.first?.utcOffset ?? .zero))
   }
 
-  /// - Parameter isEnd: whether it ends a look ahead, where `tomorrow` includes that day. Otherwise
-  ///   the name of a day is the midnight at which it begins.
+  /// - Parameter isEnd: whether the text ends a forecast, in which case `tomorrow` includes that
+  ///   day. Otherwise the name of a day means the midnight at which it begins.
   func read(_ text: String, _ flag: String, isEnd: Bool = false) throws(Problem) -> Moment {
     guard let moment = moment(text, isEnd: isEnd), MomentText.years.contains(moment.local) else {
-      let duration = direction == .past ? "24h (before now), yesterday" : "12h (from now), tomorrow"
+      let duration = direction == .past ? "24h (ago), yesterday" : "12h (from now), tomorrow"
       throw Problem(
-        "\(flag): '\(text)' is no span or moment",
-        hint: "as in \(duration), 06:00, 2027-03-27, 2027-03-27T02:30 or 2027-03-27T02:30+01:00",
+        "\(flag): invalid time '\(text)'",
+        hint: """
+          use a duration or a time, such as \(duration), 06:00, 2027-03-27, 2027-03-27T02:30 or \
+          2027-03-27T02:30+01:00
+          """,
         status: .usage)
     }
     return moment
   }
 
-  /// What a timestamp of the API can hold: the years 1 to 9999.
+  /// The range of the API's timestamps: the years 1 to 9999.
   private static let years = Instant(seconds: -62_135_596_800)..<Instant(seconds: 253_402_300_800)
   private static let day = TimeSpan.hours(24)
 
@@ -66,7 +69,7 @@ struct MomentText {
     }
   }
 
-  /// The last or the next time that is a whole number of days from `time`.
+  /// Returns the previous or next instant that is a whole number of days from `time`.
   private func nearest(_ time: Instant, to reference: Instant) -> Instant {
     let days = (reference - time).microseconds.flooredQuotient(
       dividingBy: MomentText.day.microseconds)
@@ -75,13 +78,13 @@ struct MomentText {
 }
 
 extension Problem {
-  /// Refuses a range that holds no moment.
+  /// Rejects an empty range.
   static func check(
     from start: Instant, _ startFlag: String, until end: Instant
   ) throws(Problem) {
     guard start >= end else { return }
     throw Problem(
       "\(startFlag) (\(TimeText.utc(start))) is not before --until (\(TimeText.utc(end)))",
-      hint: "a range includes its start, and not its end", status: .usage)
+      hint: "a range includes its start but not its end", status: .usage)
   }
 }

@@ -1,13 +1,13 @@
 internal import Messages
 internal import Units
 
-/// Operations as people read them.
+/// Formats bulk operations and their progress.
 enum OperationText {
-  /// `412 executions`, `at minimum 20,000 due times`.
+  /// Returns a count such as `412 executions` or `at least 20,000 scheduled runs`.
   static func count(_ operation: Operation) -> String {
     let noun =
       switch operation.kind {
-      case .backfill: "due time"
+      case .backfill: "scheduled run"
       case .discard: "dead letter"
       // Only the requeue of a consumer's events has a subject.
       case .requeue where !operation.subject.isEmpty: "dead letter"
@@ -26,7 +26,7 @@ enum OperationText {
       + (operation.skipped > 0 ? ", \(NumberText.grouped(operation.skipped)) skipped" : "")
   }
 
-  /// The line that is redrawn while it runs.
+  /// Returns the progress line that is redrawn while the operation runs.
   static func progress(_ operation: Operation) -> String {
     if operation.counting { return "counting: \(NumberText.grouped(operation.total)) so far" }
     let handled = handled(operation)
@@ -35,7 +35,8 @@ enum OperationText {
       + (operation.estimate.map { ", about \(TimeText.duration($0)) left" } ?? "")
   }
 
-  /// `operation … SUCCEEDED in 0.31 s: 410 of 412 executions requeued, 2 skipped`, and its errors.
+  /// Returns a line such as `operation … SUCCEEDED in 0.31 s: 410 of 412 executions requeued, 2
+  /// skipped`, followed by the errors.
   static func summary(_ operation: Operation) -> [String] {
     let verb =
       switch operation.kind {
@@ -43,7 +44,7 @@ enum OperationText {
       case .discard: "discarded"
       case .cancel, .purge: "cancelled"
       case .reprioritize: "set to priority \(operation.priority)"
-      case .backfill: "made up"
+      case .backfill: "backfilled"
       case .replay: "replayed"
       default: "done"
       }
@@ -67,7 +68,7 @@ enum OperationText {
     return "\(place)\(error.message)  (\(error.reason))"
   }
 
-  /// The summary, and what it was asked to do.
+  /// Returns the summary, followed by the details of the request.
   static func lines(_ operation: Operation, now: Instant) -> [String] {
     var lines = summary(operation)
     func add(_ key: String, _ value: String?) {
@@ -81,7 +82,7 @@ enum OperationText {
       add("range", "\(TimeText.utc(start)) until \(end)")
     }
     let creator = operation.creator.isEmpty ? "" : " by \(operation.creator)"
-    add("began", operation.createTime.map { TimeText.moment($0, now: now) + creator })
+    add("started", operation.createTime.map { TimeText.moment($0, now: now) + creator })
     add("ended", operation.endTime.map { TimeText.moment($0, now: now) })
     if operation.state == .running { add("progress", progress(operation)) }
     add("error", operation.error.map(text))
@@ -93,7 +94,7 @@ enum OperationText {
     var table = Table(
       [
         .init("ID"), .init("KIND"), .init("STATE"), .init("DONE", .right), .init("TOTAL", .right),
-        .init("FAILED", .right), .init("SKIPPED", .right), .init("BEGAN"),
+        .init("FAILED", .right), .init("SKIPPED", .right), .init("STARTED"),
       ] + (wide ? [.init("BY")] : []) + [.init("WHAT")], width: wide ? nil : Terminal.width)
     for operation in operations {
       let cells = [
@@ -108,16 +109,18 @@ enum OperationText {
     return table
   }
 
-  /// Why an operation that has ended gives exit status 1; nil if it has done all it could.
+  /// Returns the reason why a finished operation gives exit status 1, or nil if it succeeded for
+  /// every item.
   static func problem(_ ended: Operation) -> Problem? {
     switch ended.state {
     case .succeeded where ended.failed == 0: nil
     case .succeeded:
       Problem(
         "\(NumberText.grouped(ended.failed)) of \(count(ended)) failed",
-        hint: "clusterctl operation get \(ended.id)", status: .failed)
+        hint: "see 'clusterctl operation get \(ended.id)'", status: .failed)
     case .cancelled:
-      Problem("operation \(ended.id) was cancelled; what is done stays done", status: .failed)
+      Problem(
+        "operation \(ended.id) was cancelled; the changes that it had made remain", status: .failed)
     default:
       Problem(
         "operation \(ended.id) failed" + (ended.error.map { ": \($0.message)" } ?? ""),

@@ -1,10 +1,10 @@
 internal import Messages
 
-/// Writes results in the format that was asked for.
+/// Prints results in the requested format.
 struct Printer {
   let format: OutputFormat
 
-  /// A list: a table for people, one object a line as JSON.
+  /// Prints a list as a table, or as JSON with one object on each line.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func list<Item: WireMessage>(
     _ items: [Item], names: (Item) -> String, footer: [String] = [],
@@ -29,7 +29,7 @@ struct Printer {
     if !lines.isEmpty { Terminal.print(lines.joined(separator: "\n")) }
   }
 
-  /// One object.
+  /// Prints a single object.
   func object<Item: WireMessage>(_ item: Item, name: String, text: () -> [String]) {
     switch format {
     case .table, .wide: show(text())
@@ -39,7 +39,7 @@ struct Printer {
     }
   }
 
-  /// A result that is no message of the API.
+  /// Prints a result that is not an API message.
   func tree(_ tree: JSON, name: String, text: () -> [String]) {
     switch format {
     case .table, .wide: show(text())
@@ -49,7 +49,7 @@ struct Printer {
     }
   }
 
-  /// A list of results that are no messages of the API: one object a line as JSON.
+  /// Prints a list of results that are not API messages. JSON output has one object on each line.
   func trees(
     _ items: [(tree: JSON, name: String)], text: (_ wide: Bool) -> [String]
   ) {
@@ -67,7 +67,8 @@ struct Printer {
   }
 }
 
-/// A JSON tree as YAML's block style; strings that YAML might take for something else are quoted.
+/// Formats a JSON tree in YAML's block style. Strings that YAML might read as another type are
+/// quoted.
 enum YAMLText {
   static func lines(_ value: JSON) -> [String] {
     switch value {

@@ -1,13 +1,14 @@
-/// An error of clusterctl: one sentence, the place, a hint and the code.
+/// An error of clusterctl, with a message, an optional excerpt, a hint and a code.
 struct Problem: Error, Hashable {
   var message: String
-  /// Lines that show the place, such as an expression and a caret under it.
+  /// Lines that show where the mistake is, such as an expression with a caret under it.
   var excerpt: [String] = []
   var hint: String?
-  /// `INVALID_ARGUMENT, CRON_OUT_OF_RANGE`; empty if the error is not the server's.
+  /// The server's error code, such as `INVALID_ARGUMENT, CRON_OUT_OF_RANGE`. Empty for a local
+  /// error.
   var code = ""
   var status = ExitStatus.software
-  /// The path of the request's field that was refused; empty if the error names none.
+  /// The path of the rejected request field, or empty if the error names none.
   var field = ""
   /// For a rejected filter: the position of the mistake, in Unicode scalars from 1.
   var filterPosition: Int?
@@ -16,7 +17,7 @@ struct Problem: Error, Hashable {
   /// Whether a retry may succeed, at another node or a moment later.
   var isTransient = false
 
-  /// Whether the call may have had its effect, and only the answer is missing.
+  /// Whether the call may have taken effect even though no response arrived.
   var isUnanswered: Bool { isTransient || code.hasPrefix("DEADLINE_EXCEEDED") }
 
   init(
@@ -37,13 +38,13 @@ struct Problem: Error, Hashable {
     return problem
   }
 
-  /// Refuses a limit below 1: as a page's size, 0 would mean that the server chooses.
+  /// Rejects a limit below 1, because a page size of 0 would let the server choose.
   static func check(rows limit: Int) throws {
     guard limit < 1 else { return }
-    throw Problem("-n \(limit) lists nothing", hint: "from 1 up", status: .usage)
+    throw Problem("invalid limit \(limit)", hint: "-n must be at least 1", status: .usage)
   }
 
-  /// For standard error, without a line end after the last line.
+  /// The text for standard error, without a trailing line break.
   var text: String {
     var lines = ["error: \(message)"]
     for line in excerpt { lines.append("  \(line)") }

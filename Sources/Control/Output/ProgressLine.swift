@@ -1,7 +1,7 @@
 internal import Units
 
 /// Shows progress in one line on standard error, which is updated in place and removed at the end.
-/// Shows nothing if standard error is no terminal.
+/// Shows nothing if standard error is not a terminal.
 struct ProgressLine {
   private let label: String
   private let isShown = Terminal.isErrorTerminal
@@ -9,12 +9,12 @@ struct ProgressLine {
   private var shown = Instant.epoch
   private var hasLine = false
 
-  /// Between two updates.
+  /// The minimum time between two updates.
   static let pause = TimeSpan.milliseconds(100)
 
   init(_ label: String) { self.label = label }
 
-  /// Shows bytes.
+  /// Shows the progress of a transfer in bytes.
   mutating func show(_ done: UInt64, of all: UInt64) {
     guard isDue() else { return }
     Terminal.replaceErrorLine(ProgressLine.text(label, done, all, shown - start))
@@ -22,7 +22,7 @@ struct ProgressLine {
 
   mutating func show(_ text: String) {
     guard isDue() else { return }
-    // A line that wraps cannot be written over.
+    // A line that wraps cannot be overwritten.
     Terminal.replaceErrorLine(Table.cut("\(label)  \(text)", to: (Terminal.width ?? 80) - 1))
   }
 
@@ -40,7 +40,7 @@ struct ProgressLine {
     "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar(done, all))  \(rate(done, duration))"
   }
 
-  /// `██████████░░░░░░░░░░  50 %`
+  /// Returns a bar such as `██████████░░░░░░░░░░  50 %`.
   static func bar(_ done: UInt64, _ all: UInt64) -> String {
     let part = all == 0 ? 1 : min(1, Double(done) / Double(all))
     let filled = Int(part * 20)
@@ -48,7 +48,7 @@ struct ProgressLine {
       + "  \(Int(part * 100)) %"
   }
 
-  /// `36 MiB/s`
+  /// Returns a rate such as `36 MiB/s`.
   static func rate(_ bytes: UInt64, _ duration: TimeSpan) -> String {
     let microseconds = max(1, duration.microseconds)
     return "\(ByteCount(UInt64(Double(bytes) * 1_000_000 / Double(microseconds))))/s"

@@ -1,14 +1,15 @@
 internal import Messages
 
-/// Joins the pieces of a line that a tool redraws again and again, such as a progress bar, and
-/// keeps only its newest state. A log has one such piece a second, each directly after the last.
+/// Joins the chunks of a line that a tool redraws repeatedly, such as a progress bar, and keeps
+/// only its latest state. A log has one such chunk each second, each directly after the previous
+/// one.
 struct RedrawnLineJoiner {
-  /// A line that may be redrawn.
+  /// The line that may still be redrawn.
   private(set) var open: LogLine?
-  /// The offset directly after `open`. A piece that begins there continues the line.
+  /// The offset directly after `open`. A chunk that starts there continues the line.
   private var end: UInt64 = 0
 
-  /// - Returns: the lines that are complete with this one.
+  /// - Returns: the lines that this chunk completes.
   mutating func add(_ line: LogLine) -> [LogLine] {
     let end = line.offset + UInt64(line.text.utf8.count)
     var whole: [LogLine] = []
@@ -28,18 +29,18 @@ struct RedrawnLineJoiner {
     return whole
   }
 
-  /// The line that is still open at the end.
+  /// Returns the line that is still open at the end of the log.
   mutating func finish() -> [LogLine] {
     defer { open = nil }
     return open.map { [$0] } ?? []
   }
 }
 
-/// Shows log lines as they come. On a terminal a line that is redrawn is updated in place.
+/// Prints log lines as they arrive. On a terminal, a redrawn line is updated in place.
 final class LogPrinter {
   let isText: Bool
   private var joiner = RedrawnLineJoiner()
-  /// The last line on the terminal is not finished.
+  /// Whether the last line on the terminal is unfinished.
   private var isDrawn = false
 
   /// If `text` is false, each line is printed as a JSON object, as it was stored.

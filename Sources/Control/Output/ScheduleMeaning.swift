@@ -1,23 +1,23 @@
 internal import Messages
 internal import Units
 
-/// Says how the cluster understands a schedule when it is created. An expression that was copied
-/// from elsewhere may mean something else here.
+/// Explains how the cluster interprets a new schedule, because an expression that was copied from
+/// elsewhere may mean something different here.
 enum ScheduleMeaning {
-  /// `at 02:30 every day, Europe/Berlin; next Mon 2026-12-21 02:30 CET`. Nil if the cluster does
-  /// not answer: the command has already succeeded by then.
+  /// Returns a text such as `at 02:30 every day, Europe/Berlin; next Mon 2026-12-21 02:30 CET`.
+  /// Returns nil if the cluster does not respond, since the command itself has already succeeded.
   static func text(_ schedule: Schedule, on cluster: Cluster) async -> String? {
     let preview: PreviewScheduleResponse? = try? await cluster.read(
       Methods.ScheduleService.previewSchedule,
       PreviewScheduleRequest(definition: schedule, count: 1))
     guard let preview else { return nil }
     Terminal.warn(preview.warnings)
-    guard let item = preview.items.first else { return "\(preview.words); never again" }
+    guard let item = preview.items.first else { return "\(preview.words); no future runs" }
     let next = item.local.isEmpty ? item.dueTime.map(\.description) ?? "" : item.local
     return "\(preview.words); next \(next)"
   }
 
-  /// At most so many schedules are explained.
+  /// The maximum number of schedules to explain.
   private static let maximum = 50
 
   /// Explains the schedules of the jobs that a manifest has created or changed.
@@ -54,6 +54,6 @@ enum ScheduleMeaning {
 }
 
 extension ApplyModuleResponse.Change {
-  /// Whether no schedule fires for it: it stays disabled or paused, or an operator has deleted it.
+  /// Whether the item's schedules do not run, because it stays disabled, paused or deleted.
   fileprivate var isInactive: Bool { disabled != nil || change == "absent" }
 }

@@ -1,12 +1,13 @@
 internal import GRPC
 internal import Units
 
-/// Sizes as people write them.
+/// Parses and formats sizes in bytes.
 enum SizeText {
-  /// `500`, `500KiB`, `20 MiB`, `1G`; nil for anything else, and for what is too large.
+  /// Parses `500`, `500KiB`, `20 MiB` or `1G`. Returns nil for anything else, or if the size is too
+  /// large.
   static func parse(_ text: String) -> UInt64? { ByteCount(text: text)?.rawValue }
 
-  /// In the largest unit that divides it: `1536KiB`.
+  /// Formats a size in the largest unit that divides it, such as `1536KiB`.
   static func exact(_ bytes: UInt64) -> String {
     let power = bytes == 0 ? 0 : min(4, bytes.trailingZeroBitCount / 10)
     return "\(bytes >> (10 * power))\(["B", "KiB", "MiB", "GiB", "TiB"][power])"

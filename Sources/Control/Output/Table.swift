@@ -1,4 +1,4 @@
-/// Rows of text in columns as wide as their widest cell; two spaces between columns.
+/// Rows of text in columns that are as wide as their widest cell, separated by two spaces.
 struct Table {
   enum Alignment { case left, right }
 
@@ -14,7 +14,7 @@ struct Table {
 
   var columns: [Column]
   var rows: [[String]] = []
-  /// Cells are cut so that a line fits; nil for no limit.
+  /// The maximum width of a line, to which cells are truncated, or nil for no limit.
   var width: Int?
 
   init(_ columns: [Column], width: Int? = nil) {
@@ -27,7 +27,7 @@ struct Table {
     rows.append(cells.map(LogText.printable))
   }
 
-  /// The lines, the titles first; trailing spaces are left out.
+  /// The lines of the table, starting with the titles and without trailing spaces.
   var lines: [String] {
     var widths = columns.map(\.title.count)
     for row in rows {

@@ -7,11 +7,11 @@ enum Terminal {
   static var isOutputTerminal: Bool { isatty(1) == 1 }
   static var isErrorTerminal: Bool { isatty(2) == 1 }
 
-  /// Columns of the terminal behind standard output; nil where there is none.
+  /// The width of the terminal, or nil if standard output is not a terminal.
   static var width: Int? {
     guard isOutputTerminal else { return nil }
     var size = winsize()
-    // Fails only where the descriptor is no terminal (ioctl_tty(2)).
+    // Fails only if the descriptor is not a terminal (ioctl_tty(2)).
     guard unsafe ioctl(1, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 20 else { return nil }
     return Int(size.ws_col)
   }
@@ -21,29 +21,29 @@ enum Terminal {
     return unsafe String(cString: value)
   }
 
-  /// Writes a line. Control characters are escaped, so that text from elsewhere cannot steer the
+  /// Prints a line. Control characters are escaped, so that text from elsewhere cannot control the
   /// terminal.
   static func print(_ line: String) { write(LogText.printableLines(line) + "\n", to: 1) }
-  /// Writes over the line that is being shown on standard output.
+  /// Overwrites the current line on standard output.
   static func replaceOutputLine(_ line: String) { write("\r\u{1B}[K" + line, to: 1) }
-  /// Writes over the line that is being shown on standard error.
+  /// Overwrites the current line on standard error.
   static func replaceErrorLine(_ line: String) { write("\r\u{1B}[K" + line, to: 2) }
   static func printError(_ line: String) { write(LogText.printableLines(line) + "\n", to: 2) }
 
   private static let warned = Mutex<Set<String>>([])
 
-  /// Writes each warning once, although a dry run, a check and the write itself may all bring it.
+  /// Prints each warning once, even if a dry run, a check and the write itself all return it.
   static func warn(_ warnings: [String]) {
     for warning in warnings where warned.withLock({ $0.insert(warning).inserted }) {
       printError("warning: \(warning)")
     }
   }
 
-  /// Writes data to standard output as it is, and fails if not all of it is taken.
+  /// Writes data to standard output unchanged, and throws unless all of it is written.
   static func printData(_ bytes: [UInt8]) throws(Problem) {
     guard let error = write(bytes, to: 1) else { return }
     throw Problem(
-      "standard output cannot be written: \(unsafe String(cString: strerror(error)))",
+      "cannot write to standard output: \(unsafe String(cString: strerror(error)))",
       status: .disk)
   }
 
@@ -83,7 +83,7 @@ enum Terminal {
     if !isCaptured { _ = write(Array(text.utf8), to: descriptor) }
   }
 
-  /// Returns the number of the error, if there is one.
+  /// Returns the error number if the write fails.
   private static func write(_ data: [UInt8], to descriptor: Int32) -> Int32? {
     var rest = data[...]
     while !rest.isEmpty {

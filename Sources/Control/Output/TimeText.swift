@@ -2,9 +2,9 @@ internal import Glibc
 internal import SystemClock
 internal import Units
 
-/// Times and spans as people read them.
+/// Formats times and durations.
 enum TimeText {
-  /// `0.31 s`, `12 s`, `4m`, `3h 5m`, `2d 4h`.
+  /// Formats a duration as `0.31 s`, `12 s`, `4m`, `3h 5m` or `2d 4h`.
   static func duration(_ duration: TimeSpan) -> String {
     let microseconds = max(0, duration.microseconds)
     if microseconds < 1_000 { return "\(microseconds) µs" }
@@ -22,7 +22,8 @@ enum TimeText {
     return hours % 24 == 0 ? "\(hours / 24)d" : "\(hours / 24)d \(hours % 24)h"
   }
 
-  /// Local time: `10:41:07` for today, else `Mar 27 02:30`, with the year if it is another one.
+  /// Formats a local time: `10:41:07` for today, and otherwise `Mar 27 02:30`, with the year if it
+  /// differs.
   static func moment(_ time: Instant, now: Instant) -> String {
     let then = local(time)
     let today = local(now)
@@ -34,16 +35,16 @@ enum TimeText {
     return then.year == today.year ? "\(day) \(clock)" : "\(then.year) \(day) \(clock)"
   }
 
-  /// RFC 3339, with a fraction only where there is one.
+  /// Formats a time as RFC 3339, with a fraction only if it is not zero.
   static func utc(_ time: Instant) -> String { time.description.replacing(".000000Z", with: "Z") }
 
-  /// `Mar 27 02:30`, local.
+  /// Formats a local time as `Mar 27 02:30`.
   static func minute(_ time: Instant) -> String {
     let then = local(time)
     return "\(months[then.month - 1]) \(pad(then.day)) \(pad(then.hour)):\(pad(then.minute))"
   }
 
-  /// What this machine's wall clock shows at a moment, to the second, stored as if it were UTC.
+  /// Returns this machine's wall clock time at an instant, to the second, stored as if it were UTC.
   static func wall(_ time: Instant) -> Instant {
     let then = local(time)
     let days = CivilDate(year: Int64(then.year), month: then.month, day: then.day).daysSinceEpoch
@@ -51,7 +52,7 @@ enum TimeText {
       seconds: days * 86_400 + Int64(then.hour * 3_600 + then.minute * 60 + then.second))
   }
 
-  /// `10:41:07.120`, local.
+  /// Formats a local time as `10:41:07.120`.
   static func precise(_ time: Instant) -> String {
     let then = local(time)
     let thousandths = (time.microseconds - time.seconds * 1_000_000) / 1_000
@@ -77,18 +78,19 @@ enum TimeText {
   private static func local(_ time: Instant) -> Local {
     var seconds = time_t(time.seconds)
     var parts = unsafe tm()
-    // Fails, leaving `parts` as it was, for years beyond Int32 only (localtime_r(3)).
+    // Fails only for years beyond Int32, and then leaves `parts` unchanged (localtime_r(3)).
     _ = unsafe localtime_r(&seconds, &parts)
     return unsafe Local(
       year: Int(parts.tm_year) + 1_900, month: Int(parts.tm_mon) + 1, day: Int(parts.tm_mday),
       hour: Int(parts.tm_hour), minute: Int(parts.tm_min), second: Int(parts.tm_sec))
   }
 
-  /// The moment in this machine's zone of a wall clock time that is stored as if it were UTC.
+  /// Converts a wall clock time that is stored as if it were UTC to an instant in this machine's
+  /// time zone.
   static func instant(wall: Instant) -> Instant {
     var seconds = time_t(wall.seconds)
     var parts = unsafe tm()
-    // Both fail for years beyond Int32 only (localtime_r(3)).
+    // Both calls fail only for years beyond Int32 (localtime_r(3)).
     _ = unsafe gmtime_r(&seconds, &parts)
     unsafe parts.tm_isdst = -1
     let local = unsafe mktime(&parts)
@@ -99,9 +101,9 @@ enum TimeText {
   private static func pad(_ value: Int) -> String { value < 10 ? "0\(value)" : "\(value)" }
 }
 
-/// Numbers as people read them.
+/// Formats numbers and counts.
 enum NumberText {
-  /// `184,202`.
+  /// Formats a number as `184,202`.
   static func grouped(_ value: UInt64) -> String {
     var digits = Array(String(value))
     var index = digits.count - 3
@@ -112,11 +114,11 @@ enum NumberText {
     return String(digits)
   }
 
-  /// `1 execution`, `1,200 executions`.
+  /// Returns a count with its noun, such as `1 execution` or `1,200 executions`.
   static func count(_ value: UInt64, _ noun: String) -> String {
     "\(grouped(value)) \(noun)\(value == 1 ? "" : "s")"
   }
 
-  /// `…7KF4`: the end of an id, which is the part that differs.
+  /// Shortens an id to its end, such as `…7KF4`, which is the part that differs between ids.
   static func short(_ id: String) -> String { id.count > 6 ? "…" + id.suffix(5) : id }
 }

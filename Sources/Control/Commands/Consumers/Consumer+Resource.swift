@@ -6,7 +6,7 @@ extension Consumer: NamedResource {
 
   static let help = ResourceHelp(
     noun: "consumer", details: "lag and dead letters",
-    deletion: "its position and its dead letters are lost", exampleName: "cmdb",
+    deletion: "its position and its dead letters will be lost", exampleName: "cmdb",
     exampleFilter: "lag > 1000",
     exampleUpdates: [
       "--ack-timeout 5m --max-deliveries 3", "--events 'vm.*' --events 'host.*' --filter ''",
@@ -25,13 +25,14 @@ extension Consumer: NamedResource {
         "lag": "\(lagText), \(NumberText.grouped(UInt64(inFlight))) in flight",
         "oldest": moment(oldestPendingTime), "delivered": moment(lastDeliveryTime),
         "position":
-          "done up to #\(acknowledgedOffset)"
+          "acknowledged up to #\(acknowledgedOffset)"
           + (deliveredOffset > acknowledgedOffset ? ", delivered up to #\(deliveredOffset)" : ""),
         "done": count(acknowledged, " acknowledged"), "redelivered": count(redeliveries),
         "coalesced": count(coalesced),
-        "dead": count(deadLetters, "; see clusterctl consumer dead-letters list \(name)"),
-        "lost": count(lost, ", removed by retention before their acknowledgement"),
-        "retention": cutTime == nil ? "" : "removes its oldest event \(moment(cutTime))",
+        "dead": count(deadLetters, "; see 'clusterctl consumer dead-letters list \(name)'"),
+        "lost": count(lost, ", removed by retention before they were acknowledged"),
+        "retention": cutTime == nil
+          ? "" : "will remove the oldest pending event at \(moment(cutTime))",
       ]) + FieldValues(of: self).lines(of: Flags.type, except: Set(worded))
   }
 

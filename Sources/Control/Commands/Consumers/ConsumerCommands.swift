@@ -5,18 +5,25 @@ internal import Units
 struct ConsumerCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "consumer",
-    abstract: "Manage and read consumers, which get each event until it is acknowledged.",
+    abstract: "Manage consumers, which receive each event until they acknowledge it.",
     subcommands: [
       ResourceList<Consumer>.self, ResourceGet<Consumer>.self, ConsumerCreate.self,
       ResourceUpdate<Consumer>.self, ConsumerPause.self, ConsumerResume.self, ConsumerSeek.self,
-      ConsumerFollow.self, ConsumerFetch.self, ConsumerAcknowledge.self, ConsumerReject.self,
       DeadLetterCommand.self, ResourceDelete<Consumer>.self,
+    ],
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Receiving events",
+        subcommands: [
+          ConsumerFollow.self, ConsumerFetch.self, ConsumerAcknowledge.self, ConsumerReject.self,
+        ])
     ], defaultSubcommand: ResourceList<Consumer>.self, aliases: ["consumers"])
 }
 
 struct ConsumerCreate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "create", abstract: "Create a consumer; by default it begins with the next event.",
+    commandName: "create",
+    abstract: "Create a consumer. By default, it starts with the next published event.",
     discussion: """
       Examples:
         clusterctl consumer create cmdb --events 'vm.*' --from-start
@@ -24,17 +31,19 @@ struct ConsumerCreate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Lower-case letters, digits, dots, dashes and underscores.") var name: String
-  @Flag(help: "Begin with the oldest event that is stored.") var fromStart = false
-  @Option(help: .init("Begin at this offset.", valueName: "offset")) var from: UInt64?
-  @Option(help: .init("Begin at this local time, or this span before now.", valueName: "time"))
+  @Argument(
+    help: "The name of the consumer: lower-case letters, digits, dots, dashes and underscores.")
+  var name: String
+  @Flag(help: "Start with the oldest stored event.") var fromStart = false
+  @Option(help: .init("Start at this offset.", valueName: "offset")) var from: UInt64?
+  @Option(help: .init("Start at this local time, or this long ago, such as 2h.", valueName: "time"))
   var since: String?
   @OptionGroup var settings: FieldFlags<ConsumerOptions>
-  @Flag(help: "Check the definition, and create nothing.") var dryRun = false
+  @Flag(help: "Validate the definition without creating anything.") var dryRun = false
 
   func definition() async throws -> Consumer {
     guard [fromStart, from != nil, since != nil].count(where: \.self) <= 1 else {
-      throw Problem("give only one of --from-start, --from and --since", status: .usage)
+      throw Problem("use only one of --from-start, --from and --since", status: .usage)
     }
     var consumer: Consumer = try await settings.given.message(["name": .text(name)])
     // In the request, offset 0 would mean the next event.
@@ -58,21 +67,34 @@ struct ConsumerCreate: ClusterCommand {
 
 struct ConsumerPause: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "pause", abstract: "Pause a consumer: its events wait, and none is delivered.",
+    commandName: "pause", abstract: "Pause a consumer. Its events wait until it is resumed.",
     discussion: """
       Examples:
         clusterctl consumer pause cmdb --note 'the database is being moved'
+        clusterctl consumer pause cmdb --for 2h
         clusterctl consumer pause cmdb --until 06:00
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Option(help: "Why, for whoever finds it stopped.") var note = ""
-  @Option(help: .init("Resume at this local time, or after this span.", valueName: "time"))
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Option(
+    name: .note,
+    help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
+  var note = ""
+  @Option(
+    help: .init(
+      "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
+      valueName: "time"))
   var until: String?
+  @Option(
+    name: .customLong("for"),
+    help: ArgumentHelp(
+      "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
+  var span: String?
 
   func run(on cluster: Cluster) async throws {
-    let end = try until.map { try MomentText.local(.future).read($0, "--until").local }
+    let end = try MomentText.local(.future).end(until: until, for: span)
     let paused: Consumer = try await cluster.write(
       Methods.ConsumerService.pauseConsumer,
       PauseConsumerRequest(consumer: consumer, note: note, untilTime: end))
@@ -92,7 +114,8 @@ struct ConsumerResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
 
   func run(on cluster: Cluster) async throws {
     let resumed: Consumer = try await cluster.write(
@@ -103,9 +126,9 @@ struct ConsumerResume: ClusterCommand {
 
 struct ConsumerSeek: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "seek", abstract: "Move a consumer back or ahead in the order of events.",
+    commandName: "seek", abstract: "Move a consumer to an earlier or later event.",
     discussion: """
-      It forgets what is pending and in flight. Its dead letters stay.
+      The consumer forgets its pending and in-flight deliveries, but keeps its dead letters.
 
       Examples:
         clusterctl consumer seek cmdb --time 2h
@@ -114,15 +137,19 @@ struct ConsumerSeek: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Flag(help: "Continue with the oldest event that is stored.") var toStart = false
-  @Flag(help: "Skip all stored events, and continue with the next one.") var toEnd = false
-  @Option(help: "Continue at this offset.") var offset: UInt64?
-  @Option(help: "Continue at this local time, or this span before now.") var time: String?
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Flag(help: "Continue with the oldest stored event.") var toStart = false
+  @Flag(help: "Skip all stored events, and continue with the next published event.") var toEnd =
+    false
+  @Option(name: [.long, .customLong("from")], help: "Continue at this offset.") var offset: UInt64?
+  @Option(
+    name: [.long, .customLong("since")],
+    help: "Continue at this local time, or this long ago, such as 2h.") var time: String?
 
   func run(on cluster: Cluster) async throws {
     guard [toStart, toEnd, offset != nil, time != nil].count(where: \.self) == 1 else {
-      throw Problem("give one of --to-start, --to-end, --offset and --time", status: .usage)
+      throw Problem("use exactly one of --to-start, --to-end, --offset and --time", status: .usage)
     }
     let (target, place) = try await target(on: cluster)
     let stored = try await Consumer.get(consumer, on: cluster)

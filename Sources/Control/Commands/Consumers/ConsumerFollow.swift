@@ -5,11 +5,14 @@ internal import Units
 struct ConsumerFollow: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "follow",
-    abstract: "Print a consumer's events as they come, and acknowledge them.",
+    abstract: "Print a consumer's events as they arrive, and acknowledge them.",
     discussion: """
-      An event is acknowledged after it is written, so none is skipped, and one may be printed twice.
-      Several of these commands share a consumer's events. It goes on through changes of the leader,
-      until Ctrl-C, -n or --timeout; if the time ends before the count, the exit status is 75.
+      Each event is acknowledged after it has been printed, so no event is skipped, but an \
+      event may be printed twice. If several of these commands follow one consumer, they share \
+      its events.
+
+      The command survives leader changes, and runs until Ctrl-C, -n or --timeout. If the \
+      timeout expires before -n events have arrived, the exit status is 75.
 
       Examples:
         clusterctl consumer follow cmdb -o json >> events.ndjson
@@ -17,21 +20,25 @@ struct ConsumerFollow: ClusterCommand {
       """, aliases: ["consume"])
 
   private static let maxBatch = 100
-  /// A signal is noticed between fetches, so that no event stays in flight.
+  /// The maximum wait of one fetch. Signals are handled between fetches, so that no event stays in
+  /// flight.
   private static let maxWait = TimeSpan.seconds(1)
-  /// A long `--timeout` must not keep it at a silent node.
+  /// The timeout of each call, so that a long `--timeout` does not keep the command at a node that
+  /// hangs.
   private static let callTimeout = TimeSpan.seconds(5)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Option(name: [.customShort("n"), .long], help: "End after so many events.") var count: Int?
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Option(name: .count, help: ArgumentHelp("Exit after this many events.", valueName: "n"))
+  var count: Int?
 
   func run(on cluster: Cluster) async throws {
     var left = count ?? .max
     try Problem.check(rows: left)
     let end = cluster.limit.map { TimeText.now() + $0 }
     func isOver() -> Bool { Interruption.hasCome || end.map { TimeText.now() >= $0 } == true }
-    // A wrong address fails here, instead of being tried for ever.
+    // A wrong address fails here, instead of being retried forever.
     let stored = try await Consumer.get(consumer, on: cluster)
     if stored.pause != nil { Terminal.printError("consumer \(stored.name) is \(stored.state)") }
     var cluster = cluster
@@ -48,7 +55,7 @@ struct ConsumerFollow: ClusterCommand {
       left -= deliveries.count
     }
     if let count, left > 0 {
-      throw Problem("only \(count - left) of \(count) events have come", status: .tryAgain)
+      throw Problem("received only \(count - left) of \(count) events", status: .tryAgain)
     }
   }
 
@@ -64,7 +71,7 @@ struct ConsumerFollow: ClusterCommand {
       } catch let problem as Problem
         where (problem.isUnanswered || problem.status == .tryAgain) && !isOver()
       {
-        if !hasWarned { Terminal.printError("warning: \(problem.message); trying again") }
+        if !hasWarned { Terminal.printError("warning: \(problem.message); retrying") }
         hasWarned = true
         try await Task.sleep(for: .milliseconds(200))
         // Unlike a fetch, a read is hedged, and so finds the successor of a leader that hangs.

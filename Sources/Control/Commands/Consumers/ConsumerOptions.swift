@@ -1,44 +1,56 @@
 internal import Messages
 
-/// The flags of `consumer create` and `consumer update`: one row for each field.
+/// The flags of `consumer create` and `consumer update`, with one row for each field.
 enum ConsumerOptions: FlagTable {
   static let type = MessageType(Consumer.self)
 
   static let rows = EventFilterOptions.rows + delivery
 
   private static let delivery: [FlagRow] = [
-    FlagRow("mode", "mode", "What is in order: all events, those of a key (the default), or none."),
+    FlagRow(
+      "mode", "mode",
+      """
+      Which events are delivered in order: all of them, those with the same key (the default), \
+      or none.
+      """),
     FlagRow(
       "max_in_flight", "max-in-flight",
-      "The most deliveries that await an acknowledgement (default: 1,000)."),
+      "The maximum number of unacknowledged deliveries. Default: 1,000."),
     FlagRow(
       "max_deliveries", "max-deliveries",
-      "After so many an event is a dead letter (default: 10, or 1 with --job)."),
+      """
+      The number of delivery attempts before an event becomes a dead letter. Default: 10, or 1 \
+      with --job.
+      """),
     FlagRow(
       "acknowledge_timeout", "ack-timeout",
-      "Without an acknowledgement, an event is delivered again after this (default: 30s)."),
+      "Deliver an event again if it is not acknowledged within this time. Default: 30s."),
     FlagRow(
       "backoff.backoff", "backoff",
-      "Whether the wait after a rejection doubles (the default) or stays."),
-    FlagRow("backoff.delay", "retry-delay", "The wait after the first rejection (default: 1s)."),
-    FlagRow("backoff.max_delay", "retry-max-delay", "The longest wait (default: 5m)."),
+      "How the retry delay changes after each rejection. Default: exponential."),
     FlagRow(
-      "backoff.multiplier_permille", "retry-multiplier",
-      JobOptions.row("retry.multiplier_permille").help,
-      valueName: "permille"),
+      "backoff.delay", "retry-delay", "The retry delay after the first rejection. Default: 1s."),
+    FlagRow("backoff.max_delay", "retry-max-delay", "The maximum retry delay. Default: 5m."),
+    JobOptions.multiplierRow("backoff.multiplier_permille"),
     FlagRow(
-      "backoff.jitter_percent", "retry-jitter", "By how much a wait varies, 0 to 100.",
+      "backoff.jitter_percent", "retry-jitter",
+      "The random variation of each retry delay in percent, from 0 to 100.",
       valueName: "percent"),
     FlagRow(
-      "job", "job", "Run this job for each event; a completed execution acknowledges it.",
+      "job", "job",
+      "Run this job for each event. The event is acknowledged when the execution completes.",
       valueName: "name", completion: Completion.jobs),
     FlagRow(
-      "coalesce", "coalesce", "Whether only the newest waiting event of a key is delivered."),
-    FlagRow("reenter", "reenter", "With --job: how often one chain of events may come back to it."),
+      "coalesce", "coalesce", "Deliver only the newest waiting event of each key."),
+    FlagRow(
+      "reenter", "max-reentries",
+      "With --job: how many times one chain of events may return to this consumer."
+    ).alsoNamed("reenter"),
     FlagRow(
       "lagging_after", "lagging-after",
-      "It is reported as lagging once a pending event is older than this (default: 10m)."),
-    FlagRow("description", "description", "What it is for."),
-    FlagRow("labels", "label", "A label of the consumer; may be repeated.", clearFlag: "no-labels"),
+      "Report the consumer as lagging when a pending event is older than this. Default: 10m."),
+    FlagRow("description", "description", "A description of the consumer."),
+    FlagRow(
+      "labels", "label", "A label for the consumer. May be repeated.", clearFlag: "no-labels"),
   ]
 }

@@ -6,7 +6,7 @@ struct ConsumerReader {
   let consumer: String
   let cluster: Cluster
 
-  /// It is not hedged: the events in the answer that loses would be in flight with nobody.
+  /// Fetches without hedging, because the events in the discarded response would stay in flight.
   func fetch(_ count: UInt32, wait: TimeSpan?) async throws -> [Delivery] {
     let answer: FetchResponse = try await cluster.change(
       Methods.ConsumerService.fetch, FetchRequest(consumer: consumer, count: count, wait: wait),
@@ -19,7 +19,7 @@ struct ConsumerReader {
     return answer.deliveries
   }
 
-  /// Throws unless all was written, so that a full disk acknowledges nothing.
+  /// Throws unless everything was written, so that no event is acknowledged when the disk is full.
   func print(_ deliveries: [Delivery]) throws {
     let lines = deliveries.flatMap { delivery -> [String] in
       switch cluster.output {

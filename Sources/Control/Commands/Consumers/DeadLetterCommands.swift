@@ -5,12 +5,12 @@ internal import Units
 struct DeadLetterCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "dead-letters",
-    abstract: "List, requeue and discard the events that a consumer has given up on.",
+    abstract: "List, requeue and discard the events that a consumer failed to process.",
     subcommands: [DeadLetterList.self, DeadLetterRequeue.self, DeadLetterDiscard.self],
     defaultSubcommand: DeadLetterList.self, aliases: ["dead-letter", "dead"])
 }
 
-struct DeadLetterList: ClusterCommand {
+struct DeadLetterList: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List a consumer's dead letters, with the reason for each.",
     discussion: """
@@ -19,10 +19,13 @@ struct DeadLetterList: ClusterCommand {
         clusterctl consumer dead-letters list cmdb --filter 'reason:"rack"' -o json
       """, aliases: ["ls"])
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
   @Option(help: DeadLetterSelection.filterHelp) var filter = ""
-  @Option(name: [.customShort("n"), .long], help: "The most dead letters to list, from 1.")
+  @Option(
+    name: .limit, help: ArgumentHelp("The maximum number of dead letters to list.", valueName: "n"))
   var limit = 50
 
   func run(on cluster: Cluster) async throws {
@@ -48,7 +51,7 @@ struct DeadLetterList: ClusterCommand {
       ], width: wide ? nil : Terminal.width)
     for letter in letters {
       let event = letter.event ?? Event()
-      // Without the usual #, which would begin a comment if it is pasted into a shell.
+      // The offset has no leading #, which would start a comment when pasted into a shell.
       table.add([
         "\(event.offset)", event.name, event.key, "\(letter.deliveries)",
         letter.time.map { TimeText.moment($0, now: now) } ?? "", letter.reason,
@@ -59,23 +62,27 @@ struct DeadLetterList: ClusterCommand {
   }
 }
 
-/// Which dead letters an operation touches.
+/// The arguments that select dead letters for an operation.
 struct DeadLetterSelection: ParsableArguments {
   static let filterHelp = ArgumentHelp(
-    "Those that match: a filter over events, which also knows reason and deliveries.")
+    """
+    Select only dead letters that match this event filter, which may also use reason and \
+    deliveries.
+    """)
 
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Argument(help: "Offsets or ids of events.") var events: [String] = []
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Argument(help: "The offsets or ids of the events.") var events: [String] = []
   @Option(help: DeadLetterSelection.filterHelp) var filter = ""
-  @Flag(help: "All dead letters of the consumer.") var all = false
+  @Flag(help: "Select all dead letters of the consumer.") var all = false
   @OptionGroup var options: OperationOptions
 
   func selection() throws(Problem) -> Selection {
     guard [!events.isEmpty, !filter.allSatisfy(\.isWhitespace), all].count(where: \.self) == 1
     else {
       throw Problem(
-        "give one of: offsets, --filter, --all",
-        hint: "see clusterctl consumer dead-letters list \(consumer)", status: .usage)
+        "select dead letters with exactly one of offsets, --filter and --all",
+        hint: "see 'clusterctl consumer dead-letters list \(consumer)'", status: .usage)
     }
     return Selection(
       filter: all ? "name:*" : filter, ids: events.map { String($0.trimmingPrefix("#")) })

@@ -4,11 +4,12 @@ internal import Units
 
 struct ConsumerFetch: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "fetch", abstract: "Take the next events of a consumer.",
+    commandName: "fetch", abstract: "Fetch the next events of a consumer.",
     discussion: """
-      Each line begins with a mark, OFFSET:TOKEN, for 'consumer ack' or 'consumer reject'; -o name prints
-      only the marks. A fetch counts as a delivery: an event that is not acknowledged in time comes
-      again, and at last becomes a dead letter.
+      Each line starts with a delivery mark, OFFSET:TOKEN, which you pass to 'consumer ack' or \
+      'consumer reject'. Use -o name to print only the marks. A fetch counts as a delivery: an \
+      event that is not acknowledged in time is delivered again, and eventually becomes a dead \
+      letter.
 
       Examples:
         clusterctl consumer fetch cmdb -n 1 --wait 30s -o json
@@ -16,10 +17,13 @@ struct ConsumerFetch: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Option(name: [.customShort("n"), .long], help: "The most events to take, 1 to 1,000.")
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Option(
+    name: .count,
+    help: ArgumentHelp("The maximum number of events to fetch, from 1 to 1,000.", valueName: "n"))
   var count: UInt32 = 10
-  @Option(help: .init("How long to wait for the first event, up to 5m.", valueName: "span"))
+  @Option(help: .init("How long to wait for the first event, up to 5m.", valueName: "duration"))
   var wait: String?
   @Flag(help: "Acknowledge the events after they are printed.") var ack = false
 
@@ -41,7 +45,8 @@ struct ConsumerFetch: ClusterCommand {
 
 struct ConsumerAcknowledge: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "ack", abstract: "Acknowledge deliveries, so that their events do not come again.",
+    commandName: "ack",
+    abstract: "Acknowledge deliveries, so that their events are not delivered again.",
     discussion: """
       Examples:
         clusterctl consumer ack cmdb 40211:17 40212:18
@@ -49,15 +54,21 @@ struct ConsumerAcknowledge: ClusterCommand {
       """, aliases: ["acknowledge"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Argument(help: "OFFSET:TOKEN, as 'consumer fetch' prints it.") var marks: [String] = []
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Argument(help: "The delivery marks (OFFSET:TOKEN) that 'consumer fetch' printed.") var marks:
+    [String] = []
   @Option(
-    help: .init("Of a strict consumer: all up to and including this offset.", valueName: "offset"))
+    help: .init(
+      "Acknowledge all events up to and including this offset. Only for a consumer in strict mode.",
+      valueName: "offset"))
   var upTo: UInt64?
 
   func run(on cluster: Cluster) async throws {
     guard marks.isEmpty != (upTo == nil) else {
-      throw Problem("give either marks or --up-to", hint: "a mark is OFFSET:TOKEN", status: .usage)
+      throw Problem(
+        "give either delivery marks or --up-to",
+        hint: "'clusterctl consumer fetch' prints each mark as OFFSET:TOKEN", status: .usage)
     }
     let answer: AcknowledgeResponse = try await cluster.write(
       Methods.ConsumerService.acknowledge,
@@ -74,7 +85,7 @@ struct ConsumerAcknowledge: ClusterCommand {
 struct ConsumerReject: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "reject",
-    abstract: "Reject deliveries: their events come again later, or become dead letters.",
+    abstract: "Reject deliveries, so that their events are retried or become dead letters.",
     discussion: """
       Examples:
         clusterctl consumer reject cmdb 40211:17 --reason 'the database is down' --delay 5m
@@ -82,16 +93,25 @@ struct ConsumerReject: ClusterCommand {
       """, aliases: ["nack"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
-  @Argument(help: "OFFSET:TOKEN, as 'consumer fetch' prints it.") var marks: [String]
-  @Option(help: "Why; a dead letter shows it.") var reason = ""
-  @Option(help: .init("Wait this long, instead of the consumer's backoff.", valueName: "span"))
+  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+    String
+  @Argument(help: "The delivery marks (OFFSET:TOKEN) that 'consumer fetch' printed.") var marks:
+    [String]
+  @Option(
+    name: .reason,
+    help: ArgumentHelp(
+      "The reason for the rejection, which is stored with the dead letter.", valueName: "text"))
+  var reason =
+    ""
+  @Option(
+    help: .init("Retry after this delay instead of the consumer's backoff.", valueName: "duration"))
   var delay: String?
-  @Flag(name: .customLong("final"), help: "Make them dead letters at once.") var isFinal = false
+  @Flag(name: .customLong("final"), help: "Make the events dead letters immediately.") var isFinal =
+    false
 
   func run(on cluster: Cluster) async throws {
     guard delay == nil || !isFinal else {
-      throw Problem("give one of --delay and --final, not both", status: .usage)
+      throw Problem("--delay and --final cannot be used together", status: .usage)
     }
     let answer: RejectResponse = try await cluster.write(
       Methods.ConsumerService.reject,

@@ -14,7 +14,7 @@ struct EventCommand: AsyncParsableCommand {
 
 struct EventList: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List events, newest first; with --follow, print new ones.",
+    commandName: "list", abstract: "List events, newest first, or follow new events.",
     discussion: """
       Examples:
         clusterctl event list --name 'vm.*' --filter 'payload.cores > 8'
@@ -22,16 +22,24 @@ struct EventList: ClusterCommand {
       """, aliases: ["ls"])
 
   @OptionGroup var global: GlobalOptions
-  @Option(help: "A name, or a pattern such as vm.* or vm.**.", completion: EventType.completion)
+  @Option(
+    name: [.long, .customLong("events")],
+    help: "Show only events with this name, or that match a pattern such as vm.* or vm.**.",
+    completion: EventType.completion)
   var name = ""
-  @Option(help: "Only events of this source.") var source = ""
-  @Option(help: "Only events with this key.") var key = ""
-  @Option(help: "Only events that match (AIP-160), as in 'payload.size > 10'.") var filter = ""
-  @Option(name: [.customShort("n"), .long], help: "The most events to list, from 1.") var limit = 30
-  @Flag(name: [.short, .long], help: "Print new events as they are published.") var follow = false
-  @Option(help: "With --follow: start at this offset.") var offset: UInt64?
-  @Flag(help: "Include the runtime's own events.") var system = false
-  @Flag(help: "List the delayed events that wait for their time instead.") var delayed = false
+  @Option(help: "Show only events from this source.") var source = ""
+  @Option(help: "Show only events with this key.") var key = ""
+  @Option(help: "Show only events that match this filter, such as 'payload.size > 10'.")
+  var filter = ""
+  @Option(name: .limit, help: ArgumentHelp("The maximum number of events to list.", valueName: "n"))
+  var limit = 30
+  @Flag(
+    name: [.short, .long, .customLong("watch")], help: "Print new events as they are published.")
+  var follow = false
+  @Option(name: [.long, .customLong("from")], help: "With --follow: start at this offset.")
+  var offset: UInt64?
+  @Flag(help: "Include the system events that Carillon itself publishes.") var system = false
+  @Flag(help: "List the delayed events that have not been published yet.") var delayed = false
 
   func validate() throws {
     if delayed && follow { throw ValidationError("--delayed cannot be used with --follow") }
@@ -101,7 +109,7 @@ struct EventList: ClusterCommand {
         next = gap.lastOffset + 1
         Terminal.printError(
           (gap.count == 0 ? "" : "\(gap.count) of the ")
-            + "events \(gap.firstOffset) to \(gap.lastOffset) are gone: \(gap.reason)")
+            + "events \(gap.firstOffset) to \(gap.lastOffset) are no longer stored: \(gap.reason)")
       case .mark(let mark): next = max(next ?? 0, mark.offset + 1)
       case nil: break
       }
@@ -112,20 +120,25 @@ struct EventList: ClusterCommand {
 
 struct EventTrace: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "trace", abstract: "Show what an event or an execution led to.",
+    commandName: "trace",
+    abstract: "Show the events and executions that an event or execution caused.",
     discussion: """
+      Quote an offset that starts with #, because a shell treats # as the start of a comment.
+
       Examples:
+        clusterctl event trace 1083
         clusterctl event trace sync-inventory
         clusterctl event trace 0000000D80001 --all
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "An id of an event or execution, or a job for its newest execution.")
-  var id: String
-  @Flag(help: "Show every branch.") var all = false
+  @Argument(
+    help: "An event's offset or id, an execution's id, or a job name for its latest execution.",
+    completion: Completion.executions) var id: String
+  @Flag(help: "Show all children of each entry, instead of the first three.") var all = false
 
   func run(on cluster: Cluster) async throws {
-    let whole = try await ExecutionID.resolve(id, on: cluster, takesEvents: true)
+    let whole = try await resolve(on: cluster)
     let trace: TraceEventResponse = try await cluster.read(
       Methods.EventService.traceEvent,
       TraceEventRequest(id: whole, limit: 10_000))
@@ -133,10 +146,42 @@ struct EventTrace: ClusterCommand {
       TraceText.lines(trace, showsAll: all)
     }
   }
+
+  /// Returns the offset that a text may mean. Leading zeros and the length of an id rule out a bare
+  /// number.
+  static func offset(in text: String) -> UInt64? {
+    let digits = text.trimmingPrefix("#")
+    guard digits.allSatisfy(\.isNumber), text.hasPrefix("#") || text.first != "0" && text.count < 13
+    else { return nil }
+    return UInt64(digits)
+  }
+
+  /// Returns the id to trace. A bare number is a job's name, an offset, or the end of an execution's
+  /// id, in that order.
+  private func resolve(on cluster: Cluster) async throws -> String {
+    func execution() async throws -> String {
+      try await ExecutionID.resolve(id, on: cluster, takesEvents: true)
+    }
+    guard let offset = EventTrace.offset(in: id) else { return try await execution() }
+    let isBare = !id.hasPrefix("#")
+    if isBare {
+      let job: Job? = try? await cluster.read(Methods.JobService.getJob, GetJobRequest(job: id))
+      if job?.name == id { return try await execution() }
+    }
+    do {
+      let event: Event = try await cluster.read(
+        Methods.EventService.getEvent, GetEventRequest(event: "#\(offset)"))
+      return event.id
+    } catch let problem as Problem where isBare && !problem.isUnanswered {
+      guard let found = try? await execution() else { throw problem }
+      return found
+    }
+  }
 }
 
 enum TraceText {
-  /// The trace as a tree, with three children of each node unless all are wanted.
+  /// Returns the trace as a tree, with at most three children for each node unless `showsAll` is
+  /// set.
   static func lines(_ trace: TraceEventResponse, showsAll: Bool) -> [String] {
     let nodes = trace.nodes
     let ids = Set(nodes.map(\.id))
@@ -156,7 +201,7 @@ enum TraceText {
       if hidden > 0 { lines.append(prefix + deeper + "└─ … \(hidden) more (--all)") }
     }
     for root in roots { show(root, "", "", "") }
-    if trace.more > 0 { lines.append("… and at least \(trace.more) more, which are not read") }
+    if trace.more > 0 { lines.append("… and at least \(trace.more) more, which were not loaded") }
     return lines
   }
 
@@ -170,7 +215,7 @@ enum TraceText {
       if let duration = execution.duration { text += "  \(TimeText.duration(duration))" }
       if !execution.schedule.isEmpty {
         text += "  (schedule \(execution.schedule)"
-        if let due = execution.dueTime { text += ", due \(TimeText.precise(due))" }
+        if let due = execution.dueTime { text += ", scheduled for \(TimeText.precise(due))" }
         if let late = execution.lateness { text += ", \(TimeText.duration(late)) late" }
         text += ")"
       }

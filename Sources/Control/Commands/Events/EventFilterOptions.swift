@@ -6,13 +6,16 @@ enum EventFilterOptions: FlagTable {
 
   static let rows: [FlagRow] = [
     FlagRow(
-      "filter.names", "events", "Only events of this name or pattern; may be repeated.",
+      "filter.names", "events", "Select only events with this name or pattern. May be repeated.",
       valueName: "pattern", completion: EventType.completion, clearFlag: "all-events"),
-    FlagRow("filter.source", "source", "Only events of this source."),
-    FlagRow("filter.key", "key", "Only events with this key."),
+    FlagRow("filter.source", "source", "Select only events from this source."),
+    FlagRow("filter.key", "key", "Select only events with this key."),
     FlagRow(
-      "filter.predicate", "filter", "Only events that match, as in 'payload.size > 10'.",
+      "filter.predicate", "filter",
+      "Select only events that match this filter, such as 'payload.size > 10'.",
       valueName: "filter"),
-    FlagRow("filter.include_system", "system", "Whether the runtime's own events are included."),
+    FlagRow(
+      "filter.include_system", "system", "Include the system events that Carillon itself publishes."
+    ),
   ]
 }

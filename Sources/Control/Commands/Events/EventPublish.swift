@@ -6,16 +6,25 @@ enum EventOptions: FlagTable {
   static let type = MessageType(EventDraft.self)
 
   static let rows: [FlagRow] = [
-    FlagRow("key", "key", "What it is about, such as a host; consumers keep the order of a key."),
     FlagRow(
-      "content_type", "content-type", "Of the payload (default: application/json).",
+      "key", "key",
+      """
+      The subject of the event, such as a host. Consumers receive events with the same key in \
+      order.
+      """),
+    FlagRow(
+      "content_type", "content-type", "The content type of the payload. Default: application/json.",
       valueName: "type"),
-    FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
-    FlagRow("source", "source", "Where it comes from."),
-    FlagRow("headers", "header", "A header; may be repeated."),
-    FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
-    FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-    FlagRow("not_before_time", "not-before", "Hold it back until this local time."),
+    FlagRow("payload", "payload", "The payload, as JSON, @FILE, or @- for standard input."),
+    FlagRow("source", "source", "The system or program that the event comes from."),
+    FlagRow("headers", "header", "A header for the event. May be repeated."),
+    FlagRow(
+      "causation", "causation", "The id of the event or execution that caused this one.",
+      valueName: "id"),
+    FlagRow(
+      "correlation", "correlation", "An id that groups related events and executions in traces.",
+      valueName: "id"),
+    FlagRow("not_before_time", "not-before", "Delay the event until this local time."),
   ]
 }
 
@@ -30,18 +39,19 @@ struct EventPublish: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(
-    help: "The event's name: parts separated by dots, as in vm.created.",
+    help: "The name of the event, with parts separated by dots, such as vm.created.",
     completion: EventType.completion)
   var name: String
   @OptionGroup var settings: FieldFlags<EventOptions>
-  @Option(help: .init("Hold it back for this span.", valueName: "span")) var delay: String?
-  @Flag(help: "Check the event, and publish nothing.") var dryRun = false
+  @Option(help: .init("Delay the event by this duration, such as 12h.", valueName: "duration"))
+  var delay: String?
+  @Flag(help: "Validate the event without publishing it.") var dryRun = false
 
   func draft() async throws -> EventDraft {
     var draft: EventDraft = try await settings.given.message(["name": .text(name)])
     guard let delay else { return draft }
     guard draft.notBeforeTime == nil else {
-      throw Problem("give one of --delay and --not-before, not both", status: .usage)
+      throw Problem("--delay and --not-before cannot be used together", status: .usage)
     }
     draft.notBeforeTime = TimeText.now() + (try DurationText.read(delay, "--delay"))
     return draft
@@ -66,7 +76,7 @@ struct EventPublish: ClusterCommand {
 
 struct EventCancel: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cancel", abstract: "Remove a delayed event that still waits for its time.",
+    commandName: "cancel", abstract: "Cancel a delayed event that has not been published yet.",
     discussion: """
       Examples:
         clusterctl event cancel 0000000D80001
@@ -74,7 +84,8 @@ struct EventCancel: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its id.", completion: Completion.delayedEvents) var event: String
+  @Argument(help: "The id of the delayed event.", completion: Completion.delayedEvents) var event:
+    String
 
   func run(on cluster: Cluster) async throws {
     let answer: Empty = try await cluster.write(

@@ -4,10 +4,11 @@ internal import Units
 
 struct EventReplay: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "replay", abstract: "Give stored events to one consumer or job again.",
+    commandName: "replay", abstract: "Deliver stored events again to one consumer or job.",
     discussion: """
-      The events are marked as replayed, and nobody else gets them again. The selection narrows what the
-      consumer or the listener takes; a job that is no listener needs --events.
+      The events are marked as replayed, and no other consumer or listener receives them again. \
+      The selection flags narrow the events that the consumer or listener already subscribes \
+      to. A job that is not a listener requires --events.
 
       Examples:
         clusterctl event replay --since 24h --to on-vm-created --dry-run
@@ -17,17 +18,22 @@ struct EventReplay: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Option(
     help: .init(
-      "A consumer or a job; consumer:NAME or job:NAME if both have the name.", valueName: "name"),
+      """
+      The consumer or job that receives the events. If both have this name, use consumer:NAME \
+      or job:NAME.
+      """, valueName: "name"),
     completion: Completion.replayTargets)
   var to: String
-  @Option(help: .init("The start: a local time, or a span before now.", valueName: "time"))
+  @Option(
+    help: .init("Start at this local time, or this long ago, such as 24h.", valueName: "time"))
   var since: String?
-  @Option(help: .init("With --since: the end, which is not included.", valueName: "time"))
+  @Option(help: .init("With --since: stop before this time.", valueName: "time"))
   var until: String?
-  @Option(help: .init("The first offset, instead of a time.", valueName: "offset"))
+  @Option(help: .init("Start at this offset instead of a time.", valueName: "offset"))
   var from: UInt64?
-  @Option(help: .init("With --from: the last offset.", valueName: "offset")) var through: UInt64?
-  @Option(help: "The most events in a span, as in 10/s or 100/5m.") var rate: String?
+  @Option(help: .init("With --from: the last offset to replay.", valueName: "offset")) var through:
+    UInt64?
+  @Option(help: "The maximum rate of events, such as 10/s or 100/5m.") var rate: String?
   @OptionGroup(title: "Selection") var selection: FieldFlags<EventFilterOptions>
   @OptionGroup var options: OperationOptions
 
@@ -46,14 +52,15 @@ struct EventReplay: ClusterCommand {
         return try await cluster.write(Methods.EventService.replayEvents, request)
       } catch var problem as Problem {
         if problem.field == "filter.names", selection.given["filter.names"] == nil {
-          problem.hint = "a job that is no listener needs --events, as in --events 'vm.*'"
+          problem.hint =
+            "this job is not a listener, so select its events with a flag such as --events 'vm.*'"
         }
         throw problem.showing(filter: request.filter?.predicate ?? "", example: nil)
       }
     }
   }
 
-  /// Without its target, which takes a cluster to find.
+  /// Returns the request without its target, which must be looked up in the cluster.
   func request() async throws -> ReplayEventsRequest {
     var request: ReplayEventsRequest = try await selection.given.message([:])
     request.rate = try rate.map(ScheduleBackfill.rate)
@@ -73,8 +80,9 @@ struct EventReplay: ClusterCommand {
       }
     default:
       throw Problem(
-        "a replay takes either times or offsets, and needs a start",
-        hint: "--since TIME [--until TIME], or --from OFFSET [--through OFFSET]", status: .usage)
+        "a replay needs a start, and takes either times or offsets",
+        hint: "use --since TIME [--until TIME], or --from OFFSET [--through OFFSET]", status: .usage
+      )
     }
     return request
   }
@@ -82,7 +90,7 @@ struct EventReplay: ClusterCommand {
   private func target(on cluster: Cluster) async throws -> ReplayEventsRequest.Into {
     if to.hasPrefix("consumer:") { return .consumer(String(to.trimmingPrefix("consumer:"))) }
     if to.hasPrefix("job:") { return .job(String(to.trimmingPrefix("job:"))) }
-    // A narrowed role may see only one of the two.
+    // A role with a limited scope may be allowed to see only one of the two.
     var refusal: Problem?
     func find(_ read: () async throws -> String) async throws -> String? {
       do {
@@ -102,12 +110,15 @@ struct EventReplay: ClusterCommand {
     case (nil, nil):
       throw refusal
         ?? Problem(
-          "there is no consumer and no job '\(to)'",
-          hint: "see clusterctl consumer list; clusterctl module get shows each listener's job",
+          "no consumer or job is named '\(to)'",
+          hint: """
+            'clusterctl consumer list' shows the consumers, and 'clusterctl module get' shows \
+            the job of each listener
+            """,
           status: .missing)
     default:
       throw Problem(
-        "'\(to)' is both a consumer and a job", hint: "write --to consumer:\(to) or --to job:\(to)",
+        "'\(to)' is both a consumer and a job", hint: "use --to consumer:\(to) or --to job:\(to)",
         status: .usage)
     }
   }

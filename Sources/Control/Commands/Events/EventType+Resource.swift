@@ -6,13 +6,13 @@ extension EventType: NamedResource {
 
   static let help = ResourceHelp(
     noun: "event type", details: "emitters, listeners and consumers",
-    deletion: "its schema stops applying, and another retention may remove its events",
+    deletion: "its schema will no longer apply, and another retention rule may remove its events",
     exampleName: "vm.created", exampleFilter: "system = false",
     exampleUpdates: ["--schema vm.json", "--keep 30d --no-schema --dry-run"])
 
   var lines: [String] {
     let title =
-      id.isEmpty ? "\(name)   the runtime's own" : "\(name)   version \(version)   id \(id)"
+      id.isEmpty ? "\(name)   system event" : "\(name)   version \(version)   id \(id)"
     let stored = "\(NumberText.count(count, "event")), \(ByteCount(bytes))"
     return [title] + FieldLine.all(["about": description, "module": module])
       + FieldValues(of: self).lines(of: Flags.type, except: ["name", "description"])

@@ -4,7 +4,8 @@ internal import Units
 
 struct EventTypeCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "type", abstract: "Declare events, with an owner, a schema and a retention.",
+    commandName: "type",
+    abstract: "Manage event types, which give events an owner, a schema and a retention rule.",
     subcommands: [
       ResourceList<EventType>.self, ResourceGet<EventType>.self, EventTypeCreate.self,
       ResourceUpdate<EventType>.self, ResourceDelete<EventType>.self,
@@ -17,22 +18,32 @@ enum EventTypeOptions: FlagTable {
   static let rows: [FlagRow] = [
     FlagRow(
       "schema", "schema",
-      "A JSON Schema that each payload has to satisfy: JSON, a file, or - for standard input.",
+      """
+      A JSON Schema that each payload must satisfy. Give the JSON itself, a file, or - for \
+      standard input.
+      """,
       valueName: "schema", completion: .file(), clearFlag: "no-schema"
     ) { ["schema": .bytes(try schema($0[0]))] },
-    FlagRow("description", "description", "What such an event means."),
-    FlagRow("owner", "owner", "Whom to ask about it (default: its creator)."),
-    FlagRow("retention.age", "keep", "How long its events are kept, as in 7d."),
-    FlagRow("retention.count", "keep-count", "The most of them that are kept."),
-    FlagRow("retention.bytes", "keep-size", "The most space that they take."),
+    FlagRow("description", "description", "A description of the event type."),
     FlagRow(
-      "consumers_win", "consumers-win",
-      "Whether its events outlast the retention while a consumer needs them."),
+      "owner", "owner",
+      "The person or team responsible for these events. Default: the creator of the type."),
+    FlagRow("retention.age", "keep", "How long to keep these events, such as 7d."),
+    FlagRow("retention.count", "keep-count", "The maximum number of these events to keep."),
+    FlagRow("retention.bytes", "keep-size", "The maximum total size of these events."),
+    FlagRow(
+      "consumers_win", "keep-for-consumers",
+      "Keep events beyond the retention limits while a consumer still needs them."
+    ).alsoNamed("consumers-win"),
     FlagRow(
       "hard_cap_bytes", "hard-cap",
-      "With --consumers-win: the size of its events at which publishing is refused (default: 1GiB)."
+      """
+      With --keep-for-consumers: reject new events when the stored ones reach this size. \
+      Default: 1GiB.
+      """
     ),
-    FlagRow("labels", "label", "A label of the type; may be repeated.", clearFlag: "no-labels"),
+    FlagRow(
+      "labels", "label", "A label for the event type. May be repeated.", clearFlag: "no-labels"),
   ]
 
   private static func schema(_ text: String) throws -> Bytes {
@@ -45,17 +56,17 @@ enum EventTypeOptions: FlagTable {
 
 struct EventTypeCreate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "create", abstract: "Declare the events of a name or a pattern.",
+    commandName: "create", abstract: "Create an event type for a name or a pattern.",
     discussion: """
       Examples:
         clusterctl event type create vm.created --schema vm.json --owner platform
-        clusterctl event type create 'audit.**' --keep 90d --consumers-win --hard-cap 2GiB
+        clusterctl event type create 'audit.**' --keep 90d --keep-for-consumers --hard-cap 2GiB
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "An event's name, or a pattern such as vm.* or vm.**.") var name: String
+  @Argument(help: "The event name, or a pattern such as vm.* or vm.**.") var name: String
   @OptionGroup var settings: FieldFlags<EventTypeOptions>
-  @Flag(help: "Check the definition, and create nothing.") var dryRun = false
+  @Flag(help: "Validate the definition without creating anything.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let type: EventType = try await settings.given.message(["name": .text(name)])

@@ -2,11 +2,12 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-struct ExecutionList: ClusterCommand {
+struct ExecutionList: WatchableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List executions, newest first, and why each one waits.",
+    commandName: "list",
+    abstract: "List executions, newest first, with the reason why each is waiting or failed.",
     discussion: """
-      A search that no index serves ends after 30s or --timeout, with exit status 75.
+      A search that cannot use an index stops after 30s or --timeout, with exit status 75.
 
       Examples:
         clusterctl execution list --state pending
@@ -15,14 +16,17 @@ struct ExecutionList: ClusterCommand {
         clusterctl execution list --state failed,timeout --error 'disk quota' --until yesterday
       """, aliases: ["ls"])
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @OptionGroup(title: "Selection") var selection: ExecutionSelection
-  @Flag(help: "List the oldest first.") var oldestFirst = false
-  @Option(name: [.customShort("n"), .long], help: "The most executions to list, from 1.")
+  @Flag(help: "List the oldest executions first.") var oldestFirst = false
+  @Option(
+    name: .limit, help: ArgumentHelp("The maximum number of executions to list.", valueName: "n"))
   var limit = 50
   @Option(
     name: .customLong("continue"),
-    help: ArgumentHelp("Go on where the same command stopped.", valueName: "place"))
+    help: ArgumentHelp(
+      "Continue a search that stopped early, using the token that it printed.", valueName: "token"))
   var place: String?
 
   func run(on cluster: Cluster) async throws {
@@ -57,8 +61,8 @@ struct ExecutionList: ClusterCommand {
   }
 }
 
-/// Collects the pages of a list, also those where the cluster stopped early, until there are enough
-/// executions or those pages have taken too long.
+/// Collects the pages of a list, including those where the cluster stopped early, until there are
+/// enough executions or the search has taken too long.
 struct ExecutionPager {
   let limit: Int
   let patience: TimeSpan
@@ -89,23 +93,29 @@ struct ExecutionPager {
     }
   }
 
-  /// Where the search gave up and how to go on; nil if it did not.
+  /// Returns an error that explains how to continue, or nil if the search is complete.
   ///
-  /// - Parameter now: from which spans were counted. It is a part of the place, because a page token
-  ///   holds for one filter only.
+  /// - Parameter now: the time from which durations were counted. It is part of the `--continue`
+  ///   token, because a page token is valid for one filter only.
   func problem(now: Instant) -> Problem? {
     if isComplete { return nil }
     return Problem(
-      "the search stopped after \(TimeText.duration(searchTime)) with \(statistics); there may be more",
-      hint: "add --continue \(now.microseconds).\(token) to go on from there, "
-        + "or narrow it by --job, --state or --since", status: .tryAgain)
+      """
+      the search stopped after \(TimeText.duration(searchTime)) with \(statistics); there may \
+      be more matches
+      """,
+      hint: """
+        add --continue \(now.microseconds).\(token) to continue, or narrow the search with \
+        --job, --state or --since
+        """, status: .tryAgain)
   }
 
   static func read(place: String) throws(Problem) -> (now: Instant, token: String) {
     let parts = place.split(separator: ".", maxSplits: 1)
     guard parts.count == 2, parts[0].count <= 17, let time = UInt64(parts[0]) else {
       throw Problem(
-        "--continue: '\(place)' is no place", hint: "copy it from where the search stopped",
+        "invalid --continue token '\(place)'",
+        hint: "copy the token from the message of the search that stopped",
         status: .usage)
     }
     return (Instant(microseconds: Int64(time)), String(parts[1]))

@@ -2,17 +2,19 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The executions that a command works on: named ones, or those that flags select.
+/// The executions that a command acts on, either named by id or selected by flags.
 struct ExecutionTargets: ParsableArguments {
-  @Argument(help: ExecutionID.help) var executions: [String] = []
+  @Argument(help: ExecutionID.help, completion: Completion.executions) var executions: [String] = []
   @OptionGroup(title: "Selection") var flags: ExecutionSelection
 
   func selection(on cluster: Cluster) async throws -> Selection {
     guard executions.isEmpty != flags.isEmpty else {
       throw Problem(
         executions.isEmpty
-          ? "no execution is named or selected" : "executions are both named and selected",
-        hint: "give either ids, or flags such as --job, --state and --since", status: .usage)
+          ? "no executions were specified"
+          : "execution ids and selection flags cannot be used together",
+        hint: "give either execution ids, or flags such as --job, --state and --since",
+        status: .usage)
     }
     if executions.isEmpty {
       return Selection(filter: try await flags.operationFilter(on: cluster))
@@ -26,8 +28,11 @@ struct ExecutionTargets: ParsableArguments {
 struct ExecutionCancel: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "cancel",
-    abstract: "Cancel executions: at once if they wait, through their workers if they run.",
+    abstract: "Cancel waiting or running executions.",
     discussion: """
+      A waiting execution is cancelled immediately. A running execution is stopped by its \
+      worker.
+
       Examples:
         clusterctl execution cancel 0000000D80001
         clusterctl execution cancel report --reason 'wrong month'
@@ -37,10 +42,14 @@ struct ExecutionCancel: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
-  @Option(help: "Why; it stays with the execution.") var reason = ""
+  @Option(
+    name: .reason,
+    help: ArgumentHelp("The reason, which is stored with the execution.", valueName: "text"))
+  var reason = ""
   @Option(
     help: ArgumentHelp(
-      "Between SIGTERM and SIGKILL, instead of the job's; 0s kills at once.", valueName: "span"))
+      "The time between SIGTERM and SIGKILL; 0s kills immediately. Default: the job's setting.",
+      valueName: "duration"))
   var grace: String?
 
   func run(on cluster: Cluster) async throws {
@@ -74,39 +83,50 @@ struct ExecutionCancel: ClusterCommand {
 struct ExecutionRequeue: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "requeue",
-    abstract: "Run ended executions again, as new ones that are linked to the old.",
+    abstract: "Run finished executions again.",
     discussion: """
-      A flow keeps the steps, hosts and children that completed, unless all did or its payload changes.
+      Each new execution is linked to the old one. A flow does not repeat the steps, hosts and \
+      children that completed, unless all of them completed or the payload changes.
+
       Examples:
         clusterctl execution requeue 0000000D80001
         clusterctl execution requeue D80001 D80002 --failed --dry-run
         clusterctl execution requeue D80001 --payload '{"month":"2027-03"}'
         clusterctl execution requeue --dead-letters --job report --error 'disk quota'
-      """)
+      """, aliases: ["retry", "rerun"])
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
-  @Flag(name: [.customLong("failed"), .long], help: "Requeue only those that failed.")
+  @Flag(name: [.customLong("failed"), .long], help: "Requeue only the executions that failed.")
   var failedOnly = false
   @Flag(help: "Also requeue completed executions that the selection flags match.")
   var includeCompleted = false
-  @Flag(help: "Refuse if the definition of the job has changed since.") var keepDefinition = false
-  @Option(help: "For one id: another payload, as JSON or @file.") var payload: String?
-  @Flag(help: "For one id: follow the new execution, as 'execution run --wait' does.") var wait =
+  @Flag(
+    help: "Requeue only if the job's definition has not changed since the execution was created.")
+  var keepDefinition = false
+  @Option(
+    help: ArgumentHelp(
+      "Use this payload instead, as JSON or @FILE. Requires a single execution.", valueName: "json")
+  )
+  var payload: String?
+  @Flag(help: "Follow the new execution until it finishes. Requires a single execution.") var wait =
     false
 
   func validate() throws {
     if wait, targets.executions.count != 1 || options.dryRun {
-      throw ValidationError("--wait is for one execution, and not for a dry run")
+      throw ValidationError(
+        "--wait requires exactly one execution, and cannot be used with --dry-run")
     }
   }
 
-  /// Empty where the executions keep their payloads.
+  /// Returns an empty payload if the executions keep their own.
   func newPayload() throws -> Bytes {
     guard let payload else { return [] }
     guard targets.executions.count == 1 else {
-      throw Problem("--payload is for one execution", hint: "name it by its id", status: .usage)
+      throw Problem(
+        "--payload requires exactly one execution", hint: "give the id of the execution",
+        status: .usage)
     }
     return try Payload.replacement(payload)
   }
@@ -129,7 +149,7 @@ struct ExecutionRequeue: ClusterCommand {
       "requeue \($0)"
     } start: { selection, validateOnly in
       guard let operation = try await requeue(selection, validateOnly, on: cluster).operation else {
-        throw Problem("the cluster's answer has no operation", status: .software)
+        throw Problem("the cluster's response does not contain an operation", status: .software)
       }
       return operation
     }
@@ -173,7 +193,7 @@ struct ExecutionRequeue: ClusterCommand {
       for item in items {
         var note = item.error?.message ?? ""
         if !item.requeuedBefore.isEmpty {
-          note = "was requeued before, as \(item.requeuedBefore)"
+          note = "already requeued as \(item.requeuedBefore)"
         }
         let new = item.requeuedAs.isEmpty && item.error == nil ? "(dry run)" : item.requeuedAs
         table.add([item.execution, new, note])
@@ -190,7 +210,7 @@ struct ExecutionRequeue: ClusterCommand {
 struct ExecutionDiscard: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "discard",
-    abstract: "Take executions off the list of dead letters; they and their logs stay.",
+    abstract: "Remove executions from the dead letters, but keep them and their logs.",
     discussion: """
       Examples:
         clusterctl execution discard 0000000D80001

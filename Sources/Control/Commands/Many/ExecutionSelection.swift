@@ -2,39 +2,52 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The flags that select executions, for a list or for an operation. All of them must hold; of one
-/// that is repeated, any value.
+/// The flags that select executions for a list or an operation. An execution must match all flags,
+/// and any one value of a repeated flag.
 struct ExecutionSelection: ParsableArguments {
-  @Option(help: "Only of this job; may be repeated.", completion: Completion.jobs)
+  @Option(help: "Select executions of this job. May be repeated.", completion: Completion.jobs)
   var job: [String] = []
   @Option(
     help: """
-      pending, running, completed, failed, timeout, cancelled, delayed, blocked or expired; may be \
-      repeated.
+      Select executions in this state: pending, running, completed, failed, timeout, cancelled, \
+      delayed, blocked or expired. May be repeated.
       """, completion: .list(Execution.State.allCases.dropFirst().map { ChoiceText.name($0) }))
   var state: [String] = []
-  @Option(help: "Only in this queue.", completion: Completion.queues) var queue: String?
+  @Option(help: "Select executions in this queue.", completion: Completion.queues) var queue:
+    String?
   @Option(
-    help: "Only those whose current or last attempt ran on this host; may be repeated.",
+    help: "Select executions whose current or last attempt ran on this host. May be repeated.",
     completion: Completion.hosts)
   var host: [String] = []
-  @Option(help: "Only those whose current or last attempt ran on this worker; may be repeated.")
+  @Option(
+    help: "Select executions whose current or last attempt ran on this worker. May be repeated.",
+    completion: Completion.workers)
   var worker: [String] = []
   @Option(
-    help: ArgumentHelp("Only with this label; may be repeated.", valueName: "key=value"))
+    help: ArgumentHelp(
+      "Select executions with this label. May be repeated.", valueName: "key=value"))
   var label: [String] = []
-  @Option(help: ArgumentHelp("Only where the error contains this, in any case.", valueName: "text"))
+  @Option(
+    help: ArgumentHelp(
+      "Select executions whose error contains this text, ignoring case.", valueName: "text"))
   var error: String?
-  @Flag(help: "Only dead letters: failed for good, and neither requeued nor discarded.")
+  @Flag(
+    help:
+      "Select dead letters: executions that failed permanently and were not requeued or discarded.")
   var deadLetters = false
   @Option(
-    help: """
-      Created since: a span before now, yesterday, 06:00, or a time (local unless it has Z or an \
-      offset).
-      """)
+    help: ArgumentHelp(
+      """
+      Select executions created since this time, such as 24h (ago), yesterday, 06:00 or \
+      2027-03-27T02:30. Times are local unless they have Z or an offset.
+      """, valueName: "time"))
   var since: String?
-  @Option(help: "Created before: a span or a time, as for --since.") var until: String?
-  @Option(help: "Only executions that match (AIP-160).") var filter: String?
+  @Option(
+    help: ArgumentHelp(
+      "Select executions created before this time, written as for --since.", valueName: "time"))
+  var until: String?
+  @Option(help: "Select executions that match this filter, such as 'priority = 1'.") var filter:
+    String?
 
   /// Whether no flag is given.
   var isEmpty: Bool {
@@ -42,11 +55,11 @@ struct ExecutionSelection: ParsableArguments {
       && [queue, error, since, until, filter].allSatisfy { $0 == nil }
   }
 
-  /// A list takes an empty `--job` as none.
+  /// The selected jobs. A list ignores an empty `--job`.
   private var jobs: [String] { ChoiceText.split(job).filter { !$0.isEmpty } }
 
-  /// The request for a list. A single job or state has a field of its own, which nodes of every
-  /// release serve.
+  /// Returns the request for a list. A single job or state goes in its own field, which nodes of
+  /// every release support.
   func listRequest(now: Instant, on cluster: Cluster) async throws -> ListExecutionsRequest {
     var (request, states) = (ListExecutionsRequest(), try states())
     if states.count == 1 { request.state = states.removeFirst() }
@@ -57,7 +70,7 @@ struct ExecutionSelection: ParsableArguments {
     return request
   }
 
-  /// The filter for an operation; empty only if no flag is given.
+  /// Returns the filter for an operation, which is empty only if no flag is given.
   func operationFilter(on cluster: Cluster) async throws -> String {
     try refuseEmptyValues()
     let terms = try terms(states: states(), moments: .local(.past))
@@ -65,13 +78,13 @@ struct ExecutionSelection: ParsableArguments {
     return FilterText.all(terms + [FilterText.any("job", names)])
   }
 
-  /// An unset variable in a script must not widen what an operation touches.
+  /// Rejects empty values, because an unset variable in a script must not widen an operation.
   func refuseEmptyValues() throws(Problem) {
     let values =
       ChoiceText.split(job).map { ("--job", $0) }
       + [("--queue", queue ?? "-"), ("--error", error ?? "-"), ("--filter", filter ?? "-")]
     for (flag, value) in values where value.allSatisfy(\.isWhitespace) {
-      throw Problem("\(flag) is empty", hint: "give it a value, or leave it out", status: .usage)
+      throw Problem("\(flag) is empty", hint: "give it a value, or omit the flag", status: .usage)
     }
   }
 
@@ -84,8 +97,8 @@ struct ExecutionSelection: ParsableArguments {
     return states
   }
 
-  /// All terms but those for jobs. The user's own filter is first, so that the place of a mistake
-  /// in it is the place that the cluster names.
+  /// Returns all terms except those for jobs. The user's own filter comes first, so that the
+  /// cluster reports the right position for a mistake in it.
   func terms(states: [Execution.State], moments: MomentText) throws(Problem) -> [String] {
     var terms = [filter ?? "", FilterText.any("state", states.compactMap(\.protoName))]
     if let queue { terms.append(FilterText.term("queue", queue)) }
@@ -93,14 +106,14 @@ struct ExecutionSelection: ParsableArguments {
       // An empty name would select every execution that has not started.
       if names.contains("") {
         throw Problem(
-          "--\(field) is empty", hint: "give it a value, or leave it out", status: .usage)
+          "--\(field) is empty", hint: "give it a value, or omit the flag", status: .usage)
       }
       if !names.isEmpty { terms.append(FilterText.any(field, names)) }
     }
     terms += try labelTerms()
     if error == "*" {
       throw Problem(
-        "a filter cannot search for '*' alone", hint: "for any error: --filter 'error:*'",
+        "--error cannot search for '*' alone", hint: "to match any error, use --filter 'error:*'",
         status: .usage)
     }
     if let error, !error.isEmpty { terms.append(FilterText.term("error", error, by: ":")) }
@@ -121,8 +134,9 @@ struct ExecutionSelection: ParsableArguments {
       let label = try Label(flag: text)
       guard FilterText.isPlain(label.key) else {
         throw Problem(
-          "a filter cannot name the label '\(label.key)'",
-          hint: "a key in a filter has no spaces, quotes, parentheses or any of = ! < > : \\",
+          "the label key '\(label.key)' cannot be used in a filter",
+          hint:
+            "a key in a filter cannot contain spaces, quotes, parentheses or any of = ! < > : \\",
           status: .usage)
       }
       if values[label.key] == nil { keys.append(label.key) }
@@ -137,16 +151,17 @@ extension Label {
   init(flag text: String, of name: String = "--label") throws(Problem) {
     let scalars = text.unicodeScalars
     guard let sign = scalars.firstIndex(of: "="), sign != scalars.startIndex else {
-      throw Problem("\(name) '\(text)' is not key=value", hint: "as in rack=b4", status: .usage)
+      throw Problem(
+        "invalid \(name) '\(text)'", hint: "use key=value, such as rack=b4", status: .usage)
     }
     self.init(String(scalars[..<sign]), String(scalars[sign...].dropFirst()))
   }
 }
 
-/// Jobs as filters name them.
+/// Resolves jobs to the names that filters use.
 enum JobName {
-  /// The names of jobs that are given by name or id. A misspelled one is refused, since a filter
-  /// would silently match nothing; a deleted job counts while executions of it are kept.
+  /// Returns the names of jobs given by name or id. An unknown job is an error, because a filter
+  /// would silently match nothing. A deleted job is accepted while its executions are kept.
   static func resolve(_ texts: [String], on cluster: Cluster) async throws -> [String] {
     var names: [String] = []
     for text in texts {

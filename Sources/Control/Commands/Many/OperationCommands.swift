@@ -5,12 +5,12 @@ internal import Units
 struct OperationCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "operation",
-    abstract: "Follow and stop work on many executions or events at once.",
+    abstract: "Follow and stop bulk operations on executions and events.",
     subcommands: [OperationList.self, OperationGet.self, OperationWait.self, OperationCancel.self],
     defaultSubcommand: OperationList.self, aliases: ["operations", "op"])
 }
 
-struct OperationList: ClusterCommand {
+struct OperationList: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List operations, newest first, with their progress.",
     discussion: """
@@ -19,14 +19,22 @@ struct OperationList: ClusterCommand {
         clusterctl operation list --kind backfill --filter 'creator = "alice"'
       """, aliases: ["ls"])
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Option(help: "running, succeeded, failed or cancelled; may be repeated.") var state: [String] =
+  @Option(
+    help:
+      "Show only operations in this state: running, succeeded, failed or cancelled. May be repeated."
+  ) var state: [String] =
     []
   @Option(
-    help: "requeue, discard, cancel, purge, reprioritize, backfill or replay; may be repeated.")
+    help: """
+      Show only operations of this kind: requeue, discard, cancel, purge, reprioritize, \
+      backfill or replay. May be repeated.
+      """)
   var kind: [String] = []
-  @Option(help: "Only operations that match (AIP-160).") var filter = ""
-  @Option(name: [.customShort("n"), .long], help: "The most operations to list, from 1.")
+  @Option(help: "Show only operations that match this filter.") var filter = ""
+  @Option(
+    name: .limit, help: ArgumentHelp("The maximum number of operations to list.", valueName: "n"))
   var limit = 50
 
   func run(on cluster: Cluster) async throws {
@@ -52,7 +60,7 @@ struct OperationList: ClusterCommand {
 
 struct OperationGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show one operation with its first errors.",
+    commandName: "get", abstract: "Show an operation and its first errors.",
     discussion: """
       Examples:
         clusterctl operation get 0000000D80001
@@ -73,8 +81,10 @@ struct OperationGet: ClusterCommand {
 struct OperationWait: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "wait",
-    abstract: "Show an operation's progress until it ends; exit with 1 unless all went well.",
+    abstract: "Show an operation's progress until it finishes.",
     discussion: """
+      The exit status is 1 if the operation fails, is cancelled, or fails for any item.
+
       Examples:
         clusterctl operation wait 0000000D80001
         clusterctl operation wait D80001 --timeout 10m -o json
@@ -90,7 +100,8 @@ struct OperationWait: ClusterCommand {
 
 struct OperationCancel: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cancel", abstract: "Stop an operation; what it has done stays done.",
+    commandName: "cancel",
+    abstract: "Stop an operation, without undoing the changes that it has made.",
     discussion: """
       Examples:
         clusterctl operation cancel 0000000D80001
@@ -108,12 +119,12 @@ struct OperationCancel: ClusterCommand {
   }
 }
 
-/// An operation as people name it.
+/// Resolves an operation's id, or the end of an id.
 enum OperationID {
-  static let help = ArgumentHelp("An id, or the end of one.")
+  static let help = ArgumentHelp("The id of the operation, or the end of its id.")
 
   static func find(_ text: String, on cluster: Cluster) async throws -> Operation {
-    // Operations have no names, which the mark tells the reading.
+    // Operations have no names, and the prefix rules out that meaning.
     let reading = ExecutionID.Reading(
       text.hasPrefix("…") || text.hasPrefix("...") ? text : "…" + text)
     if let id = reading.id {
@@ -122,17 +133,22 @@ enum OperationID {
     }
     guard let end = reading.end else {
       throw Problem(
-        "'\(text)' is no id", hint: "13 characters, or at least the last 3 of them", status: .usage)
+        "invalid operation id '\(text)'",
+        hint: "use the 13-character id, or at least its last 3 characters", status: .usage)
     }
     let matches = try await list(limit: 10_000, on: cluster).items.filter { $0.id.hasSuffix(end) }
     guard let first = matches.first else {
       throw Problem(
-        "no operation ends with '\(end)'", hint: "clusterctl operation list", status: .missing)
+        "no operation id ends with '\(end)'", hint: "see 'clusterctl operation list'",
+        status: .missing)
     }
     guard matches.count == 1 else {
       throw Problem(
-        "'\(end)' is the end of \(matches.count) ids",
-        hint: "give more of it: \(matches.prefix(3).map(\.id).joined(separator: ", "))",
+        "'\(end)' is ambiguous: \(matches.count) ids end with it",
+        hint: """
+          use more characters; the matches include \
+          \(matches.prefix(3).map(\.id).joined(separator: ", "))
+          """,
         status: .usage)
     }
     return first

@@ -2,23 +2,24 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// What all commands that start an operation have in common: count, ask, start, follow.
+/// The flags and steps shared by all commands that start an operation: count, confirm, start and
+/// follow.
 struct OperationOptions: ParsableArguments {
   @OptionGroup var confirmation: Confirmation
-  @Flag(help: "Print what would be touched, and change nothing.") var dryRun = false
-  @Flag(help: "Print the operation's id, and do not wait for its end.") var noWait = false
+  @Flag(help: "Show what would be affected without changing anything.") var dryRun = false
+  @Flag(help: "Print the operation's id instead of waiting for it to finish.") var noWait = false
 
   /// - Parameters:
-  ///   - selection: nil for an operation that touches no executions. Ids need no confirmation.
-  ///   - action: what it does to a count: `cancel 412 executions`.
-  ///   - start: calls the method that answers the operation.
+  ///   - selection: nil if the operation affects no executions. Ids need no confirmation.
+  ///   - action: describes the operation for a count, as in `cancel 412 executions`.
+  ///   - start: calls the method that returns the operation.
   func perform(
     on cluster: Cluster, _ selection: Selection?, action: (_ count: String) -> String,
     start: (Selection?, _ validateOnly: Bool) async throws -> Operation
   ) async throws {
     var selection = selection
     let printer = Printer(format: cluster.output)
-    // Named executions need no count, and the operation says why one of them cannot be touched.
+    // Named executions need no count, and the operation reports any that it cannot handle.
     if dryRun || selection?.ids.isEmpty ?? true {
       if !dryRun, !confirmation.yes, let filter = selection?.filter {
         selection?.filter = try await OperationOptions.pinned(filter, on: cluster)
@@ -31,7 +32,7 @@ struct OperationOptions: ParsableArguments {
       }
       let what = action(OperationText.count(plan))
       if dryRun || plan.total == 0 && !plan.counting {
-        // There is no operation, and so no name.
+        // No operation was created, so there is no id to print.
         if cluster.output == .name { return }
         return printer.object(plan, name: "") {
           [dryRun ? "this would \(what)" : "nothing to do: \(OperationText.count(plan)) match"]
@@ -41,7 +42,7 @@ struct OperationOptions: ParsableArguments {
       if confirmation.yes { Terminal.printError("this will \(what)") }
     }
 
-    let doubt = "the operation may have begun: see clusterctl operation list"
+    let doubt = "the operation may have started; see 'clusterctl operation list'"
     Interruption.explain(doubt)
     let begun: Operation
     do {
@@ -54,12 +55,12 @@ struct OperationOptions: ParsableArguments {
       return try await OperationWaiter.finish(begun, on: cluster)
     }
     printer.object(begun, name: begun.id) {
-      ["operation \(begun.id) began; to follow it: clusterctl operation wait \(begun.id)"]
+      ["operation \(begun.id) started; to follow it, use 'clusterctl operation wait \(begun.id)'"]
     }
   }
 
-  /// Leaves out what is created while the question stands, which is no part of the count that the
-  /// user agrees to. The time is the cluster's, since this machine's clock may differ.
+  /// Excludes executions that are created while the prompt is open, because the user has not agreed
+  /// to them. The time comes from the cluster, since this machine's clock may differ.
   private static func pinned(_ filter: String, on cluster: Cluster) async throws -> String {
     let page: ListExecutionsResponse = try await cluster.read(
       Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 1))

@@ -1,13 +1,13 @@
 internal import Messages
 internal import Units
 
-/// Follows an operation to its end, through changes of the leader. Gives up after `--timeout`, if
+/// Follows an operation until it finishes, across leader changes. Gives up after `--timeout`, if
 /// that was given.
 enum OperationWaiter {
-  /// How long the cluster may be without an answer.
+  /// How long to keep trying while the cluster does not respond.
   private static let patience = TimeSpan.seconds(30)
 
-  /// Prints how it ended, and throws unless all went well.
+  /// Prints the outcome, and throws unless the operation succeeded for every item.
   static func finish(_ operation: Operation, on cluster: Cluster) async throws {
     let ended = try await wait(operation, on: cluster)
     Printer(format: cluster.output).object(ended, name: ended.id) { OperationText.summary(ended) }
@@ -18,9 +18,12 @@ enum OperationWaiter {
     guard begun.state == .running else { return begun }
     let id = begun.id
     let next =
-      "to follow it: clusterctl operation wait \(id); to stop it: clusterctl operation cancel \(id)"
-    Interruption.explain("operation \(id) goes on in the cluster\nhint: \(next)")
-    Terminal.printError("operation \(id) runs; Ctrl-C leaves it running")
+      """
+      follow it with 'clusterctl operation wait \(id)', or stop it with 'clusterctl operation \
+      cancel \(id)'
+      """
+    Interruption.explain("operation \(id) continues in the cluster\nhint: \(next)")
+    Terminal.printError("operation \(id) is running; Ctrl-C does not stop it")
     var line = ProgressLine(ChoiceText.name(begun.kind))
     defer { line.clear() }
     var operation = begun
@@ -31,11 +34,14 @@ enum OperationWaiter {
       line.show(OperationText.progress(operation))
       if let limit = cluster.limit, TimeText.now() - start >= limit {
         throw Problem(
-          "operation \(id) has not ended within \(TimeText.duration(limit)), and goes on",
+          """
+          operation \(id) did not finish within \(TimeText.duration(limit)), and continues in \
+          the cluster
+          """,
           hint: next,
           status: .tryAgain)
       }
-      // WaitOperation would answer only at the end, without the progress on the way.
+      // Poll, because WaitOperation responds only at the end and reports no progress.
       try await Task.sleep(for: .microseconds(pause.microseconds))
       pause = min(.milliseconds(500), TimeSpan(microseconds: pause.microseconds * 3 / 2))
       do {
@@ -44,7 +50,7 @@ enum OperationWaiter {
         answered = TimeText.now()
       } catch var problem as Problem {
         if problem.isUnanswered && TimeText.now() - answered < patience { continue }
-        problem.hint = "operation \(id) may go on; \(next)"
+        problem.hint = "operation \(id) may still be running; \(next)"
         throw problem
       }
     }

@@ -4,7 +4,7 @@ internal import Units
 
 struct QueuePurge: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "purge", abstract: "Cancel the executions that wait in a queue.",
+    commandName: "purge", abstract: "Cancel the executions that are waiting in a queue.",
     discussion: """
       Examples:
         clusterctl queue purge nightly --dry-run
@@ -12,7 +12,7 @@ struct QueuePurge: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
+  @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
   @OptionGroup(title: "Selection") var selection: ExecutionSelection
   @OptionGroup var options: OperationOptions
 
@@ -32,7 +32,7 @@ struct QueuePurge: ClusterCommand {
 struct QueueReprioritize: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "reprioritize",
-    abstract: "Give another priority to the executions that wait in a queue.",
+    abstract: "Change the priority of the executions that are waiting in a queue.",
     discussion: """
       Examples:
         clusterctl queue reprioritize default --job report --priority 1
@@ -40,14 +40,16 @@ struct QueueReprioritize: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
-  @Option(help: "The new priority: 1 (highest) to 9.") var priority: UInt32
+  @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
+  @Option(help: ArgumentHelp("The new priority, from 1 (highest) to 9.", valueName: "n"))
+  var priority: UInt32
   @OptionGroup(title: "Selection") var selection: ExecutionSelection
   @OptionGroup var options: OperationOptions
 
   func run(on cluster: Cluster) async throws {
     guard (1...9).contains(priority) else {
-      throw Problem("there is no priority \(priority)", hint: "1 (highest) to 9", status: .usage)
+      throw Problem(
+        "invalid priority \(priority)", hint: "use a number from 1 (highest) to 9", status: .usage)
     }
     let filter = try await selection.operationFilter(on: cluster)
     try await options.perform(on: cluster, Selection(filter: filter)) {

@@ -4,9 +4,10 @@ internal import Units
 
 struct ScheduleBackfill: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "backfill", abstract: "Run a schedule's job for each due time of a past range.",
+    commandName: "backfill",
+    abstract: "Run a schedule's job for each scheduled time in a past range.",
     discussion: """
-      Times are in the schedule's zone, unless they have Z or an offset.
+      Times are in the schedule's time zone, unless they have Z or an offset.
 
       Examples:
         clusterctl schedule backfill nightly --from 2027-03-01 --until 2027-03-08
@@ -15,26 +16,36 @@ struct ScheduleBackfill: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
   var schedule: String
-  @Option(help: "The start, which is included: a time, or a span before now.") var from: String?
-  @Option(help: "The end, which is not included.") var until = "now"
-  @Option(help: "Instead of a range: an id that 'schedule skipped' lists.") var skip: String?
   @Option(
-    help: """
-      buffer-all runs one after the other; allow does not wait; skip leaves out what is due while \
-      an execution of the schedule is live.
-      """, completion: .list(["buffer-all", "allow", "skip"]))
+    name: [.long, .customLong("since")],
+    help: ArgumentHelp(
+      "The start of the range (inclusive), as a time or a duration ago, such as 7d.",
+      valueName: "time"))
+  var from: String?
+  @Option(help: ArgumentHelp("The end of the range (exclusive).", valueName: "time")) var until =
+    "now"
+  @Option(
+    help: ArgumentHelp(
+      "Backfill this entry of 'schedule skipped' instead of a range.", valueName: "id")) var skip:
+    String?
+  @Option(
+    help: ArgumentHelp(
+      """
+      How runs may overlap: buffer-all runs them one at a time, allow runs them concurrently, \
+      and skip omits a run while another execution of the schedule is unfinished.
+      """, valueName: "policy"), completion: .list(["buffer-all", "allow", "skip"]))
   var overlap = "buffer-all"
-  @Option(help: "The most due times in a span, as in 10/s or 100/5m.") var rate: String?
+  @Option(help: "The maximum rate of runs, such as 10/s or 100/5m.") var rate: String?
   @OptionGroup var options: OperationOptions
 
   func run(on cluster: Cluster) async throws {
     let policy: Schedule.Overlap = try ChoiceText.read(
-      overlap, "overlap policy for a backfill", among: [.bufferAll, .allow, .skip])
+      overlap, "backfill overlap policy", among: [.bufferAll, .allow, .skip])
     let limit = try rate.map(ScheduleBackfill.rate)
     guard (from == nil) != (skip == nil), skip == nil || until == "now" else {
-      throw Problem("give either --from, with or without --until, or --skip", status: .usage)
+      throw Problem("use either --from (optionally with --until) or --skip", status: .usage)
     }
     let stored: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
@@ -53,7 +64,7 @@ struct ScheduleBackfill: ClusterCommand {
   private func range(of stored: Schedule, on cluster: Cluster) async throws -> (
     TimeRange?, words: String
   ) {
-    guard let from else { return (nil, "left out in \(skip ?? "")") }
+    guard let from else { return (nil, "recorded as skipped in \(skip ?? "")") }
     let moments = try await MomentText.inZone(stored.zone, .past, on: cluster)
     let start = try await moments.read(from, "--from").resolved(in: stored.zone, on: cluster)
     let end = try await moments.read(until, "--until").resolved(in: stored.zone, on: cluster)
@@ -62,10 +73,12 @@ struct ScheduleBackfill: ClusterCommand {
     return (TimeRange(startTime: start, endTime: end), words)
   }
 
-  /// Reads `10/s`, `1/m`, `100/5m`.
+  /// Parses a rate such as `10/s`, `1/m` or `100/5m`.
   static func rate(_ text: String) throws -> RateLimit {
     guard let rate = RateLimit(text: text) else {
-      throw Problem("--rate: '\(text)' is no rate", hint: "as in 10/s or 100/5m", status: .usage)
+      throw Problem(
+        "--rate: invalid rate '\(text)'", hint: "use a count and a period, such as 10/s or 100/5m",
+        status: .usage)
     }
     return rate
   }

@@ -1,0 +1,77 @@
+internal import ArgumentParser
+
+// The most common commands also appear below `job` and at the top level. Each needs a type of its own,
+// because ArgumentParser identifies a command's position in the tree by its type.
+
+struct RunShortcut: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "run", abstract: "Run a job, now or later.",
+    discussion: """
+      This is the same as 'clusterctl execution run'.
+
+      Examples:
+        clusterctl run backup --wait
+        clusterctl run backup --on db2
+        clusterctl run report --payload '{"month":"2027-03"}' --delay 2h
+      """)
+
+  @OptionGroup var command: ExecutionRun
+
+  var global: GlobalOptions { command.global }
+
+  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
+}
+
+struct JobRun: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "run", abstract: "Run a job, now or later.",
+    discussion: """
+      This is the same as 'clusterctl execution run'.
+
+      Examples:
+        clusterctl job run backup --wait
+        clusterctl job run backup --on db2
+      """)
+
+  @OptionGroup var command: ExecutionRun
+
+  var global: GlobalOptions { command.global }
+
+  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
+}
+
+struct LogsShortcut: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "logs", abstract: "Print the log of an execution, or of a job's latest run.",
+    discussion: """
+      This is the same as 'clusterctl execution logs'.
+
+      Examples:
+        clusterctl logs backup
+        clusterctl logs 0000000D80001 --follow
+      """)
+
+  @OptionGroup var command: ExecutionLogs
+
+  var global: GlobalOptions { command.global }
+
+  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
+}
+
+struct JobLogs: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "logs", abstract: "Print the log of a job's latest run.",
+    discussion: """
+      This is the same as 'clusterctl execution logs'.
+
+      Examples:
+        clusterctl job logs backup
+        clusterctl job logs backup --tail 20
+      """, aliases: ["log"])
+
+  @OptionGroup var command: ExecutionLogs
+
+  var global: GlobalOptions { command.global }
+
+  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
+}

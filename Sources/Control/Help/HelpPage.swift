@@ -1,0 +1,79 @@
+internal import ArgumentParser
+
+/// Renders `--help`. ArgumentParser's own renderer breaks examples at any space, lists every alias, and
+/// cannot give headings to the flags of a table.
+struct HelpPage {
+  let path: CommandPath
+  var width = HelpPage.defaultWidth
+
+  private static let labelWidth = 28
+
+  private static var defaultWidth: Int {
+    min(100, max(50, Terminal.variable("COLUMNS").flatMap { Int($0) } ?? Terminal.width ?? 80))
+  }
+
+  var text: String {
+    let discussion = Discussion(path.configuration.discussion)
+    let prose = discussion.paragraphs.map { wrapped($0.text) + $0.verbatim }
+    let examples = discussion.examples.flatMap { ShellLine.wrapped($0, to: width) }
+    let exampleBlock = examples.isEmpty ? [] : ["Examples:"] + examples
+    var blocks = [wrapped(path.configuration.abstract)]
+    if path.isGroup {
+      let command = path.defaultChild == nil ? "COMMAND" : "[COMMAND]"
+      blocks += [["Usage: \(path.fullName) \(command) [OPTIONS]"], exampleBlock]
+      blocks += commandBlocks + prose
+      blocks.append(wrapped("Run '\(path.fullName) COMMAND --help' for the options of a command."))
+    } else {
+      let arguments = ArgumentInfo.all(of: path.command).filter { !$0.isHidden }
+      blocks += prose + [usage(arguments), exampleBlock]
+      for section in HelpSection.all(arguments, of: path.command) {
+        blocks.append(
+          ["\(section.title):"] + section.arguments.flatMap { row($0.label, $0.meaning) })
+      }
+    }
+    return blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }.joined(
+      separator: "\n\n")
+  }
+
+  private var commandBlocks: [[String]] {
+    let column = (path.children.map(\.name.count).max() ?? 0) + 4
+    let defaultName = path.defaultChild?.name
+    return path.groups.map { title, commands in
+      ["\(title):"]
+        + commands.flatMap { command in
+          let mark = command.name == defaultName ? " This is the default." : ""
+          return row(command.name, command.configuration.abstract + mark, column: column)
+        }
+    }
+  }
+
+  private func usage(_ arguments: [ArgumentInfo]) -> [String] {
+    let positional = arguments.filter { $0.kind == .positional }
+    var words = [path.fullName] + positional.filter { !$0.followsTerminator }.map(\.label)
+    words += arguments.filter { $0.kind == .option && !$0.isOptional }
+      .map { "\($0.name) \($0.valueName.uppercased())" }
+    if arguments.count > positional.count { words.append("[OPTIONS]") }
+    words += positional.filter(\.followsTerminator).map(\.label)
+    let lines = wrapped(words.joined(separator: " "), indent: 7)
+    return ["Usage: " + lines[0].dropFirst(7)] + lines.dropFirst()
+  }
+
+  /// Returns a label with its text in a second column. A long label gets a line of its own.
+  private func row(_ label: String, _ text: String, column: Int = HelpPage.labelWidth) -> [String] {
+    let (start, lines) = ("  " + label, wrapped(text, indent: column))
+    guard let first = lines.first, start.count + 2 <= column else { return [start] + lines }
+    return [start + first.dropFirst(start.count)] + lines.dropFirst()
+  }
+
+  private func wrapped(_ text: String, indent: Int = 0) -> [String] {
+    var lines: [String] = []
+    for word in text.split(whereSeparator: \.isWhitespace) {
+      if let last = lines.last, last.count + 1 + word.count <= width {
+        lines[lines.count - 1] += " " + word
+      } else {
+        lines.append(String(repeating: " ", count: indent) + word)
+      }
+    }
+    return lines
+  }
+}

@@ -1,0 +1,54 @@
+internal import ArgumentParser
+
+/// A heading in the help, with the names of its flags, without dashes and in order.
+struct FlagHeading {
+  var title: String
+  var flags: [String]
+
+  /// - Parameter flags: names separated by spaces.
+  init(_ title: String, _ flags: String) {
+    (self.title, self.flags) = (title, flags.split(separator: " ").map(String.init))
+  }
+}
+
+/// A command with so many flags that its help needs headings. Unlisted flags are "Other options".
+protocol HasFlagHeadings {
+  static var headings: [FlagHeading] { get }
+}
+
+/// The arguments under one heading of the help or the reference.
+struct HelpSection {
+  let title: String
+  let arguments: [ArgumentInfo]
+
+  /// The flags that many commands have, which follow a command's own flags.
+  private static let routineFlags = ["--limit", "--watch", "--no-wait", "--dry-run", "--yes"]
+
+  /// Sorts a command's arguments into sections. Positional arguments are first, and global options last.
+  static func all(_ arguments: [ArgumentInfo], of command: any ParsableCommand.Type)
+    -> [HelpSection]
+  {
+    var rest = arguments.filter { !$0.isGlobal }
+    var sections: [HelpSection] = []
+    func add(_ title: String, _ members: [ArgumentInfo]) {
+      if !members.isEmpty { sections.append(HelpSection(title: title, arguments: members)) }
+      rest.removeAll(where: members.contains)
+    }
+    func named(_ names: [String]) -> [ArgumentInfo] {
+      names.compactMap { name in rest.first { $0.name == name } }
+    }
+    add("Arguments", rest.filter { $0.kind == .positional })
+    let plainCount = sections.count
+    for heading in (command as? any HasFlagHeadings.Type)?.headings ?? [] {
+      add(heading.title, named(heading.flags.map { "--" + $0 }))
+    }
+    while let title = rest.compactMap(\.title).first {
+      add(title, rest.filter { $0.title == title })
+    }
+    add(
+      sections.count > plainCount ? "Other options" : "Options",
+      rest.filter { !routineFlags.contains($0.name) } + named(routineFlags))
+    add("Global options", arguments.filter(\.isGlobal))
+    return sections
+  }
+}
