@@ -183,7 +183,7 @@ import Units
     let found = try #require(try FoundCertificate.read(pki + "/n1/certificate.pem").first)
     let certificate = found.certificate
     func left(_ now: Instant) -> String { CertificateText.left(certificate, now) }
-    #expect(left(certificate.end) == "ended")
+    #expect(left(certificate.end) == "expired")
     #expect(left(certificate.end - .hours(1)) == "0 days")
     #expect(left(certificate.end - .hours(47)) == "1 day")
     #expect(left(certificate.end - .hours(24 * 30)) == "30 days")
@@ -218,9 +218,9 @@ import Units
       path: directory.path + "/ca", end: time("2036-10-01T00:00:00Z"))
     #expect(
       CertificateText.created([made], in: directory.path, nodes: []) == [
-        "made \(expected)/ca: a private authority, valid until 2036-10-01. Keep its key.pem away from "
-          + "the nodes",
-        "clients need \(expected)/authority.pem only",
+        "created \(expected)/ca: a private certificate authority (CA), valid until 2036-10-01. "
+          + "Do not copy its key.pem to the nodes",
+        "clients only need \(expected)/authority.pem",
       ])
   }
 
@@ -242,17 +242,18 @@ import Units
       CertificateText.created(
         made("ca", "n1", "n2", "alice"), in: "pki", nodes: ["pki/n1", "pki/n2"])
         == [
-          "made pki/ca: a private authority, valid until 2036-10-01. Keep its key.pem away from the "
-            + "nodes",
-          "made pki/n1, pki/n2: copy each to its node, and start that with --tls-directory",
-          "made pki/alice; clients without a certificate need pki/authority.pem only",
+          "created pki/ca: a private certificate authority (CA), valid until 2036-10-01. "
+            + "Do not copy its key.pem to the nodes",
+          "created pki/n1, pki/n2: copy each directory to its node, "
+            + "and start the node with --tls-directory",
+          "created pki/alice; clients without a certificate only need pki/authority.pem",
         ])
     #expect(
       CertificateText.created(made("n3"), in: "pki", nodes: ["pki/n3"]).last
-        == "clients need pki/authority.pem only")
+        == "clients only need pki/authority.pem")
     #expect(
       CertificateText.created([], in: "pki", nodes: [])
-        == ["pki has all of that: nothing was made"])
+        == ["pki already has all these certificates, so nothing was created"])
   }
 
   @Test func nodeIsKnownByItsCertificateAndNotByItsDirectory() throws {
@@ -275,9 +276,10 @@ import Units
     #expect(
       CertificateText.renewed(made) == [
         "renewed pki/ca, valid until 2027-10-01: give clients the new authority.pem",
-        "renewed pki/n1, pki/n2, valid until 2027-10-01: copy each to its place. A running node takes "
-          + "it within seconds",
+        "renewed pki/n1, pki/n2, valid until 2027-10-01: copy each directory to its node or client. "
+          + "A running node loads it within seconds",
       ])
-    #expect(CertificateText.renewed([]).first?.hasPrefix("nothing ends within 30 days") == true)
+    #expect(
+      CertificateText.renewed([]).first?.hasPrefix("no certificate expires within 30 days") == true)
   }
 }

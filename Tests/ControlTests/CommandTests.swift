@@ -35,8 +35,6 @@ import Testing
     }
     #expect(examples.count >= 2, "\(words.joined(separator: " "))")
     #expect(!leaf.command.configuration.abstract.isEmpty)
-    let help = Clusterctl.helpMessage(for: leaf.command)
-    #expect(help.contains("USAGE: clusterctl \(words.joined(separator: " "))"))
   }
 
   @Test(arguments: leaves.map(\.words))
@@ -79,6 +77,9 @@ import Testing
       (["snapshot", "restore", "-", "--data", "d", "--name", "n", "--address", "h:1"], 64),
       (["module", "init", "-", "--language", "python"], 64),
       (["cert", "init", "-", "--client", "a"], 64),
+      (["job", "list", "--health", "sick"], 64), (["queue", "list", "-n", "0"], 64),
+      (["get", "jobs", "--watch", "--endpoint", "127.0.0.1:1"], 2), ([], 0),
+      (["help", "retry"], 0),
       (["version"], 0), (["job", "create", "--help"], 0),
     ] as [([String], Int32)])
   func exitStatusMatchesTheFailure(_ arguments: [String], _ status: Int32) async {

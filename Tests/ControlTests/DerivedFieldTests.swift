@@ -16,7 +16,7 @@ import Testing
 
     let job = try await FieldFlags<JobOptions>(typed: ["--wait-for-background"]).given.job([:])
     #expect(job == Job(waitForBackground: true))
-    #expect(JobText.lines(job).contains(FieldLine.text(path, "true")))
+    #expect(JobText.lines(job).contains("  wait for background processes  yes"))
 
     let field = try #require(JobEditor.fields(job).first { $0.name == path })
     #expect([field.label, field.hint, field.initial] == [label, comment, "true"])

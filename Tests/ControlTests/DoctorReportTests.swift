@@ -29,8 +29,8 @@ import Testing
         "✓  n1               lag, clock",
         "✗  n2       clock   is bad",
         "                    fix: do this",
-        "!  n3       doctor  its release cannot check its own machine",
-        "                    fix: upgrade it",
+        "!  n3       doctor  the node's release is too old to check its own machine",
+        "                    fix: upgrade the node",
         "5 checks: 1 bad, 1 warning",
       ])
   }

@@ -28,6 +28,7 @@ enum EveryField {
   static func sample(for leaf: MessageType.Leaf) -> (text: String, json: JSON) {
     switch leaf.field.kind {
     case .bool: ("true", .bool(true))
+    case .number where leaf.path.hasSuffix("_permille"): ("7.5", .number("7500"))
     case .number(let max): ("7", max == .max ? .string("7") : .number("7"))
     case .size: ("7168", .string("7168"))
     case .duration: ("7m", .string("420s"))
@@ -59,6 +60,8 @@ enum EveryField {
         choices[leaf.field.name == "backoff" ? 0 : choices.count - 1].name,
         .string(choices[leaf.field.name == "backoff" ? 0 : choices.count - 1].name)
       )
+    // A bare word would be read as the name of a host.
+    case .text where leaf.path.isOrIsIn("placement"): ("a!=b", .string("a!=b"))
     case .text, .message, .other: ("seven", .string("seven"))
     }
   }

@@ -22,7 +22,7 @@ import Units
   private func full<Message: WireMessage>(_: Message.Type, skips: [String]) throws -> Message {
     var values = FieldValues()
     for leaf in MessageType(Message.self).leaves where !skips.contains(leaf.path) {
-      let text = EveryField.sample(for: leaf).text
+      let text = leaf.path.hasSuffix("_permille") ? "7500" : EveryField.sample(for: leaf).text
       values[leaf.path] =
         switch leaf.field.kind {
         case .json: .bytes(Bytes("{ \"a\": [1.50, \"é\\n\", {}] }".utf8))
@@ -123,7 +123,7 @@ import Units
       "line 3: jobs[0].retry.dealy: there is no such field\nhint: did you mean delay?"
     ),
     (#""retries": 3"#, "it belongs into the object retry"),
-    (#""timeouts": {"attempt": 300}"#, "line 3: jobs[0].timeouts.attempt: '300' is no time span"),
+    (#""timeouts": {"attempt": 300}"#, "line 3: jobs[0].timeouts.attempt: invalid duration '300'"),
     (#""id": "1""#, "only the cluster sets it"),
     (#""schedules": [{"name": "a"}]"#, "jobs[0].schedules[0]: a schedule needs exactly one"),
     (#""schedule": "@daily", "schedules": [{"cron": "@daily"}]"#, "named default already"),

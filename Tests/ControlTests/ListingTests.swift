@@ -17,9 +17,15 @@ import Testing
     #expect(whole.items.count == 2_500 && whole.truncationNotice("-n") == nil)
     let part = try await list(30, of: 31)
     #expect(part.items == Array(0..<30))
-    #expect(part.truncationNotice("-n") == "the newest 30 of more; -n 600 lists up to that")
-    #expect(part.truncationNotice(nil) == "the newest 30 of more")
+    #expect(
+      part.truncationNotice("-n") == "showing only the first 30 entries; use -n 600 to list more")
+    #expect(part.truncationNotice(nil) == "showing only the first 30 entries")
     #expect(try await list(30, of: 30).truncationNotice("-n") == nil)
+  }
+
+  @Test func pageThatExceedsTheLimitIsTrimmed() async throws {
+    let list = try await Listing<Int>(limit: 2) { _, _ in ([1, 2, 3], "") }
+    #expect(list.items == [1, 2] && !list.isWhole)
   }
 
   @Test func incompleteTraceSaysAtLeast() {
@@ -38,6 +44,7 @@ import Testing
       ExecutionEnd.consequences(trace)
         == "events: at least vm.created ×2 → at least 2 × tell COMPLETED")
     #expect(
-      TraceText.lines(trace, showsAll: false).last == "… and at least 7 more, which are not read")
+      TraceText.lines(trace, showsAll: false).last == "… and at least 7 more, which were not loaded"
+    )
   }
 }

@@ -27,7 +27,7 @@ import Testing
       (["n1", "n2", "n3!"], "2 of 3 voters are up after 30s: n3 is down"),
       (["n1", "n2!", "n3!"], "1 of 3 voters are up after 30s: n2, n3 are down"),
       (["n1", "n2", "(n3)"], "2 of 3 voters are up after 30s: n3 does not vote yet"),
-      (["n1", "n2!"], "1 of 3 voters are up after 30s: n2 is down; the cluster has 2"),
+      (["n1", "n2!"], "1 of 3 voters are up after 30s: n2 is down; the cluster has only 2 voters"),
     ] as [([String], String)])
   func problemNamesWhoIsMissing(_ members: [String], _ expected: String) {
     let status = MissingVotersTests.status(members)
@@ -40,7 +40,7 @@ import Testing
     let status = MissingVotersTests.status(["n1", "n2", "n3"], leader: "")
     #expect(
       MissingVoters.problem(status, wanted: 3, after: "1m").message
-        == "3 of 3 voters are up after 1m: none leads")
+        == "3 of 3 voters are up after 1m: there is no leader")
   }
 
   @Test func problemGivesTheReasonsThatNodesReport() {

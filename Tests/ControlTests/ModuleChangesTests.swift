@@ -24,12 +24,13 @@ import Units
     #expect(
       lines == [
         "job a would be created, with its schedule", "job b would be updated: retry, files",
-        "job c stays disabled (by ann): wrong prices; to enable it: clusterctl job enable c",
-        "job c keeps what was set by hand: queue",
-        "job e would be deleted; 4 of its executions wait, 1 runs, and they go on; "
-          + "to stop them: clusterctl job delete e --live cancel",
+        "job c stays disabled (by ann): wrong prices; to enable it, use 'clusterctl job enable c'",
+        "job c keeps its manually changed settings: queue",
+        "job e would be deleted; 4 executions waiting, 1 execution running, which will continue; "
+          + "to stop them, use 'clusterctl job delete e --live cancel'",
         "schedule b/default stays paused (by ann): wrong prices",
-        "schedule c/default stays deleted: the manifest says the same as when it was deleted",
+        "schedule c/default stays deleted, because its definition in the manifest "
+          + "has not changed since it was deleted",
         "1 more unchanged",
       ])
     #expect(ModuleChanges(tense: .done).lines([changes[3]]).isEmpty)

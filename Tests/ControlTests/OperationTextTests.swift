@@ -32,7 +32,7 @@ import Units
   @Test func unfinishedCountIsALowerBound() {
     #expect(
       OperationText.count(Operation(kind: .backfill, total: 20_000, counting: true))
-        == "at least 20,000 due times")
+        == "at least 20,000 scheduled runs")
     #expect(OperationText.count(Operation(kind: .discard, total: 1)) == "1 dead letter")
   }
 

@@ -5,6 +5,8 @@ import Testing
 @Suite struct PlacementFlagsTests {
   @Test(arguments: [
     (["host=db1"], #"host = "db1""#), (["rack!=b4"], "rack!=b4"),
+    (["db1"], #"host = "db1""#), (["a.example,b-2"], #"host = "a.example" OR host = "b-2""#),
+    (["a", "disk=ssd", "host=b"], #"(host = "a" OR host = "b") AND disk = "ssd""#),
     (["host=a", "disk=ssd", "host=b"], #"(host = "a" OR host = "b") AND disk = "ssd""#),
     (["a=1 OR b=2", "c=3"], #"(a=1 OR b=2) AND c = "3""#),
   ])

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-struct ExecutionApprovals: ClusterCommand {
+struct ExecutionApprovals: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "approvals",
     abstract: "List executions that are waiting for approval, oldest first.",
@@ -14,6 +14,7 @@ struct ExecutionApprovals: ClusterCommand {
         clusterctl execution approvals --job patch -o name
       """)
 
+  @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @Option(help: "List only executions of this job.", completion: Completion.jobs) var job = ""
   @Option(

@@ -11,7 +11,7 @@ internal import Units
 enum ExecutionID {
   static let help = ArgumentHelp(
     """
-    An execution id, the end of an id, or a job name for its latest execution. Start with ... \
+    An execution ID, the end of an ID, or a job name for its latest execution. Start with ... \
     to rule out a job name.
     """)
 
@@ -62,8 +62,8 @@ enum ExecutionID {
         throw Problem.noJob(name, "job '\(name)' does not exist")
       }
       throw Problem(
-        "invalid execution id '\(text)'",
-        hint: "use the 13-character id, or at least its last 3 characters",
+        "invalid execution ID '\(text)'",
+        hint: "use the 13-character ID, or at least its last 3 characters",
         status: .usage)
     }
     return try await whole(end, of: text, reading, on: cluster)
@@ -131,8 +131,8 @@ enum ExecutionID {
     } while !request.pageToken.isEmpty && seen < 10_000
     guard let first = matches.first else {
       let all =
-        request.pageToken.isEmpty ? "no execution id" : "none of the latest \(seen) execution ids"
-      let hint = request.pageToken.isEmpty ? nil : "use the complete id"
+        request.pageToken.isEmpty ? "no execution ID" : "none of the latest \(seen) execution IDs"
+      let hint = request.pageToken.isEmpty ? nil : "use the complete ID"
       guard reading.name != nil else {
         throw Problem("\(all) ends with '\(end)'", hint: hint, status: .missing)
       }

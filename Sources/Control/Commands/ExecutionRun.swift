@@ -22,7 +22,7 @@ enum ExecutionOptions: FlagTable {
       completion: Completion.queues),
     FlagRow(
       "priority", "priority", "The priority, from 1 (highest) to 9. Default: the job's priority."),
-    FlagRow("labels", "label", "A label for finding the execution later. May be repeated."),
+    FlagRow("labels", "label", "A label for finding the execution later. Can be repeated."),
     FlagRow("delay", "delay", "Wait at least this long before starting, such as 2h."),
     FlagRow("not_before_time", "not-before", "Do not start before this local time."),
     FlagRow(
@@ -36,10 +36,10 @@ enum ExecutionOptions: FlagTable {
       "What to do if the deduplication key is in use. Default: the job's setting, or keep."
     ),
     FlagRow(
-      "causation", "causation", "The id of the event or execution that caused this one.",
+      "causation", "causation", "The ID of the event or execution that caused this one.",
       valueName: "id"),
     FlagRow(
-      "correlation", "correlation", "An id that groups related events and executions in traces.",
+      "correlation", "correlation", "An ID that groups related events and executions in traces.",
       valueName: "id"),
     FlagRow(
       "finish_by_time", "finish-by",
@@ -70,7 +70,7 @@ struct ExecutionRun: ClusterCommand {
       """, aliases: ["enqueue"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<ExecutionOptions>
   @Flag(
     help: """

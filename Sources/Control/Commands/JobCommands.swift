@@ -96,7 +96,7 @@ struct JobGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
@@ -198,7 +198,7 @@ enum JobText {
       if rows.last == "" { rows.removeLast() }
       lines += rows.enumerated().map { FieldLine.text($0 == 0 ? key : "", String($1)) }
     }
-    add("about", job.description)
+    add("description", job.description)
     lines += HealthText.lines(job.health)
     if job.isCommand || !job.steps.isEmpty {
       add("command", block: job.command)
@@ -311,7 +311,7 @@ struct JobEnable: ClusterCommand {
       """, aliases: ["resume"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.write(
@@ -331,7 +331,7 @@ struct JobDisable: ClusterCommand {
       """, aliases: ["pause"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
   @Option(
     name: .note,
     help: ArgumentHelp(
@@ -358,7 +358,7 @@ struct JobDelete: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
   @Option(
     help: ArgumentHelp(
       """

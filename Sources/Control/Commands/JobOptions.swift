@@ -222,7 +222,7 @@ struct JobUpdate: ClusterCommand {
     abstract: "Change the given settings of a job.",
     discussion: """
       An empty value, such as --retry-delay '', resets a setting to its default. A flag that \
-      may be repeated replaces the whole list: --label replaces all labels, and --env all \
+      can be repeated replaces the whole list: --label replaces all labels, and --env all \
       environment variables. To change a single variable, use --set-env or --unset-env.
 
       Examples:
@@ -235,15 +235,15 @@ struct JobUpdate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<Updating<JobOptions>>
   @Option(
     help: ArgumentHelp(
-      "Set one environment variable and keep the others. May be repeated.", valueName: "key=value"))
+      "Set one environment variable and keep the others. Can be repeated.", valueName: "key=value"))
   var setEnv: [String] = []
   @Option(
     help: ArgumentHelp(
-      "Remove one environment variable and keep the others. May be repeated.", valueName: "key"))
+      "Remove one environment variable and keep the others. Can be repeated.", valueName: "key"))
   var unsetEnv: [String] = []
   @Flag(help: "Validate the change without applying it.") var dryRun = false
 

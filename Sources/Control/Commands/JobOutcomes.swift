@@ -16,7 +16,7 @@ struct JobOutcomes: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the job. Default: all jobs.", completion: Completion.jobs)
+  @Argument(help: "The name or ID of the job. Default: all jobs.", completion: Completion.jobs)
   var job: String?
   @Option(
     help: ArgumentHelp(

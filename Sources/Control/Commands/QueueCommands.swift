@@ -76,7 +76,7 @@ enum QueueOptions: FlagTable {
     LimitFlags.weights,
     .windows("windows", "window", "A time window in which no execution starts"),
     FlagRow("description", "description", "A description of the queue."),
-    FlagRow("labels", "label", "A label for the queue. May be repeated.", clearFlag: "no-labels"),
+    FlagRow("labels", "label", "A label for the queue. Can be repeated.", clearFlag: "no-labels"),
   ]
 }
 

@@ -132,7 +132,7 @@ struct ScheduleGet: ClusterCommand {
       """, aliases: ["show"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
 
   func run(on cluster: Cluster) async throws {
@@ -224,7 +224,7 @@ struct SchedulePreview: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(
-    help: "An existing schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+    help: "An existing schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String?
   @Option(name: [.long, .customLong("schedule")], help: "A cron expression to preview.") var cron:
     String?
@@ -305,7 +305,7 @@ struct SchedulePause: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
   @Option(
     name: .note,
@@ -345,7 +345,7 @@ struct ScheduleResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
 
   func run(on cluster: Cluster) async throws {
@@ -369,7 +369,7 @@ struct ScheduleTrigger: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
   @Option(
     help: ArgumentHelp(
@@ -412,7 +412,7 @@ struct ScheduleDelete: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
 
   func run(on cluster: Cluster) async throws {

@@ -37,7 +37,7 @@ enum ScheduleOptions: FlagTable {
     FlagRow("start_time", "start", "Do not run before this time."),
     FlagRow("end_time", "end", "Do not run after this time."),
     FlagRow(
-      "calendars", "calendar", "Do not run on the days of this calendar. May be repeated.",
+      "calendars", "calendar", "Do not run on the days of this calendar. Can be repeated.",
       valueName: "name", completion: Calendar.completion, clearFlag: "no-calendars"),
     .windows("exclusions", "exclude", "A time window in which the schedule does not run"),
     FlagRow("pause_on_failure", "pause-on-failure", "Pause the schedule when a run fails."),
@@ -80,7 +80,7 @@ enum ScheduleOptions: FlagTable {
     FlagRow("description", "description", "A description of the schedule."),
     FlagRow("enabled", "enable", "Enable or disable the schedule. Default: enabled."),
     FlagRow(
-      "labels", "label", "A label for the schedule. May be repeated.", clearFlag: "no-labels"),
+      "labels", "label", "A label for the schedule. Can be repeated.", clearFlag: "no-labels"),
   ]
 
   /// The members of the `oneof` for the timing. A schedule has exactly one of them.
@@ -140,7 +140,7 @@ struct ScheduleUpdate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
   @OptionGroup var settings: FieldFlags<Updating<ScheduleOptions>>
   @Flag(help: "Validate the change without applying it.") var dryRun = false

@@ -13,7 +13,7 @@ struct ScheduleSkips: ListCommand {
 
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
   @Option(help: "Show only entries that match this filter, such as 'reason = FROZEN'.") var filter =
     ""

@@ -53,7 +53,7 @@ extension FlagRow {
   /// Derives the flag from the field's comment and options in `proto/`.
   init(_ info: FieldInfo, showsDefault: Bool = true) {
     let help =
-      (showsDefault ? info.help : info.plainSummary) + (info.isList ? " May be repeated." : "")
+      (showsDefault ? info.help : info.plainSummary) + (info.isList ? " Can be repeated." : "")
     self.init(
       info.path, info.flag, help, valueName: info.field.options.valueName, clearFlag: info.clearFlag
     )

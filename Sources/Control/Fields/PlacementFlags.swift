@@ -6,7 +6,7 @@ struct PlacementFlags: ParsableArguments {
   private static let onHelp =
     """
     Run only on this host, such as db1, or on workers that match a label or selector, such as \
-    rack=b4. May be repeated.
+    rack=b4. Can be repeated.
     """
   private static let preferHelp =
     "Like --on, but other workers are used if the matching ones have no capacity."

@@ -1,6 +1,6 @@
 /// Converts between decimal numbers and the API's fields in thousandths, without floating point.
 enum Thousandths {
-  /// Returns 500 for `0.5`. Returns nil if the text has more than three decimals, or does not fit a field.
+  /// Returns 500 for `0.5`. Returns nil for more than three decimals, or if the value is too large.
   static func parse(_ text: String) -> UInt64? {
     let parts = text.split(separator: ".", omittingEmptySubsequences: false)
     let fraction = parts.count == 2 ? parts[1] : ""

@@ -38,7 +38,7 @@ struct Discussion {
 
 /// Wraps shell commands so that they can still be pasted.
 enum ShellLine {
-  /// Splits a command at the spaces outside quotes. The words keep their quotes, and a comment is one word.
+  /// Splits a command at unquoted spaces. The words keep their quotes, and a comment is one word.
   static func words(_ line: String) -> [String] {
     var (words, word) = ([String](), "")
     var (quote, isEscaped) = (Character?.none, false)

@@ -1,5 +1,5 @@
-/// Translates the words that people know from other tools into the commands of clusterctl. It only changes
-/// a word that is not a command itself.
+/// Translates the words that people know from other tools into the commands of clusterctl. It only
+/// changes a word that is not a command itself.
 enum Synonyms {
   /// Top-level words that stand for a longer command.
   private static let shortcuts: [String: [String]] = [

@@ -30,7 +30,7 @@ enum UsageError {
       "use 'clusterctl schedule pause', or 'clusterctl schedule update --no-enable'",
   ]
 
-  /// Flags with related meanings. If a command lacks the one that was typed, it suggests the first it has.
+  /// Flags with related meanings. For an unknown one, the hint names the first that the command has.
   private static let relatedFlags = [
     "--zone --timezone --time-zone --tz", "--schedule --cron", "--note --reason --message",
     "--yes --force", "--on --host --hosts --node", "--limit --count --tail",

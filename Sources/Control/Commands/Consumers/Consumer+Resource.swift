@@ -21,7 +21,7 @@ extension Consumer: NamedResource {
     let worded = ["name", "description"] + EventFilterOptions.rows.map(\.path)
     return ["\(name)   version \(version)   id \(id)"]
       + FieldLine.all([
-        "about": description, "events": EventText.selection(filter), "state": state,
+        "description": description, "events": EventText.selection(filter), "state": state,
         "lag": "\(lagText), \(NumberText.grouped(UInt64(inFlight))) in flight",
         "oldest": moment(oldestPendingTime), "delivered": moment(lastDeliveryTime),
         "position":

@@ -76,7 +76,7 @@ struct ConsumerPause: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Option(
     name: .note,
@@ -114,7 +114,7 @@ struct ConsumerResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
 
   func run(on cluster: Cluster) async throws {
@@ -137,7 +137,7 @@ struct ConsumerSeek: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Flag(help: "Continue with the oldest stored event.") var toStart = false
   @Flag(help: "Skip all stored events, and continue with the next published event.") var toEnd =

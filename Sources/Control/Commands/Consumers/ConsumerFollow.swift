@@ -28,7 +28,7 @@ struct ConsumerFollow: ClusterCommand {
   private static let callTimeout = TimeSpan.seconds(5)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Option(name: .count, help: ArgumentHelp("Exit after this many events.", valueName: "n"))
   var count: Int?

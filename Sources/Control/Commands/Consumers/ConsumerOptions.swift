@@ -51,6 +51,6 @@ enum ConsumerOptions: FlagTable {
       "Report the consumer as lagging when a pending event is older than this. Default: 10m."),
     FlagRow("description", "description", "A description of the consumer."),
     FlagRow(
-      "labels", "label", "A label for the consumer. May be repeated.", clearFlag: "no-labels"),
+      "labels", "label", "A label for the consumer. Can be repeated.", clearFlag: "no-labels"),
   ]
 }

@@ -21,7 +21,7 @@ struct DeadLetterList: WatchableCommand {
 
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Option(help: DeadLetterSelection.filterHelp) var filter = ""
   @Option(
@@ -70,9 +70,9 @@ struct DeadLetterSelection: ParsableArguments {
     deliveries.
     """)
 
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
-  @Argument(help: "The offsets or ids of the events.") var events: [String] = []
+  @Argument(help: "The offsets or IDs of the events.") var events: [String] = []
   @Option(help: DeadLetterSelection.filterHelp) var filter = ""
   @Flag(help: "Select all dead letters of the consumer.") var all = false
   @OptionGroup var options: OperationOptions

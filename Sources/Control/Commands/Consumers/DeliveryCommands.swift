@@ -17,7 +17,7 @@ struct ConsumerFetch: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Option(
     name: .count,
@@ -54,7 +54,7 @@ struct ConsumerAcknowledge: ClusterCommand {
       """, aliases: ["acknowledge"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Argument(help: "The delivery marks (OFFSET:TOKEN) that 'consumer fetch' printed.") var marks:
     [String] = []
@@ -93,7 +93,7 @@ struct ConsumerReject: ClusterCommand {
       """, aliases: ["nack"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or id of the consumer.", completion: Consumer.completion) var consumer:
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
   @Argument(help: "The delivery marks (OFFSET:TOKEN) that 'consumer fetch' printed.") var marks:
     [String]

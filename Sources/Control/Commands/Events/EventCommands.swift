@@ -133,7 +133,7 @@ struct EventTrace: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(
-    help: "An event's offset or id, an execution's id, or a job name for its latest execution.",
+    help: "An event's offset or ID, an execution's ID, or a job name for its latest execution.",
     completion: Completion.executions) var id: String
   @Flag(help: "Show all children of each entry, instead of the first three.") var all = false
 

@@ -6,7 +6,7 @@ enum EventFilterOptions: FlagTable {
 
   static let rows: [FlagRow] = [
     FlagRow(
-      "filter.names", "events", "Select only events with this name or pattern. May be repeated.",
+      "filter.names", "events", "Select only events with this name or pattern. Can be repeated.",
       valueName: "pattern", completion: EventType.completion, clearFlag: "all-events"),
     FlagRow("filter.source", "source", "Select only events from this source."),
     FlagRow("filter.key", "key", "Select only events with this key."),

@@ -17,12 +17,12 @@ enum EventOptions: FlagTable {
       valueName: "type"),
     FlagRow("payload", "payload", "The payload, as JSON, @FILE, or @- for standard input."),
     FlagRow("source", "source", "The system or program that the event comes from."),
-    FlagRow("headers", "header", "A header for the event. May be repeated."),
+    FlagRow("headers", "header", "A header for the event. Can be repeated."),
     FlagRow(
-      "causation", "causation", "The id of the event or execution that caused this one.",
+      "causation", "causation", "The ID of the event or execution that caused this one.",
       valueName: "id"),
     FlagRow(
-      "correlation", "correlation", "An id that groups related events and executions in traces.",
+      "correlation", "correlation", "An ID that groups related events and executions in traces.",
       valueName: "id"),
     FlagRow("not_before_time", "not-before", "Delay the event until this local time."),
   ]
@@ -84,7 +84,7 @@ struct EventCancel: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The id of the delayed event.", completion: Completion.delayedEvents) var event:
+  @Argument(help: "The ID of the delayed event.", completion: Completion.delayedEvents) var event:
     String
 
   func run(on cluster: Cluster) async throws {

@@ -14,7 +14,7 @@ extension EventType: NamedResource {
     let title =
       id.isEmpty ? "\(name)   system event" : "\(name)   version \(version)   id \(id)"
     let stored = "\(NumberText.count(count, "event")), \(ByteCount(bytes))"
-    return [title] + FieldLine.all(["about": description, "module": module])
+    return [title] + FieldLine.all(["description": description, "module": module])
       + FieldValues(of: self).lines(of: Flags.type, except: ["name", "description"])
       + FieldLine.all([
         "stored": count == 0 ? "" : "\(stored), from #\(firstOffset)",
@@ -28,7 +28,7 @@ extension EventType: NamedResource {
     var table = Table(
       [
         .init("TYPE"), .init("OWNER"), .init("SCHEMA"), .init("STORED", .right), .init("EMITTERS"),
-        .init("LISTENERS"), .init("CONSUMERS"), .init("ABOUT"),
+        .init("LISTENERS"), .init("CONSUMERS"), .init("DESCRIPTION"),
       ], width: wide ? nil : Terminal.width)
     func names(_ all: [String]) -> String {
       if all.isEmpty { return "–" }

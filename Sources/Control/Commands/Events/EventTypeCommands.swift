@@ -43,7 +43,7 @@ enum EventTypeOptions: FlagTable {
       """
     ),
     FlagRow(
-      "labels", "label", "A label for the event type. May be repeated.", clearFlag: "no-labels"),
+      "labels", "label", "A label for the event type. Can be repeated.", clearFlag: "no-labels"),
   ]
 
   private static func schema(_ text: String) throws -> Bytes {

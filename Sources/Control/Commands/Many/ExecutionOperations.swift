@@ -12,8 +12,8 @@ struct ExecutionTargets: ParsableArguments {
       throw Problem(
         executions.isEmpty
           ? "no executions were specified"
-          : "execution ids and selection flags cannot be used together",
-        hint: "give either execution ids, or flags such as --job, --state and --since",
+          : "execution IDs and selection flags cannot be used together",
+        hint: "give either execution IDs, or flags such as --job, --state and --since",
         status: .usage)
     }
     if executions.isEmpty {
@@ -125,7 +125,7 @@ struct ExecutionRequeue: ClusterCommand {
     guard let payload else { return [] }
     guard targets.executions.count == 1 else {
       throw Problem(
-        "--payload requires exactly one execution", hint: "give the id of the execution",
+        "--payload requires exactly one execution", hint: "give the ID of the execution",
         status: .usage)
     }
     return try Payload.replacement(payload)

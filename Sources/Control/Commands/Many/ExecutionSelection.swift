@@ -5,27 +5,27 @@ internal import Units
 /// The flags that select executions for a list or an operation. An execution must match all flags,
 /// and any one value of a repeated flag.
 struct ExecutionSelection: ParsableArguments {
-  @Option(help: "Select executions of this job. May be repeated.", completion: Completion.jobs)
+  @Option(help: "Select executions of this job. Can be repeated.", completion: Completion.jobs)
   var job: [String] = []
   @Option(
     help: """
       Select executions in this state: pending, running, completed, failed, timeout, cancelled, \
-      delayed, blocked or expired. May be repeated.
+      delayed, blocked or expired. Can be repeated.
       """, completion: .list(Execution.State.allCases.dropFirst().map { ChoiceText.name($0) }))
   var state: [String] = []
   @Option(help: "Select executions in this queue.", completion: Completion.queues) var queue:
     String?
   @Option(
-    help: "Select executions whose current or last attempt ran on this host. May be repeated.",
+    help: "Select executions whose current or last attempt ran on this host. Can be repeated.",
     completion: Completion.hosts)
   var host: [String] = []
   @Option(
-    help: "Select executions whose current or last attempt ran on this worker. May be repeated.",
+    help: "Select executions whose current or last attempt ran on this worker. Can be repeated.",
     completion: Completion.workers)
   var worker: [String] = []
   @Option(
     help: ArgumentHelp(
-      "Select executions with this label. May be repeated.", valueName: "key=value"))
+      "Select executions with this label. Can be repeated.", valueName: "key=value"))
   var label: [String] = []
   @Option(
     help: ArgumentHelp(

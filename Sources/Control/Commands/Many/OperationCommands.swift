@@ -23,13 +23,13 @@ struct OperationList: WatchableCommand {
   @OptionGroup var global: GlobalOptions
   @Option(
     help:
-      "Show only operations in this state: running, succeeded, failed or cancelled. May be repeated."
+      "Show only operations in this state: running, succeeded, failed or cancelled. Can be repeated."
   ) var state: [String] =
     []
   @Option(
     help: """
       Show only operations of this kind: requeue, discard, cancel, purge, reprioritize, \
-      backfill or replay. May be repeated.
+      backfill or replay. Can be repeated.
       """)
   var kind: [String] = []
   @Option(help: "Show only operations that match this filter.") var filter = ""
@@ -121,7 +121,7 @@ struct OperationCancel: ClusterCommand {
 
 /// Resolves an operation's id, or the end of an id.
 enum OperationID {
-  static let help = ArgumentHelp("The id of the operation, or the end of its id.")
+  static let help = ArgumentHelp("The ID of the operation, or the end of its ID.")
 
   static func find(_ text: String, on cluster: Cluster) async throws -> Operation {
     // Operations have no names, and the prefix rules out that meaning.
@@ -133,13 +133,13 @@ enum OperationID {
     }
     guard let end = reading.end else {
       throw Problem(
-        "invalid operation id '\(text)'",
-        hint: "use the 13-character id, or at least its last 3 characters", status: .usage)
+        "invalid operation ID '\(text)'",
+        hint: "use the 13-character ID, or at least its last 3 characters", status: .usage)
     }
     let matches = try await list(limit: 10_000, on: cluster).items.filter { $0.id.hasSuffix(end) }
     guard let first = matches.first else {
       throw Problem(
-        "no operation id ends with '\(end)'", hint: "see 'clusterctl operation list'",
+        "no operation ID ends with '\(end)'", hint: "see 'clusterctl operation list'",
         status: .missing)
     }
     guard matches.count == 1 else {

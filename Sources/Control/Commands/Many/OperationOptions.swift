@@ -7,7 +7,7 @@ internal import Units
 struct OperationOptions: ParsableArguments {
   @OptionGroup var confirmation: Confirmation
   @Flag(help: "Show what would be affected without changing anything.") var dryRun = false
-  @Flag(help: "Print the operation's id instead of waiting for it to finish.") var noWait = false
+  @Flag(help: "Print the operation's ID instead of waiting for it to finish.") var noWait = false
 
   /// - Parameters:
   ///   - selection: nil if the operation affects no executions. Ids need no confirmation.

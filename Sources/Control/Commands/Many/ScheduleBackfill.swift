@@ -16,7 +16,7 @@ struct ScheduleBackfill: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The schedule, as JOB/NAME, NAME or its id.", completion: Completion.schedules)
+  @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
   @Option(
     name: [.long, .customLong("since")],

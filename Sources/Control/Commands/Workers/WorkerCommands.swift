@@ -25,7 +25,8 @@ struct WorkerList: ListCommand {
 
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
-  @Option(help: "Show only workers that match this filter, such as 'labels.rack = b4'.") var filter = ""
+  @Option(help: "Show only workers that match this filter, such as 'labels.rack = b4'.")
+  var filter = ""
 
   func run(on cluster: Cluster) async throws {
     let workers = try await Listing<Worker>(limit: listing.limit, filter: filter) { size, token in

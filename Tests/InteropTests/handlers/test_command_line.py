@@ -1,0 +1,78 @@
+"""clusterctl as a new user meets it: pasted examples, familiar words, completion and --watch."""
+
+import json
+import os
+import re
+import subprocess
+import unittest
+
+from nodes import BIN, Cluster, eventually
+
+
+class CommandLine(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(Cluster(1, key=True))
+        cls.cluster.start()
+        cls.cluster.add_worker("w1", "--label", "host=db1")
+
+    def ctl(self, line, *more, **options):
+        return self.cluster.ctl(*line.split(), *more, **options)
+
+    def test_examples_can_be_pasted_from_a_narrow_terminal(self):
+        narrow = ["env", "COLUMNS=50", f"PATH={BIN}:{os.environ['PATH']}"]
+        page = self.cluster.run(*narrow, "clusterctl", "--help").stdout
+        examples = page.split("Examples:\n")[1].split("\n\n")[0]
+        self.assertIn("\\\n", examples)
+        self.cluster.run(*narrow, "bash", "-ec", examples)
+        self.assertEqual(
+            json.loads(self.ctl("describe job hello -o json"))["schedule"], "0 2 * * *"
+        )
+        self.assertIn("hello", self.ctl("job logs hello"))
+
+    def test_failed_job_is_found_and_retried(self):
+        self.ctl("job create broken --command false --on db1")
+        self.ctl("job create idle --command true")
+        self.ctl("run broken --wait", statuses=[1])
+        eventually("the failure", lambda: self.ctl("jobs --health failing -o name") == "broken\n")
+        self.ctl("retry broken --wait", statuses=[1])
+        self.assertEqual(len(self.ctl("get executions --job broken -o name").split()), 2)
+
+    def test_event_is_traced_by_the_offset_that_publish_prints(self):
+        offset = re.search(r"#\d+", self.ctl("event publish vm.created"))[0]
+        for name in offset, offset[1:]:
+            self.assertIn(f"event vm.created  {offset}", self.ctl("event trace", name))
+        self.ctl("event trace #99999999", statuses=[66])
+
+    def test_usage_error_has_two_lines(self):
+        done = self.cluster.run(BIN / "clusterctl", "job", "list", "--colour", statuses=[64])
+        self.assertRegex(done.stderr, r"\Aerror: unknown option '--colour'.*\nhint: .*\n\Z")
+
+    def test_completion_knows_the_cluster(self):
+        self.ctl("job create known --command true")
+        self.ctl("secret set db/password", stdin="correct horse")
+        for command, argument, prefix, expected in [
+            ("logs", "positional@0", "kn", "known"),
+            ("job create", "--on", "d", "db1"),
+            ("job create", "--secret", "d", "db/password"),
+            ("job create", "--step", "a=kn", "a=known"),
+            ("job create", "--zone", "Europe/Berl", "Europe/Berlin"),
+        ]:
+            request = f"---completion {command} -- {argument} 0 {len(prefix)} {prefix}"
+            # Completion gives up after half a second, which a busy machine may exceed.
+            eventually(request, lambda line=request, word=expected: word in self.ctl(line).split())
+
+    def test_watch_prints_again_after_a_change(self):
+        self.ctl("consumer create first")
+        command = [BIN / "clusterctl", "consumers", "--watch", "-o", "name", "--timeout", "90s"]
+        environment = self.cluster.client_environment()
+        with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as watch:
+            try:
+                self.assertEqual(watch.stdout.readline(), "first\n")
+                self.ctl("consumer create second")
+                lines = [watch.stdout.readline() for _ in range(2)]
+                self.assertEqual(lines, ["first\n", "second\n"])
+            finally:
+                watch.terminate()
+        self.assertIn("paused until", self.ctl("consumer pause first --for 2h"))
+        self.assertEqual(self.ctl("consumers -n 1 -o name"), "first\n")
