@@ -115,9 +115,12 @@ import Units
   }
 
   @Test(arguments: [
-    ("n1", "--node n1 names no host"), ("=h", "--node =h names no node"),
-    ("n1=h:7600", "--node n1=h:7600 names a port, and a certificate is for every port"),
-    ("n1=[::1]:7600", "--node n1=[::1]:7600 names a port, and a certificate is for every port"),
+    ("n1", "--node n1 is missing the hosts"), ("=h", "--node =h is missing the node name"),
+    ("n1=h:7600", "--node n1=h:7600 includes a port, but a certificate is valid for all ports"),
+    (
+      "n1=[::1]:7600",
+      "--node n1=[::1]:7600 includes a port, but a certificate is valid for all ports"
+    ),
   ])
   func errorQuotesTheWrongNode(_ text: String, _ expected: String) throws {
     let problem = try #require(throws: Problem.self) { try NodeHosts.requests([text]) }
@@ -141,7 +144,7 @@ import Units
     let pki = try await CertificateCommandTests.makeDirectory(folder)
     let path = pki + "/n1/key.pem"
     let problem = try #require(throws: Problem.self) { try FoundCertificate.read(path) }
-    #expect(problem.message == "\(path) is a private key, and keys are never shown")
+    #expect(problem.message == "\(path) is a private key, not a certificate")
     let secret = try CertificateCommandTests.text(path).split(separator: "\n")
       .filter { !$0.hasPrefix("-----") }
     #expect(!secret.isEmpty && secret.allSatisfy { !problem.text.contains($0) })
@@ -226,7 +229,7 @@ import Units
 
   @Test func emptyNameIsNotTheWorkingDirectory() throws {
     let problem = try #require(throws: Problem.self) { try "".checkedPath() }
-    #expect(problem.message == "the directory's name is empty" && problem.status == .usage)
+    #expect(problem.message == "the directory name is empty" && problem.status == .usage)
     #expect(throws: CertificateProblem.self) {
       try CertificateDirectory(path: "").create(
         nodes: [], clients: ["alice"], days: nil, at: TimeText.now())

@@ -102,9 +102,9 @@ import Testing
   }
 
   @Test(arguments: [
-    ("nowhere", "'nowhere' from --endpoint is no address"),
-    ("h:0", "'h:0' from --endpoint is no address"),
-    ("h:99999", "'h:99999' from --endpoint is no address"), (",", "--endpoint names no address"),
+    ("nowhere", "invalid address 'nowhere' in --endpoint"),
+    ("h:0", "invalid address 'h:0' in --endpoint"),
+    ("h:99999", "invalid address 'h:99999' in --endpoint"), (",", "--endpoint contains no address"),
   ])
   func errorQuotesAnInvalidAddress(_ text: String, _ expected: String) {
     do throws(Problem) {

@@ -61,11 +61,14 @@ import Units
 
   @Test(
     arguments: [
-      (["", ""], nil, "/", "--console"), (["https://n1:1", ""], "n2", "/", "these serve one: n1"),
-      ([nil, "https://n2:1"], "n1", "/", "n1 does not answer"),
-      (["", ""], "n9", "/", "there are n1, n2"), (["file:///etc:1"], nil, "/", "no address"),
-      (["https://a@b:1"], nil, "/", "no address"), (["https://n1:1"], nil, "//host", "no path"),
-      (["https://n1:1"], nil, "https://host/", "no path"),
+      (["", ""], nil, "/", "--console"),
+      (["https://n1:1", ""], "n2", "/", "these nodes serve the console: n1"),
+      ([nil, "https://n2:1"], "n1", "/", "n1 is not responding"),
+      (["", ""], "n9", "/", "the members are n1, n2"),
+      (["file:///etc:1"], nil, "/", "invalid console URL"),
+      (["https://a@b:1"], nil, "/", "invalid console URL"),
+      (["https://n1:1"], nil, "//host", "invalid console path"),
+      (["https://n1:1"], nil, "https://host/", "invalid console path"),
     ] as [([String?], String?, String, String)])
   func saysWhyThereIsNoAddress(
     _ consoles: [String?], _ node: String?, _ path: String, _ text: String
@@ -92,7 +95,8 @@ import Units
   }
 
   @Test(arguments: [
-    ("UNIMPLEMENTED", "n1", "cannot sign a browser in yet"), ("UNAUTHENTICATED", "n1", "refused"),
+    ("UNIMPLEMENTED", "n1", "does not support automatic sign-in"),
+    ("UNAUTHENTICATED", "n1", "refused"),
     ("", "", "no leader"),
   ])
   func opensThePlainPageWithoutATicket(_ code: String, _ leader: String, _ why: String) async throws
@@ -153,7 +157,7 @@ import Units
     }
     #expect(
       problem?.message
-        == "no browser has started: /no/such/program cannot be run: No such file or directory; "
-        + "false ended with status 1")
+        == "cannot open a browser: /no/such/program could not be started: No such file or directory; "
+        + "false exited with status 1")
   }
 }

@@ -54,14 +54,15 @@ import Units
 
   @Test func hintNamesATypographicQuote() throws {
     let problem = try FileTests.problem([("module.json", Bytes("{“name”: 1}".utf8))])
-    #expect(problem.hint == "“ is a typographic quote: write \"")
+    #expect(problem.hint == "“ is a typographic quote; replace it with \"")
   }
 
   @Test func handlerThatCannotStartIsNotUploaded() throws {
     let manifest = ("module.json", Bytes(FileTests.manifest.utf8))
     let windows = try FileTests.problem([manifest, ("a.sh", Bytes("#!/bin/sh\r\n".utf8))])
     #expect(
-      windows.message == "a.sh has Windows line ends: its first line asks for '/bin/sh\\r'")
+      windows.message
+        == "a.sh has Windows line endings, so its #! line names the interpreter '/bin/sh\\r'")
     let marked = try FileTests.problem([
       manifest, ("a.sh", [0xEF, 0xBB, 0xBF] + Bytes("#!/bin/sh\n".utf8)),
     ])
@@ -86,8 +87,8 @@ import Units
       ])
     #expect(reports.map(\.line) == [2, 4])
     #expect(reports.map(\.column) == [28, 54])
-    #expect(reports.first?.message.contains("gone.sh that module.json names is not there") == true)
-    #expect(reports.last?.message.contains("plain.txt is not executable; chmod +x") == true)
+    #expect(reports.first?.message.contains("gone.sh in module.json does not exist") == true)
+    #expect(reports.last?.message.contains("plain.txt is not executable; run: chmod +x") == true)
   }
 
   @Test func warnsOfATimeoutBelowASecond() throws {
@@ -96,7 +97,7 @@ import Units
       ("module.json", Bytes(manifest.utf8)), ("a.sh", Bytes("#!/bin/sh\n".utf8)),
     ]
     let warnings = try FileTests.with(files) { try ModuleFolder.read($0).warnings }
-    #expect(warnings == ["the timeout of a is 60 ms: write \"60s\" where seconds are meant"])
+    #expect(warnings == ["the timeout of a is 60 ms; if you meant seconds, write \"60s\""])
   }
 
   @Test func readsAPayloadInUTF16() throws {

@@ -54,7 +54,7 @@ import Units
     #expect(
       FlowText.summary(nodes)
         == "1 of 3 COMPLETED, 1 FAILED: a, 1 AWAY: gone      "
-        + "again on those: clusterctl execution requeue P --failed"
+        + "to run those again: clusterctl execution requeue P --failed"
     )
   }
 

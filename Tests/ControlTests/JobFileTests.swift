@@ -120,14 +120,20 @@ import Units
   @Test(arguments: [
     (
       #""retry": {"dealy": "1s"}"#,
-      "line 3: jobs[0].retry.dealy: there is no such field\nhint: did you mean delay?"
+      "line 3: jobs[0].retry.dealy: unknown field\nhint: did you mean delay?"
     ),
-    (#""retries": 3"#, "it belongs into the object retry"),
+    (#""retries": 3"#, "inside the object retry"),
     (#""timeouts": {"attempt": 300}"#, "line 3: jobs[0].timeouts.attempt: invalid duration '300'"),
-    (#""id": "1""#, "only the cluster sets it"),
+    (#""id": "1""#, "the field is read-only"),
     (#""schedules": [{"name": "a"}]"#, "jobs[0].schedules[0]: a schedule needs exactly one"),
-    (#""schedule": "@daily", "schedules": [{"cron": "@daily"}]"#, "named default already"),
-    (#""queue": "a"}, {"name": "j", "handler": "h""#, "line 3: jobs[1]: the job j is also at"),
+    (
+      #""schedule": "@daily", "schedules": [{"cron": "@daily"}]"#,
+      "already has a schedule named default"
+    ),
+    (
+      #""queue": "a"}, {"name": "j", "handler": "h""#,
+      "line 3: jobs[1]: job j is already defined at"
+    ),
     (#""queue" "a""#, "line 3, column 9"),
   ])
   func mistakeNamesFileLineAndField(_ line: String, _ expected: String) {
@@ -162,7 +168,7 @@ import Units
     (stored.jobs["theirs"], stored.declared) = (Job(name: "theirs", module: "m"), ["theirs"])
     let (all, notes) = try JobExport.choose([], from: stored)
     #expect(all.map(\.name) == ["own"])
-    #expect(notes == ["left out: 1 job that the manifest of module m defines"])
+    #expect(notes == ["skipped 1 job defined by the manifest of module m"])
     #expect(try JobExport.choose(["theirs"], from: stored).0.map(\.name) == ["theirs"])
     #expect(throws: Problem.self) { try JobExport.choose(["none"], from: stored) }
   }

@@ -29,9 +29,9 @@ import Units
     (["sesion_ttl=5s"], "did you mean session_ttl?"), (["ttl", "5s"], "did you mean session_ttl?"),
     (["retention=7d"], "retention.failed.age"), (["jobs"], "NAME=VALUE"),
     (["kill_grace=0"], "settings reset kill_grace"), (["jobs=0"], "settings reset jobs"),
-    (["session_ttl=5"], "its unit"), (["payload_bytes=1MB"], "MiB"),
-    (["jobs=1", "jobs=2"], "twice"),
-    (["flow_height=3"], "no setting"),
+    (["session_ttl=5"], "a unit"), (["payload_bytes=1MB"], "MiB"),
+    (["jobs=1", "jobs=2"], "more than once"),
+    (["flow_height=3"], "unknown setting"),
   ])
   func refusalSaysWhatWouldBeRight(_ words: [String], _ expected: String) {
     let problem = #expect(throws: Problem.self) { try Setting.assignments(words) }

@@ -70,7 +70,7 @@ import Testing
       let problem = try #require(throws: Problem.self) {
         try Context.parse([text], origin: "--endpoint")
       }
-      #expect(problem.message == "'\(text)' from --endpoint is no address")
+      #expect(problem.message == "invalid address '\(text)' in --endpoint")
     }
   }
 
@@ -97,7 +97,7 @@ import Testing
         try TLSOptionTests.context(
           #"{"endpoints": ["127.0.0.1:7601"], "authority": "# + wrong + "}", in: folder)
       }
-      #expect(problem.message.hasSuffix("context.json is no file name"))
+      #expect(problem.message.hasSuffix("context.json must be a file name"))
     }
   }
 
@@ -149,7 +149,7 @@ import Testing
 
   @Test func refusedConnectionIsNoFailureOfTLS() throws {
     let problem = try TLSOptionTests.problem("10.0.0.9:7600: cannot connect: connection refused")
-    #expect(problem.message.hasPrefix("nobody answers at 10.0.0.9:7600"))
+    #expect(problem.message.hasPrefix("cannot reach the cluster at 10.0.0.9:7600"))
     #expect(problem.status == .noLeader && problem.isTransient)
     // A server may say anything.
     let answer = try TLSOptionTests.problem("cannot connect: no certificate", isFromServer: true)
