@@ -55,7 +55,7 @@ def until(what: str, holds: Callable[[], object], seconds: float = 90) -> None:
 
 
 def manual(heading: str) -> list[str]:
-    """The blocks of commands under a heading of docs/start/install.md."""
+    """Returns the sh blocks under a heading of docs/start/install.md."""
     section = (REPOSITORY / "docs/start/install.md").read_text().split(f"\n## {heading}\n")[1]
     return re.findall(r"\n```sh\n(.*?)```", section.split("\n## ")[0], re.DOTALL)
 

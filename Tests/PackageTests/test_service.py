@@ -81,9 +81,9 @@ class OneMachine(unittest.TestCase):
             clusterctl execution run after --wait --timeout 60s"""
         )
 
-    def test_a_worker_of_its_own(self):
+    def test_a_separate_worker(self):
         self.addCleanup(self.machine.sh, "systemctl disable --now carillon-worker")
-        self.machine.sh(manual("A worker of its own")[0])
+        self.machine.sh(manual("A separate worker")[0])
         until(
             "it has a session",
             lambda: "one" in self.machine.sh("clusterctl worker list -o name").split(),
