@@ -1,10 +1,12 @@
 import TestKit
 import Testing
 
-/// Runs the commands of `docs/guides/events.md` and `docs/guides/consumers.md`, and checks what their text says.
+/// Runs the commands of `docs/guides/events.md` and `docs/guides/consumers.md`, and checks that the
+/// output agrees with the text of those pages.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct EventPageTests {
-    /// For each block after the first: the keys that it prints, in order, and other texts.
+    /// The expected output of a block: the numbers of the `vm-N` keys in order, and texts that must
+    /// appear. The first block starts the cluster, and its output is not checked.
     private typealias Output = (keys: [Int]?, texts: [String])
 
     @discardableResult
@@ -22,7 +24,7 @@ extension ProcessTests {
 
     @Test func events() async throws {
       let parts = try await check(
-        "events",
+        "guides/events",
         [
           ([2], []),
           ([4, 4], ["bill  COMPLETED", "key vm-4"]),
@@ -32,18 +34,18 @@ extension ProcessTests {
           (nil, ["would replay 2 events", "1 of 1 event", #""key":"vm-2","replayed":true"#]),
           (nil, ["execution.completed", "execution.failed"]),
         ])
-      #expect(!parts[2].contains(", started "), "the filter has let vm-3 through")
+      #expect(!parts[2].contains(", started "), "vm-3 started the listener despite its filter")
       #expect(parts[3].matches(of: /sync +(RUNNING|COMPLETED)/).count == 2)
     }
 
     @Test func consumers() async throws {
       try await check(
-        "consumers",
+        "guides/consumers",
         [
           ([1, 2, 1], ["2 events acknowledged", "vm.resized"]),
           ([2, 2], ["no such rack", "1 of 1"]),
           ([2], [#""event":"vm.moved""#]),
-          ([], ["being rebuilt", "4, 0 in flight", "removes its oldest event"]),
+          ([], ["being rebuilt", "4, 0 in flight", "will remove the oldest pending event"]),
           ([], ["created"]),
           ([1], ["PERMISSION_DENIED"]),
         ])

@@ -1,4 +1,4 @@
-"""The module and the Alertmanager of docs/guides/events.md, with access control on."""
+"""Runs the Alertmanager example of docs/guides/events.md, with access control on."""
 
 import contextlib
 import os
@@ -11,7 +11,10 @@ from nodes import BIN, ROOT, Cluster, eventually, free_port
 from rest_api import API
 
 HOOK = "/modules/oncall/hooks/alerts"
-PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", (ROOT / "docs/guides/events.md").read_text(), re.DOTALL))
+SECTIONS = (ROOT / "docs/guides/events.md").read_text().split("\n### ")
+(EXAMPLE,) = (text for text in SECTIONS if text.startswith("Example: a job for each Alertmanager"))
+#: Maps each language to the example's code block in that language.
+PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", EXAMPLE, re.DOTALL))
 
 
 class Hooks(unittest.TestCase):
@@ -25,7 +28,7 @@ class Hooks(unittest.TestCase):
         (cls.folder / "oncall").mkdir()
         (cls.folder / "oncall/module.json").write_text(PAGE["json"])
         (cls.folder / "oncall/repair.py").write_text(PAGE["python"])
-        cls.shell(PAGE["sh"])
+        cls.shell(PAGE["bash"])
         cls.sender = cls.with_token((cls.folder / "token").read_text())
         cls.admin = cls.with_token(cls.shell("clusterctl access enable"))
 
@@ -78,10 +81,10 @@ class Hooks(unittest.TestCase):
         for status, words, *request in [
             (400, "line 1", HOOK, b"status=firing"),
             (400, "alerts", HOOK, {"status": "firing"}),
-            (413, "at most 262144", HOOK, good | {"more": "x" * 270_000}),
+            (413, "the limit is 262144 bytes", HOOK, good | {"more": "x" * 270_000}),
             (415, "application/json", HOOK, good, {"Content-Type": "text/plain"}),
-            (404, "no route 'oncall/alert'", HOOK[:-1], good),
-            (403, "the route 'other/alerts'", "/modules/other/hooks/alerts", good),
+            (404, "route 'oncall/alert' not found", HOOK[:-1], good),
+            (403, "for route 'other/alerts'", "/modules/other/hooks/alerts", good),
             (403, "publishing", "/events", {"name": "alert.changed", "payload": good}),
             (401, "token", HOOK, good, {"Authorization": "Bearer none"}),
         ]:
