@@ -1,4 +1,4 @@
-"""Three real nodes, and workers of the library."""
+"""Runs three real nodes, and workers that use the Python library."""
 
 import functools
 import re
@@ -12,7 +12,7 @@ from nodes import BIN, LOCAL_CONFIG, ROOT, Cluster, eventually
 
 import carillon
 
-#: The blocks of the guide, by the comment in their first line.
+#: The guide's code blocks, keyed by the comment in their first line.
 GUIDE = dict(
     re.findall(r"(?s)```\w+\n# (\S+)\n(.*?)```", (ROOT / "docs/guides/libraries.md").read_text())
 )
@@ -32,7 +32,7 @@ class LibraryCluster(Cluster):
         super().__init__(3, *flags, key=True, tls=tls, programs=programs)
 
     def leader(self):
-        """Asks with the library, which is faster than clusterctl."""
+        """Finds the leader with the library, which is faster than clusterctl."""
         with carillon.Client(self.addresses, authority=self.authority) as client:
             method = carillon.api.ClusterService.GetStatus
             return eventually("a leader", lambda: client.call(method, method.request()).leader)

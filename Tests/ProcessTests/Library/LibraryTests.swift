@@ -36,7 +36,8 @@ extension ProcessTests {
       let source = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../../LibraryExample/main.swift")
       let text = try String(contentsOf: source, encoding: .utf8)
-      #expect(try ManualPage("libraries").blocks(of: "swift").contains(String(text.dropLast())))
+      let page = try ManualPage("guides/libraries")
+      #expect(page.blocks(of: "swift").contains(String(text.dropLast())))
       try await LiveCluster.run { cluster in
         let program = try Program(
           Products.directory + "/library-example", [],
