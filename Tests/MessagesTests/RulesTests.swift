@@ -302,7 +302,7 @@ import Units
     #expect(field.map(\.cause) == [.deprecated("Use `retention`.")])
     let value = RulesTests.unsupportedFields(LogChunk(compression: .zlib), at: 9)
     #expect(
-      value.map(\.cause) == [.deprecated("Send NONE; gRPC's gzip compresses whole messages.")])
+      value.map(\.cause) == [.deprecated("Use NONE. gRPC can compress whole messages with gzip.")])
   }
 
   private static func withoutVersion() -> [String] {

@@ -1,4 +1,4 @@
-"""AssetFiles.swift of Console and Functions: the files in their Assets folders."""
+"""Generates AssetFiles.swift of Console and Functions, which embeds their Assets folders."""
 
 from pathlib import Path
 

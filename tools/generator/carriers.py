@@ -1,4 +1,4 @@
-"""Sources/CMessages: protoc-c's output, and the descriptor set as a C array.
+"""Generates Sources/CMessages: protoc-c's output, and the descriptor set as a C array.
 
 protoc-c gets descriptors without the parts that Swift does not use (services, options, comments) and with
 two options of its own: no pack helpers, and strings as counted bytes, so that a NUL does not end a
@@ -54,7 +54,7 @@ def plain_file(raw):
 
 
 def make_carriers(files, folder):
-    """Runs protoc-c; sources go beside `include/`."""
+    """Runs protoc-c and returns its output, with the sources placed next to `include/`."""
     carried = [file for file in files if is_carried(file.name)]
     descriptors = os.path.join(folder, "carriers.pb")
     with open(descriptors, "wb") as out:
@@ -92,7 +92,7 @@ def umbrella(headers):
 
 
 def accessors(headers, outputs):
-    """Functions that return the address of a C constant, which Swift cannot take."""
+    """Generates functions that return the addresses of C constants, which Swift cannot take."""
     lines = ["/* Made by tools/generate; do not edit. */", "#ifndef CARILLON_ACCESSORS_H"]
     lines += ["#define CARILLON_ACCESSORS_H"] + [f'#include "{header}"' for header in headers]
     for descriptor in descriptor_of(outputs).values():
@@ -105,7 +105,7 @@ def accessors(headers, outputs):
 
 
 def members_of(outputs):
-    """From the headers: C struct name → the names of its members."""
+    """Maps the name of each C struct in the headers to the names of its members."""
     members = {}
     for name, content in outputs.items():
         if not name.endswith(".pb-c.h"):
@@ -117,7 +117,7 @@ def members_of(outputs):
 
 
 def descriptor_of(outputs):
-    """C struct name → its descriptor's name."""
+    """Maps the name of each C struct to the name of its descriptor."""
     found = {}
     for name, content in outputs.items():
         if name.endswith(".pb-c.h"):
@@ -129,7 +129,7 @@ def descriptor_of(outputs):
 
 
 def make_descriptors(files):
-    """The descriptor set without comments, for reflection: bytes, files, symbols sorted by name."""
+    """Generates the tables for reflection: descriptors without comments, files and symbols."""
     data, places = bytearray(), []
     for file in files:
         raw = encoded([field for field in parse(file.raw) if field[0] != 9])

@@ -1,4 +1,4 @@
-"""Sources/APISchema/Generated/CommentText.swift: the comments of the API, for OpenAPI and help texts."""
+"""Generates CommentText.swift, which embeds the API's comments for OpenAPI and help texts."""
 
 from itertools import groupby
 
@@ -26,11 +26,15 @@ def comments(files):
         "// swift-format-ignore-file",
         "",
         "extension Comments {",
-        "  /// Each line has a full name, a space, and the comment. Tabs separate its paragraphs.",
+        "  /// Sorted lines, each with a full name, a space and the comment. Tabs separate paragraphs.",
         '  static let text = ##"""',
     ]
-    for file in files:
-        if file.package == "carillon.v1":
-            lines += [f"    {name} {one_line(docs)}" for name, docs in documented(file) if docs]
+    lines += sorted(
+        f"    {name} {one_line(docs)}"
+        for file in files
+        if file.package == "carillon.v1"
+        for name, docs in documented(file)
+        if docs
+    )
     lines += ['    """##', "}", ""]
     return {"Sources/APISchema/Generated/CommentText.swift": "\n".join(lines)}

@@ -1,4 +1,4 @@
-"""Sources/Console/Generated/JobRow+Derived.swift: the key path and row type of each plain job field."""
+"""Generates JobRow+Derived.swift: the key path and row type of each plain job field."""
 
 import names
 from model import BOOL, BYTES, ENUM, MESSAGE, STRING

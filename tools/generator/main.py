@@ -1,4 +1,4 @@
-"""Everything that is made from proto/. Run by tools/generate."""
+"""Writes or checks all generated files. tools/generate runs this script."""
 
 import os
 import subprocess
@@ -71,7 +71,7 @@ def make():
 
 
 def present():
-    """The generated files that exist, with their contents."""
+    """Maps the path of each existing generated file to its contents."""
     found = {}
     for owned in OWNED:
         for folder, _, files in os.walk(owned):

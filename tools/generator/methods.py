@@ -1,4 +1,4 @@
-"""Sources/Messages/Generated/Methods.swift: every method of every service."""
+"""Generates Sources/Messages/Generated/Methods.swift: every method of every service."""
 
 import names
 
@@ -10,7 +10,7 @@ def methods(files, rules):
         "// Made by tools/generate from proto/; do not edit.",
         "// swift-format-ignore-file",
         "",
-        "/// Every method, by service: `Methods.ExecutionService.enqueue`.",
+        "/// All methods, grouped by service, such as `Methods.ExecutionService.enqueue`.",
         "public enum Methods {",
     ]
     services = [

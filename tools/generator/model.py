@@ -1,4 +1,4 @@
-"""What the descriptor set says, as objects."""
+"""Parses a descriptor set into objects."""
 
 from wire import every, one, packed, parse, text
 
@@ -56,7 +56,7 @@ class Enum:
         self.full_name = f"{parent}.{self.name}"
         self.docs = docs.at(path)
         self.values = []
-        # Number → machine version; absent where no version acts on the value yet.
+        # Maps a value's number to the first machine version that acts on it, if any does.
         self.since = {}
         self.deprecated = set()
         for place, value in enumerate(every(fields, 2)):

@@ -1,4 +1,4 @@
-"""How proto names read in Swift."""
+"""Converts proto names to Swift and C names."""
 
 import re
 
@@ -11,7 +11,7 @@ RESERVED = {
     "typealias", "var", "where", "while", "Type", "Protocol",
 }  # fmt: skip
 
-# Package → the enum that its types live in; none for the public API.
+# Maps each package to the enum that contains its types. The public API needs none.
 SPACES = {
     "carillon.v1": "",
     "carillon.internal.v1": "Internal",
@@ -20,7 +20,7 @@ SPACES = {
     "grpc.health.v1": "Health",
     "grpc.reflection.v1": "Reflection",
 }
-# Types of their own in Swift: what the codec calls them.
+# The well-known types that map to dedicated Swift types, with the names that the codec uses.
 KNOWN = {
     "google.protobuf.Timestamp": "Instant",
     "google.protobuf.Duration": "TimeSpan",
@@ -48,7 +48,7 @@ def property_name(field_name):
 
 
 def method_name(name):
-    """`WhoAmI` → `whoAmI`."""
+    """Converts `WhoAmI` to `whoAmI`."""
     return quoted(name[0].lower() + name[1:])
 
 
@@ -75,7 +75,7 @@ def swift_type(full_name, package):
 
 
 def c_type(full_name):
-    """protoc-c's: `carillon.v1.WorkRequest.Beat` → `Carillon__V1__WorkRequest__Beat`."""
+    """Returns protoc-c's name for a type, such as `Carillon__V1__WorkRequest__Beat`."""
     return "__".join(camel_part(part) for part in full_name.split("."))
 
 

@@ -1,7 +1,7 @@
-"""`carillon.api` of the Python library: the messages and methods, with their types.
+"""Generates `carillon.api` of the Python library: the messages and methods, with their types.
 
-They get a protobuf package of their own and no options, so they share a process with stubs that were generated
-from any version of proto/, and need no googleapis-common-protos.
+The messages get their own protobuf package and no options. They can therefore share a process with
+stubs that were generated from any version of proto/, and do not need googleapis-common-protos.
 """
 
 import base64
@@ -28,7 +28,7 @@ HEAD = [
     *(f"from google.protobuf import {file}_pb2 as _{file}" for file in WELL_KNOWN.values()),
     "from .._method import Method as _Method",
 ]
-# In descriptor.proto: the options of each kind of descriptor, and its parts.
+# For each kind of descriptor, the field numbers of its options and its nested descriptors.
 OPTIONS = {"message": None, "field": 8, "enum": 3, "value": 3}
 PARTS = {"message": {2: "field", 3: "message", 4: "enum"}, "enum": {2: "value"}}
 TYPE_NAME = 6
@@ -48,7 +48,7 @@ def moved(raw, kind):
 
 
 def descriptor(files):
-    """One part for each declaration, so that a change of one leaves the lines of the others alone."""
+    """Yields one part for each declaration, so that changing one keeps the diff small."""
     head = [(1, "carillon/api.proto"), (2, PACKAGE), (12, "proto3")]
     head += [(3, f"google/protobuf/{file}.proto") for file in WELL_KNOWN.values()]
     yield encoded([(number, LENGTH, text.encode()) for number, text in head])
@@ -92,7 +92,7 @@ def module(files):
 
 
 def types_of(field, entries):
-    """The type of the attribute, and what the constructor takes for it."""
+    """Returns the type of a field's attribute, and the type of its constructor argument."""
     if field.type_name in entries:
         key, value = (types_of(part, {})[0] for part in entries[field.type_name].fields)
         return f"_t.MutableMapping[{key}, {value}]", f"_t.Mapping[{key}, {value}]"

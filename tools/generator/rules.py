@@ -1,4 +1,4 @@
-"""Sources/CMessages/generated/rules.c: which machine version acts on what, from the options of carillon.v1."""
+"""Generates rules.c, the tables of the fields and values that each machine version supports."""
 
 import json
 
@@ -9,13 +9,13 @@ NONE, UNKNOWN = 0xFFFF, 0xFFFE
 PRESENT, NUMBER, TEXT, ENUMERATION, NESTED = range(5)
 REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP, FIRST_RELEASE = 1, 2, 4, 8, 16, 32
 # An update's mask holds a bit for each field of its resource.
-MOST_MASKED = 128
+MAX_MASKED = 128
 
 
 def deprecation(name, docs):
-    """The comment of a deprecated field or value, which its refusal quotes, as a row in C."""
+    """Returns the comment of a deprecated field or value as a C string, for error messages."""
     if not docs:
-        raise SystemExit(f"{name} is deprecated: say why, and what to use, in a comment above it")
+        raise SystemExit(f"{name} is deprecated: add a comment with the reason and an alternative")
     return json.dumps(" ".join(docs), ensure_ascii=False) + ","
 
 
@@ -31,7 +31,7 @@ class Rules:
         self.messages = [message for message in messages if not message.is_map_entry]
         self.enums = enums
         self.map_entries = {message.full_name for message in messages if message.is_map_entry}
-        # Place 0 is for messages of other packages, which have no rules.
+        # Index 0 is for messages of other packages, which have no rules.
         self.places = {message.full_name: place for place, message in enumerate(self.messages, 1)}
         self.enum_places = {enum.full_name: place for place, enum in enumerate(enums)}
         self.by_name = {message.full_name: message for message in self.messages}
@@ -40,7 +40,7 @@ class Rules:
         return self.places.get(name, 0)
 
     def newest(self, message):
-        """The highest `since` in the message; a field without one is never in force."""
+        """Returns the highest `since` in the message. A field without one is never supported."""
         newest, seen, left = 0, set(), [message.full_name]
         while left:
             name = left.pop()
@@ -73,14 +73,14 @@ class Rules:
         return f"{{{field.since or NONE}, {place}, {kind}, {flags}, {oneof}}}"
 
     def mask(self, message):
-        """The numbers of an update's mask and of its resource."""
+        """Returns the field numbers of an update request's mask and of its resource."""
         for field in message.fields:
             if field.type_name == "google.protobuf.FieldMask":
                 resource = next(
                     other for other in message.fields if other.type_name in self.by_name
                 )
                 numbers = [other.number for other in self.by_name[resource.type_name].fields]
-                assert max(numbers) < MOST_MASKED, resource.type_name
+                assert max(numbers) < MAX_MASKED, resource.type_name
                 return field.number, resource.number
         return 0, 0
 
@@ -112,7 +112,7 @@ class Rules:
                 if number in enum.deprecated
             ]
             for number in range(max(known) + 1):
-                # Zero means "unspecified" and is always in force.
+                # Zero means "unspecified" and is always supported.
                 since = enum.since.get(number, NONE) if number else 0
                 values.append(f"{since if number in known else UNKNOWN},")
                 value_names.append(f'"{known[number]}",' if number in known else "NULL,")

@@ -1,4 +1,4 @@
-"""Sources/Messages/Generated: a value type for each message, its codec and its JSON."""
+"""Generates Sources/Messages/Generated: a value type for each message, with its codec and JSON."""
 
 import names
 from carriers import is_carried
@@ -6,7 +6,7 @@ from model import BOOL, BYTES, ENUM, MESSAGE, STRING
 
 SCALARS = {3: "Int64", 4: "UInt64", 5: "Int32", 6: "UInt64", 7: "UInt32", 13: "UInt32", 15: "Int32",
            16: "Int64", 17: "Int32", 18: "Int64"}  # fmt: skip
-# Larger payloads, in estimated bytes, are stored outside of the value that has them.
+# Fields whose estimated size in bytes exceeds these limits are stored outside their message.
 BOXED_OVER = 40
 INDIRECT_OVER = 224
 BOXED_FROM_NUMBER = 16
@@ -32,7 +32,7 @@ class Generator:
                         self.packages[enum.full_name] = file.package
         self.sizes, self.reach = {}, {}
 
-    # What things are.
+    # Types and layout.
 
     def type_of(self, name):
         return names.swift_type(name, self.packages[name])
@@ -80,7 +80,7 @@ class Generator:
         return field.type == MESSAGE and field.type_name in names.KNOWN
 
     def size(self, name):
-        """Estimated bytes of a message's value."""
+        """Returns the estimated size of a message's Swift value, in bytes."""
         if name not in self.sizes:
             self.sizes[name] = 0
             self.sizes[name] = sum(size for _, size in self.stored(self.messages[name]))
@@ -121,7 +121,7 @@ class Generator:
         )
 
     def oneof_groups(self, message):
-        """Index → its fields, where there are several; a single one is just optional."""
+        """Maps the index of each oneof with several fields to those fields."""
         groups = {}
         for field in message.fields:
             if field.oneof is not None:
@@ -129,7 +129,7 @@ class Generator:
         return {index: fields for index, fields in groups.items() if len(fields) > 1}
 
     def properties(self, message):
-        """(name, Swift type, default, docs, field or oneof index), in order of declaration."""
+        """Yields (name, Swift type, default, docs, field or oneof index) in declaration order."""
         groups, done = self.oneof_groups(message), set()
         for field in message.fields:
             name = names.property_name(field.name)
@@ -270,7 +270,7 @@ class Generator:
         for case, _, _, docs in cases:
             lines += indented(documented(docs)) + [f"  case {case}"]
         lines += [
-            "  /// A value that this version does not know; it survives as it is.",
+            "  /// A value that this build does not know. It is preserved when encoding.",
             "  case unrecognized(Int32)",
             "",
             "  public init(rawValue: Int32) {",
@@ -319,7 +319,7 @@ class Generator:
             "    try unsafe Codec.decode(bytes, into: &self)",
             "  }",
             "",
-            # Each type has its own, because a method in an extension of the protocol would be called
+            # Each type gets its own method, because one in a protocol extension would be called
             # through its witness, which copies and destroys the value once more.
             "  public init(decoding bytes: Bytes) throws(Failure) {",
             "    try self.init(decoding: bytes[...])",
@@ -369,7 +369,7 @@ class Generator:
         ]
 
     def read(self, field, spelled, before, after):
-        """Statements that set a property (or make a case) from a member."""
+        """Returns the statements that set a property, or create an enum case, from a C member."""
         path = f'"{field.name}"'
         member = f"c.pointee.{spelled}"
         element = self.element(field)
@@ -593,7 +593,7 @@ class Generator:
         )
         lines = [
             HEAD.format("proto/"),
-            "/// Every message, by its full name.",
+            "/// Looks up message types by their full names.",
             "public enum Registry {",
         ]
         lines += ["  public static let messages: [any WireMessage.Type] = ["]

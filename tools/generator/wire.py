@@ -1,4 +1,4 @@
-"""The protobuf wire format, as far as descriptor sets need it."""
+"""Reads and writes the subset of the protobuf wire format that descriptor sets need."""
 
 VARINT, FIXED64, LENGTH, FIXED32 = 0, 1, 2, 5
 
@@ -15,7 +15,7 @@ def varint(data, at):
 
 
 def parse(data):
-    """A message's fields in order: (number, wire type, int or bytes)."""
+    """Returns a message's fields in order, each as (number, wire type, int or bytes)."""
     fields, at = [], 0
     while at < len(data):
         tag, at = varint(data, at)
@@ -55,7 +55,7 @@ def encoded(fields):
 
 
 def one(fields, number, default=None):
-    """The last value of a field."""
+    """Returns the last value of a field."""
     for found, _, value in reversed(fields):
         if found == number:
             return value

@@ -2,864 +2,2356 @@
 // swift-format-ignore-file
 
 extension Comments {
-  /// Each line has a full name, a space, and the comment. Tabs separate its paragraphs.
+  /// Sorted lines, each with a full name, a space and the comment. Tabs separate paragraphs.
   static let text = ##"""
-    carillon.v1.Access Who may do what. A binding gives a role over modules or names.
-    carillon.v1.Selection What a bulk action touches: a filter, or ids, not both.
-    carillon.v1.Count How many records are in a state (or wait for a reason), from counters, never by scanning.
-    carillon.v1.Warning A warning in a form for programs. Match `code` and `subjects`: the wording of `message` may change in any release. Codes below 40 are about jobs and modules, and the others are about the cluster's status.
-    carillon.v1.Warning.subjects The names that the warning is about. Each code says what they are.
-    carillon.v1.Warning.message The same text as in `warnings`.
-    carillon.v1.ListNote What a list says about itself beside its records.
-    carillon.v1.ListNote.stopped_early A term of the filter had no index and the bounded scan stopped before the end.
-    carillon.v1.TimeRange A time range: from `start_time` (inclusive) to `end_time` (exclusive).
-    carillon.v1.RetryPolicy How often an execution is retried, and the backoff between attempts. The defaults given here are a job's.
-    carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	An explicit 0 differs from an absent value.
-    carillon.v1.RetryPolicy.backoff Whether the delay between attempts grows or stays fixed. Default: `exponential`.
-    carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
-    carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
-    carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The leader draws the random number and records it in the log.
-    carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
-    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row have lost their worker or run out of memory, from 1 to 100. Default: 3.	These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
-    carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
-    carillon.v1.RetryPolicy.on_lost What happens after an attempt is lost or interrupted. Default: `repeat`.	It applies to attempts that end LOST, INTERRUPTED or MEMORY.
-    carillon.v1.Timeouts.attempt The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
-    carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	It counts from when the execution could first start. The execution then ends as TIMEOUT.
-    carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
-    carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
-    carillon.v1.Timeouts.finish_within Report an execution as late if it has not finished this long after it could first start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
-    carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	That setting is also named `kill_grace`.
-    carillon.v1.Timeouts.without_contact How much longer an attempt continues while its worker cannot reach the cluster, such as 6h.	This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
-    carillon.v1.Concurrency How many may run at once.
+    carillon.v1.AbandonExecutionRequest.attempt The number of the attempt to end. The request is rejected if a different attempt is running. 0 means any attempt.
+    carillon.v1.AbandonExecutionRequest.cancel If true, the execution is also cancelled, so that it does not run again.
+    carillon.v1.AbandonExecutionRequest.execution The ID of the execution.
+    carillon.v1.AbandonExecutionRequest.force If true, the attempt is ended even if its worker is in contact with the cluster.
+    carillon.v1.AbandonExecutionRequest.reason The reason for abandoning the attempt, which is stored with the attempt and in the audit log.
+    carillon.v1.Access A namespace for the roles of access control.
+    carillon.v1.AccessReport The callers and workers that access control would reject.
+    carillon.v1.AccessReport.Caller A summary of one caller's calls in the last hour.
+    carillon.v1.AccessReport.Caller.calls The number of calls.
+    carillon.v1.AccessReport.Caller.methods The methods that were called.
+    carillon.v1.AccessReport.Caller.open_streams The number of streams that are still open.
+    carillon.v1.AccessReport.Caller.peer The caller's network address.
+    carillon.v1.AccessReport.Caller.principal The caller's principal, or `anonymous` if it had no valid credential.
+    carillon.v1.AccessReport.Session A worker's session.
+    carillon.v1.AccessReport.Session.host The worker's host.
+    carillon.v1.AccessReport.Session.principal The principal that opened the session.
+    carillon.v1.AccessReport.Session.worker The name of the worker.
+    carillon.v1.AccessReport.callers The callers of the last hour that had no valid credential or lacked a role.
+    carillon.v1.AccessReport.enabled Whether access control is on.
+    carillon.v1.AccessReport.obstacles The reasons why access control cannot be turned on.
+    carillon.v1.AccessReport.silent_nodes The nodes that did not respond, and whose callers are therefore missing from the report.
+    carillon.v1.AccessReport.workers The workers that lack the worker role.
+    carillon.v1.AccessService Manages tokens and role bindings, turns access control on or off, and reads the audit log.
+    carillon.v1.AccessService.CheckAccess Checks whether access control permits a call. It also works while access control is off.
+    carillon.v1.AccessService.CreateBinding Grants a role to a principal.
+    carillon.v1.AccessService.CreateToken Creates a token for a principal, or registers the subject of a client certificate.
+    carillon.v1.AccessService.DeleteBinding Deletes a role binding.
+    carillon.v1.AccessService.DisableAccess Turns access control off. Tokens, bindings and audit events are kept.
+    carillon.v1.AccessService.EnableAccess Turns access control on, and creates an admin with a token in the same atomic change.
+    carillon.v1.AccessService.GetAccessReport Lists the callers and workers that would be rejected if access control were turned on.
+    carillon.v1.AccessService.ListAuditEvents Lists audit events.
+    carillon.v1.AccessService.ListBindings Lists role bindings.
+    carillon.v1.AccessService.ListTokens Lists tokens. Their secrets are never returned.
+    carillon.v1.AccessService.RevokeToken Revokes one token, or all credentials and bindings of a principal.
+    carillon.v1.AccessService.RotateToken Replaces a token's secret. The old secret remains valid during an overlap.
+    carillon.v1.AccessService.SignIn Creates a short-lived token for the caller's own principal, so that a browser does not have to store the caller's token. The new token expires after twelve hours, and no later than the token that created it.
+    carillon.v1.AccessService.SignOut Revokes the caller's token, which must have been created by SignIn.
+    carillon.v1.AccessService.WhoAmI Returns the caller's principal and roles.
+    carillon.v1.AccessStatus Whether access control is on.
+    carillon.v1.AccessStatus.enabled Whether access control is on.
+    carillon.v1.AccessStatus.token The admin's token that EnableAccess created.
+    carillon.v1.AcknowledgeRequest.consumer The name of the consumer.
+    carillon.v1.AcknowledgeRequest.marks The deliveries to acknowledge, at most 1,000.
+    carillon.v1.AcknowledgeRequest.up_to_offset Acknowledges all events up to and including this offset. It requires the mode STRICT.
+    carillon.v1.AcknowledgeResponse.acknowledged_offset The consumer's `acknowledged_offset` after the call.
+    carillon.v1.AcknowledgeResponse.unknown The deliveries that were no longer outstanding, and were ignored.
+    carillon.v1.AddMemberRequest.address The address of the new node, as `HOST:PORT`. Required.
+    carillon.v1.AddMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
+    carillon.v1.AddMemberRequest.learner If true, the node remains a learner until PromoteMember is called.
+    carillon.v1.AddMemberRequest.name The name of the new node.
+    carillon.v1.AddMemberRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.Alert A problem that needs an operator's attention. A caller receives only the alerts about records that it may see.
+    carillon.v1.Alert.health The job's health, if the kind is UNHEALTHY_JOB.
+    carillon.v1.Alert.kind The kind of problem.
+    carillon.v1.Alert.message A human-readable description of the problem.
+    carillon.v1.Alert.next_step A human-readable suggestion for fixing the problem.
+    carillon.v1.Alert.subject The name of the job, host, recipient, consumer or principal that has the problem.
+    carillon.v1.Alert.time When the problem began, or when the token expires.
+    carillon.v1.AppendLogsRequest.chunk The lines to append.
+    carillon.v1.AppendLogsRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.AppendLogsRequest.session The ID of the worker's session.
+    carillon.v1.AppendLogsResponse.full Whether the log has reached its size limit, so that further chunks are dropped.
+    carillon.v1.AppendLogsResponse.next_offset The offset at which the next chunk must begin.
+    carillon.v1.ApplyJobsRequest.jobs The jobs to create or update.
+    carillon.v1.ApplyJobsRequest.owner The owner of this set of jobs: the name of a module, or any name that you choose.
+    carillon.v1.ApplyJobsRequest.prune If true, the jobs that belong to `owner` and are not in `jobs` are deleted. This requires `owner`.
+    carillon.v1.ApplyJobsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ApplyJobsResponse.Item The result for one job.
+    carillon.v1.ApplyJobsResponse.Item.after The job after the change.
+    carillon.v1.ApplyJobsResponse.Item.before The job before the change.
+    carillon.v1.ApplyJobsResponse.Item.change What happened to the job.
+    carillon.v1.ApplyJobsResponse.Item.changed_fields The paths of the fields that changed.
+    carillon.v1.ApplyJobsResponse.Item.job The name of the job.
+    carillon.v1.ApplyJobsResponse.items The result for each job.
+    carillon.v1.ApplyModuleRequest.bundle The hash of a bundle that has been uploaded.
+    carillon.v1.ApplyModuleRequest.enable If true, the module is also enabled, in the same atomic change.
+    carillon.v1.ApplyModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.ApplyModuleRequest.functions The bundle's function handlers. The leader reads them from the bundle, so a client's value is used only in a dry run before the upload.
+    carillon.v1.ApplyModuleRequest.manifest The manifest, as JSON. Comments and trailing commas are allowed.
+    carillon.v1.ApplyModuleRequest.name The module's name, if the manifest has none.
+    carillon.v1.ApplyModuleRequest.validate_only If true, the response lists what would change, but nothing is changed. The bundle does not have to be uploaded yet.
+    carillon.v1.ApplyModuleResponse.Change What happened to one resource of the module.
+    carillon.v1.ApplyModuleResponse.Change.change The change: `created`, `updated`, `unchanged` or `deleted`, or `registered` for a listener.
+    carillon.v1.ApplyModuleResponse.Change.changed_fields The fields that changed.
+    carillon.v1.ApplyModuleResponse.Change.disabled Who disabled the job or paused the schedule, if it stays disabled or paused.
+    carillon.v1.ApplyModuleResponse.Change.kept_fields The fields that keep the value that an operator set, although the manifest has a different one.
+    carillon.v1.ApplyModuleResponse.Change.kind The kind of resource: `job`, `schedule`, `listener`, `route` or `event_type`.
+    carillon.v1.ApplyModuleResponse.Change.name The name of the resource.
+    carillon.v1.ApplyModuleResponse.Change.running The number of running executions of a deleted job. They are not cancelled.
+    carillon.v1.ApplyModuleResponse.Change.waiting The number of waiting executions of a deleted job. They are not cancelled.
+    carillon.v1.ApplyModuleResponse.changes What happened to each of the module's resources.
+    carillon.v1.ApplyModuleResponse.module The module after the change.
+    carillon.v1.ApplyModuleResponse.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+    carillon.v1.ApplyModuleResponse.warnings Human-readable warnings about the module.
+    carillon.v1.Approval An approval rule. Each execution stays BLOCKED until somebody approves it. An empty message means that no approval is required.
+    carillon.v1.Approval.by The role that may approve or reject an execution: `operator` or `admin`. Default: `operator`.
+    carillon.v1.Approval.expires_after Expire an execution that is still waiting for approval this long after its scheduled time. Default: never.
+    carillon.v1.Approval.not_self Prevent the person who requested an execution from approving it. Without access control, all callers count as one person.
+    carillon.v1.ApprovalState The state of an execution's approval.
+    carillon.v1.ApprovalState.by The principal that made the decision.
+    carillon.v1.ApprovalState.decision The decision, or WAITING if there is none yet.
+    carillon.v1.ApprovalState.expire_time When the execution expires if no decision has been made.
+    carillon.v1.ApprovalState.not_self Whether requesters are barred from approving, as the job specified it when the execution was created.
+    carillon.v1.ApprovalState.note The note that was given with the decision.
+    carillon.v1.ApprovalState.requesters The principals that requested the execution and that last replaced its payload.
+    carillon.v1.ApprovalState.revision The number of times that deduplication has replaced the payload.
+    carillon.v1.ApprovalState.role The role that may decide, as the job specified it when the execution was created.
+    carillon.v1.ApprovalState.time When the decision was made.
+    carillon.v1.ApproveExecutionRequest.execution The ID of the execution.
+    carillon.v1.ApproveExecutionRequest.note A note that is stored with the decision.
+    carillon.v1.ApproveExecutionRequest.revision The `approval.revision` that the approver saw. The call fails if the execution has a different revision.
+    carillon.v1.Attempt One try of an execution on a worker.
+    carillon.v1.Attempt.cpu_time The CPU time that the attempt used.
+    carillon.v1.Attempt.duration The time from `start_time` to `end_time`.
+    carillon.v1.Attempt.end_time When the attempt ended.
+    carillon.v1.Attempt.error The error message, if the attempt did not complete.
+    carillon.v1.Attempt.exit_code The exit code of the process, if one was reported.
+    carillon.v1.Attempt.handler_duration How long the handler ran, measured by the worker. It excludes communication with the cluster.
+    carillon.v1.Attempt.handler_version The version of the handler, as the worker reported it in `Hello`.
+    carillon.v1.Attempt.host The `host` label of the worker. For a worker that uses a client library, it is set only if the execution has a placement.
+    carillon.v1.Attempt.log_bytes The size of the log in bytes, as the worker counted it.
+    carillon.v1.Attempt.log_dropped_bytes The number of bytes that were dropped from the log, as the worker counted them.
+    carillon.v1.Attempt.log_end The offset at which the attempt's log ends, in bytes.
+    carillon.v1.Attempt.log_start The log of every attempt begins at offset 0.
+    carillon.v1.Attempt.number The number of the attempt, counting from 1.
+    carillon.v1.Attempt.outcome How the attempt ended.
+    carillon.v1.Attempt.peak_memory_bytes The peak memory use of the attempt, in bytes.
+    carillon.v1.Attempt.reason The worker's reason for the end of the attempt: the `reason` in `Fail`, or the reason for closing the session.
+    carillon.v1.Attempt.retry_delay The delay before the next attempt, if this attempt failed or timed out.
+    carillon.v1.Attempt.session The ID of the worker's session.
+    carillon.v1.Attempt.signal The number of the signal that ended the process, or 0.
+    carillon.v1.Attempt.start_time When the attempt started.
+    carillon.v1.Attempt.token The fencing token of the attempt's lease.
+    carillon.v1.Attempt.unenforced The limits that the host could not enforce.
+    carillon.v1.Attempt.worker The name of the worker.
+    carillon.v1.AttemptReport The worker's measurements of an attempt.
+    carillon.v1.AttemptReport.cpu_time The CPU time that the attempt used.
+    carillon.v1.AttemptReport.duration How long the handler ran.
+    carillon.v1.AttemptReport.log_bytes The size of the log, in bytes.
+    carillon.v1.AttemptReport.log_dropped_bytes The number of bytes that were dropped from the log.
+    carillon.v1.AttemptReport.no_output Whether the log contains only the worker's own messages, which do not cause an OUTPUT notification.
+    carillon.v1.AttemptReport.peak_memory_bytes The peak memory use of the attempt, in bytes.
+    carillon.v1.AttemptReport.unenforced The limits that the host could not enforce.
+    carillon.v1.AuditEvent A record of a change, or of rejected calls.
+    carillon.v1.AuditEvent.code The gRPC status code of the call.
+    carillon.v1.AuditEvent.count The number of equal calls that this audit event covers.
+    carillon.v1.AuditEvent.id The unique ID of the audit event.
+    carillon.v1.AuditEvent.method The method that was called.
+    carillon.v1.AuditEvent.note The note or reason that the caller gave, or further details.
+    carillon.v1.AuditEvent.peer The caller's network address.
+    carillon.v1.AuditEvent.principal The principal that made the call.
+    carillon.v1.AuditEvent.reason The machine-readable reason, if the call failed.
+    carillon.v1.AuditEvent.subject The resource that the call was about.
+    carillon.v1.AuditEvent.time When the audit event was recorded.
+    carillon.v1.AwaitExecutionRequest.execution The ID of the execution.
+    carillon.v1.BackfillScheduleRequest.overlap What happens while an execution of the schedule is live. BUFFER_ALL, the default, starts the runs one after the other. ALLOW starts them without waiting, and SKIP skips them.
+    carillon.v1.BackfillScheduleRequest.range The past period whose scheduled times are run. Without an end, it lasts until now.
+    carillon.v1.BackfillScheduleRequest.rate Limits the backfill to `permits` runs in each `period`.
+    carillon.v1.BackfillScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.BackfillScheduleRequest.skip The ID of a `Skip` whose runs are started. Use this field instead of `range`.
+    carillon.v1.BackfillScheduleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.Binding Grants a role to a principal. The role applies to a record only if the record matches each of `modules`, `names` and `queues` that is not empty.
+    carillon.v1.Binding.Quota Limits that each node enforces separately. 0 means no limit. If a principal has several bindings, the lowest limit applies.
+    carillon.v1.Binding.Quota.bytes_per_second The maximum number of bytes per second that the principal may send.
+    carillon.v1.Binding.Quota.calls_per_second The maximum number of calls per second.
+    carillon.v1.Binding.Quota.streams The maximum number of open streams and long polls.
+    carillon.v1.Binding.create_time Output only. When the binding was created.
+    carillon.v1.Binding.creator Output only. The principal that created the binding.
+    carillon.v1.Binding.id Output only. The unique ID of the binding.
+    carillon.v1.Binding.labels Bindings have no labels. Select them by the name of their principal.
+    carillon.v1.Binding.modules Limits the role to these modules.
+    carillon.v1.Binding.name The name of the binding. The default is `PRINCIPAL-ROLE`.
+    carillon.v1.Binding.names Limits the role to jobs and events whose names match one of these patterns, or to matching handlers for a worker. `*` matches any text.
+    carillon.v1.Binding.principal The principal that receives the role. Required.
+    carillon.v1.Binding.queues Limits the role to these queues.
+    carillon.v1.Binding.quota Limits on the principal's use of the API.
+    carillon.v1.Binding.role The role. Required.
+    carillon.v1.Binding.update_time Output only. When the binding was last changed.
+    carillon.v1.Binding.version Output only. The version of the binding, which increases with each change.
+    carillon.v1.Bundle The files of a module, as a tar or zip archive that is identified by its hash.
+    carillon.v1.Bundle.complete Whether the upload is complete.
+    carillon.v1.Bundle.create_time When the bundle was uploaded.
+    carillon.v1.Bundle.hash The SHA-256 hash of the archive, in lower-case hexadecimal.
+    carillon.v1.Bundle.received The number of bytes that the cluster has stored so far.
+    carillon.v1.Bundle.size The size of the archive, in bytes.
+    carillon.v1.BundleFunctions Describes a bundle that has `.ts`, `.mts` or `.mjs` files whose default export is called as a function.
+    carillon.v1.BundleFunctions.scripts The files with those extensions that run as scripts instead, because they are executable and begin with `#!`.
+    carillon.v1.Calendar A named set of days and windows, such as holidays, on which the schedules that use it do not run.
+    carillon.v1.Calendar.create_time Output only. When the calendar was created.
+    carillon.v1.Calendar.creator Output only. The principal that created the calendar.
+    carillon.v1.Calendar.days The excluded days, at most 2,000. Each is a date (`2027-12-24`), a day of every year (`12-24`), or a range of either (`12-24..01-02`). A space and a name may follow.
+    carillon.v1.Calendar.description A description of the calendar.
+    carillon.v1.Calendar.id Output only. The unique ID of the calendar.
+    carillon.v1.Calendar.labels Labels for finding the calendar in lists.
+    carillon.v1.Calendar.name The name of the calendar. Required.
+    carillon.v1.Calendar.schedules Output only. The first 100 schedules that use the calendar, as `job/name`. Only GetCalendar sets this field.
+    carillon.v1.Calendar.update_time Output only. When the calendar was last changed.
+    carillon.v1.Calendar.version Output only. The version of the calendar, which increases with each change.
+    carillon.v1.Calendar.windows The excluded windows, at most 16.
+    carillon.v1.Calendar.zone The IANA time zone of the days and windows. The default is the zone of each schedule.
+    carillon.v1.CallHookRequest.key The event's key. It overrides the key that the route takes from the payload.
+    carillon.v1.CallHookRequest.module The name of the module.
+    carillon.v1.CallHookRequest.payload The payload of the event, as JSON.
+    carillon.v1.CallHookRequest.route The name of the route.
+    carillon.v1.CallHookRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CancelEventRequest.event The ID of the delayed event.
+    carillon.v1.CancelExecutionRequest.execution The ID of the execution.
+    carillon.v1.CancelExecutionRequest.expected_version Executions have no versions, and their IDs are never reused. Omit this field.
+    carillon.v1.CancelExecutionRequest.grace The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A later request can only shorten it.
+    carillon.v1.CancelExecutionRequest.reason The reason for cancelling, which is stored as `Execution.cancel_reason`.
+    carillon.v1.CancelExecutionsRequest.grace The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A later request can only shorten it.
+    carillon.v1.CancelExecutionsRequest.reason The reason for cancelling, which is stored as `Execution.cancel_reason`.
+    carillon.v1.CancelExecutionsRequest.selection The executions to cancel.
+    carillon.v1.CancelExecutionsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CancelOperationRequest.operation The ID of the operation.
+    carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
+    carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
+    carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background` and `success-exit-codes` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`.
+    carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
+    carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
+    carillon.v1.CertificateTerm The validity period of a certificate.
+    carillon.v1.CertificateTerm.end_time When the certificate expires.
+    carillon.v1.CertificateTerm.start_time When the certificate becomes valid.
+    carillon.v1.CertificateTerm.subject The certificate's subject.
+    carillon.v1.CertificateTerm.use What the certificate is used for.
+    carillon.v1.CheckAccessRequest.method The name of the method, such as `ExecuteJob` or `JobService.ExecuteJob`. Required.
+    carillon.v1.CheckAccessRequest.principal The principal to check. The default is the caller, and only admins may check other principals.
+    carillon.v1.CheckAccessRequest.resource The name of the resource. Depending on the method's service, it is a job (also for schedules and executions), a queue (also for workers), a module or an event. If it is empty, the call checks whether the method is permitted for any resource.
+    carillon.v1.CheckAccessResponse.access_enabled Whether access control is on.
+    carillon.v1.CheckAccessResponse.allowed Whether the call is permitted.
+    carillon.v1.CheckAccessResponse.binding The binding that permits the call.
+    carillon.v1.CheckAccessResponse.reason The reason why the call is not permitted.
+    carillon.v1.CheckConsistencyRequest.full If true, the full contents of the stores are compared, in addition to the running digests.
+    carillon.v1.CheckConsistencyResponse.NodeDigest The result for one node.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.contents The digest of the full contents of the node's store, if the request has `full`.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.digest The running digest of the node's state.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.equal Whether the digest equals that of a majority of the voters.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.node The name of the node.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.note The reason why there is no digest.
+    carillon.v1.CheckConsistencyResponse.consistent Whether the states are equal.
+    carillon.v1.CheckConsistencyResponse.digests The result for each node.
+    carillon.v1.CheckConsistencyResponse.index The log index at which the states were compared.
+    carillon.v1.ChildResult The outcome of a child or of a needed step. In a list, an entry that has a target or steps is followed by the entries of its hosts or steps.
+    carillon.v1.ChildResult.content_type The media type of `result`. If it is empty, the result is JSON.
+    carillon.v1.ChildResult.error The error, if the execution did not complete.
+    carillon.v1.ChildResult.execution The ID of the execution.
+    carillon.v1.ChildResult.host The name of the host, if the entry is the run on one host.
+    carillon.v1.ChildResult.job The name of the job.
+    carillon.v1.ChildResult.result The output that the handler returned.
+    carillon.v1.ChildResult.result_bytes The size of the result, in bytes.
+    carillon.v1.ChildResult.state The state in which the execution ended.
+    carillon.v1.ChildResult.step The name of the step, or `outer/inner` for a step inside a step. It is empty for a child.
+    carillon.v1.CloseSessionRequest.crash Set by the successor of a worker that crashed. The session's attempts end as LOST, including those with `without_contact`.
+    carillon.v1.CloseSessionRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.CloseSessionRequest.reason The reason for closing the session. Text beyond 256 bytes is truncated.
+    carillon.v1.CloseSessionRequest.returned The leases that the worker returns. This field has no effect, because all of the session's leases are returned.
+    carillon.v1.CloseSessionRequest.session The ID of the worker's session.
+    carillon.v1.ClusterMember A node that belongs to the cluster.
+    carillon.v1.ClusterMember.address The node's address, as `HOST:PORT`.
+    carillon.v1.ClusterMember.agreed_index The newest log index at which the node's state was verified to equal that of a majority.
+    carillon.v1.ClusterMember.applied The index of the last log entry that the node has applied.
+    carillon.v1.ClusterMember.certificate_end_time When the node's certificate expires.
+    carillon.v1.ClusterMember.certificates The certificates that the node presents or trusts, ordered by expiry.
+    carillon.v1.ClusterMember.client_address Use `address`, which also serves clients.
+    carillon.v1.ClusterMember.clock_offset Use Diagnose, which compares the clocks.
+    carillon.v1.ClusterMember.committed The index of the last log entry that the node knows to be committed.
+    carillon.v1.ClusterMember.connections Use the node's metrics.
+    carillon.v1.ClusterMember.console_url The URL of the node's console, such as `https://HOST:PORT`. It is empty if the node serves no console or does not respond.
+    carillon.v1.ClusterMember.disk How full the node's disk is.
+    carillon.v1.ClusterMember.draining Whether the node is shutting down.
+    carillon.v1.ClusterMember.first_index Use `log_bytes` for the size of the log.
+    carillon.v1.ClusterMember.free_bytes The free space on the file system of the node's data directory, in bytes.
+    carillon.v1.ClusterMember.id The node's number within the cluster, which is never reused.
+    carillon.v1.ClusterMember.incarnation A random number that is chosen when the node's data directory is created.
+    carillon.v1.ClusterMember.lag The number of entries by which the node is behind the leader's log.
+    carillon.v1.ClusterMember.log_bytes The size of the node's log, in bytes.
+    carillon.v1.ClusterMember.match The highest log index that the leader knows to be on the node's disk.
+    carillon.v1.ClusterMember.memory_bytes Use the node's metrics.
+    carillon.v1.ClusterMember.name The name of the node, such as `n1`.
+    carillon.v1.ClusterMember.persisted The index of the last log entry on the node's disk.
+    carillon.v1.ClusterMember.promotes Whether the learner is promoted automatically when it has caught up.
+    carillon.v1.ClusterMember.replaces The ID of the voter that this node will replace.
+    carillon.v1.ClusterMember.role The node's current role.
+    carillon.v1.ClusterMember.round_trip The network round-trip time between the leader and the node.
+    carillon.v1.ClusterMember.seen_time When the leader last heard from the node.
+    carillon.v1.ClusterMember.since_time When the node was added to the cluster.
+    carillon.v1.ClusterMember.slow_turns The number of event loop iterations since the node started that took more than 10 ms, grouped by the method or command that took the most time.
+    carillon.v1.ClusterMember.snapshot_index Use `log_bytes` for the size of the log.
+    carillon.v1.ClusterMember.snapshot_percent The progress of a snapshot that is being sent to the node, in percent.
+    carillon.v1.ClusterMember.state_bytes The size of the node's stored state, in bytes.
+    carillon.v1.ClusterMember.sync_p99 Use the node's metrics.
+    carillon.v1.ClusterMember.term The node's current Raft term.
+    carillon.v1.ClusterMember.transport The kinds of connection that the node accepts.
+    carillon.v1.ClusterMember.up Whether the node is reachable.
+    carillon.v1.ClusterMember.uptime The time since the node started.
+    carillon.v1.ClusterMember.version The version of the node's software.
+    carillon.v1.ClusterMember.voter Whether the node votes in elections and counts towards the quorum.
+    carillon.v1.ClusterMember.workers The number of slots of the node's built-in worker.
+    carillon.v1.ClusterMember.workers_busy The number of those slots that are in use.
+    carillon.v1.ClusterService Reports the cluster's status, and manages its members and time zone data.
+    carillon.v1.ClusterService.AddMember Announces a new node. Its name and address are reserved, and the node is admitted when it asks to join.
+    carillon.v1.ClusterService.CheckConsistency Checks that all members have the same state at one log index.
+    carillon.v1.ClusterService.GetStatus Returns the status of the cluster and its members.
+    carillon.v1.ClusterService.GetZones Returns information about the cluster's time zone data.
+    carillon.v1.ClusterService.ListMembers Lists the cluster's members.
+    carillon.v1.ClusterService.PromoteMember Promotes a learner to a voter.
+    carillon.v1.ClusterService.Release Releases a cluster that is held after a restore, so that work starts again.
+    carillon.v1.ClusterService.RemoveMember Removes a member from the cluster.
+    carillon.v1.ClusterService.ReplaceMember Replaces a voter with a new node. The new node joins as a learner, and then takes the voter's place in one joint configuration change. The call returns as soon as the replacement has started. Repeat the call to see its progress.
+    carillon.v1.ClusterService.TransferLeadership Makes another voter the leader.
+    carillon.v1.ClusterService.UpdateZones Replaces the time zone data that the cluster uses to compute scheduled times.
+    carillon.v1.ClusterStatus The status of the cluster.
+    carillon.v1.ClusterStatus.alert_counts The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
+    carillon.v1.ClusterStatus.alerts At most ten alerts of each kind, if the request asks for alerts.
+    carillon.v1.ClusterStatus.change_in_progress Whether a membership change is in progress.
+    carillon.v1.ClusterStatus.cluster The unique ID of the cluster.
+    carillon.v1.ClusterStatus.cluster_name A cluster has no name. Use its ID in `cluster`.
+    carillon.v1.ClusterStatus.committed The index of the last committed log entry.
+    carillon.v1.ClusterStatus.dead_letters The number of executions that are dead letters.
+    carillon.v1.ClusterStatus.events The number of events that have been published.
+    carillon.v1.ClusterStatus.executions The number of executions in each state.
+    carillon.v1.ClusterStatus.freezes The freezes that are in effect.
+    carillon.v1.ClusterStatus.held Whether the cluster is held after a restore. No work starts until Release is called.
+    carillon.v1.ClusterStatus.idempotency_keys The number of idempotency keys that are stored.
+    carillon.v1.ClusterStatus.jobs The number of jobs.
+    carillon.v1.ClusterStatus.late_p99 The 99th percentile of the delay between the scheduled time of recent runs and the grant of their leases.
+    carillon.v1.ClusterStatus.leader The name of the leader. It is empty if no leader is known.
+    carillon.v1.ClusterStatus.leader_since_time When the current leader took over.
+    carillon.v1.ClusterStatus.machine_version The machine version that is in effect. It determines which features the cluster supports, and rises when all members have been upgraded.
+    carillon.v1.ClusterStatus.max_idempotency_keys The maximum number of idempotency keys that can be stored.
+    carillon.v1.ClusterStatus.members The cluster's members.
+    carillon.v1.ClusterStatus.node The name of the node that responded.
+    carillon.v1.ClusterStatus.queues The cluster's queues.
+    carillon.v1.ClusterStatus.schedules The number of schedules.
+    carillon.v1.ClusterStatus.term The current Raft term.
+    carillon.v1.ClusterStatus.time The current time on the node that responded.
+    carillon.v1.ClusterStatus.tolerates The number of additional voters that can fail before the cluster loses its quorum.
+    carillon.v1.ClusterStatus.voters The number of voters.
+    carillon.v1.ClusterStatus.voters_up The number of voters that are reachable.
+    carillon.v1.ClusterStatus.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+    carillon.v1.ClusterStatus.warnings Human-readable warnings about the cluster.
+    carillon.v1.ClusterStatus.workers The number of worker sessions.
+    carillon.v1.ClusterStatus.zones The release of the time zone data, such as `2026a`.
+    carillon.v1.CompactRequest.node The name of the node to compact. The default is the node that responds.
+    carillon.v1.CompactResponse.bytes_after The size of the state's files after the compaction, in bytes. It includes those changes, so it can be larger.
+    carillon.v1.CompactResponse.bytes_before The size of the state's files before the compaction, in bytes. It excludes changes that were only in memory and in the log.
+    carillon.v1.Complete Reports that an attempt succeeded. The completion, its events and its follow-up executions are committed atomically.
+    carillon.v1.Complete.content_type The media type of `result`. The default is `application/json`.
+    carillon.v1.Complete.enqueues Follow-up executions to create with the completion.
+    carillon.v1.Complete.events Events to publish with the completion.
+    carillon.v1.Complete.execution The ID of the execution.
+    carillon.v1.Complete.exit_code The exit code of the process, if it is one of `Launch.success_exit_codes`.
+    carillon.v1.Complete.report The worker's measurements of the attempt.
+    carillon.v1.Complete.result The output of the handler, up to the size in the setting `result_bytes`.
+    carillon.v1.Complete.token The fencing token of the lease.
+    carillon.v1.CompleteExecutionRequest.complete The report on the attempt.
+    carillon.v1.CompleteExecutionRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.CompleteExecutionRequest.session The ID of the worker's session.
+    carillon.v1.CompleteExecutionResponse.created The IDs of the events and executions that the report created.
+    carillon.v1.CompleteExecutionResponse.state The state of the execution after the report.
+    carillon.v1.Concurrency Limits on the number of a job's executions that run at the same time.
+    carillon.v1.Concurrency.key_pointer A JSON pointer to the concurrency key in the payload, such as /host. A key in the request takes precedence.
     carillon.v1.Concurrency.limit The maximum number of executions that run at the same time. Default: 0, which means no limit.
     carillon.v1.Concurrency.limit_per_key The maximum number of executions with the same concurrency key that run at the same time. Default: 0, which means no limit.
-    carillon.v1.Concurrency.key_pointer A JSON pointer to the concurrency key in the payload, such as /host. A key in the request takes precedence.
-    carillon.v1.RateLimit A token bucket.
-    carillon.v1.RateLimit.permits The number of starts in each period. A rate limit requires this field.
-    carillon.v1.RateLimit.period The period of the rate limit. Default: 1s.
-    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the starts that the rate allows in 100ms, and at least 1.	Only jobs and queues use this field.
-    carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	Only jobs use this field.
-    carillon.v1.Deduplication Of the executions of a job with one key, one runs at a time. An empty message is no rule.
+    carillon.v1.ConsumeRequest A message from the client on the Consume stream.
+    carillon.v1.ConsumeRequest.Credit Allows the cluster to send more deliveries.
+    carillon.v1.ConsumeRequest.Credit.count The number of deliveries that is added to the stream's credit.
+    carillon.v1.ConsumeRequest.Marks A list of deliveries.
+    carillon.v1.ConsumeRequest.Open Selects the consumer to read from.
+    carillon.v1.ConsumeRequest.Open.consumer The name of the consumer.
+    carillon.v1.ConsumeRequest.Rejection Reports that events could not be processed.
+    carillon.v1.ConsumeRequest.Rejection.delay The delay before the events are delivered again. The default is the consumer's backoff.
+    carillon.v1.ConsumeRequest.Rejection.final If true, the events become dead letters immediately.
+    carillon.v1.ConsumeRequest.Rejection.marks The deliveries to reject.
+    carillon.v1.ConsumeRequest.Rejection.reason The reason for the rejection, which is stored with a dead letter.
+    carillon.v1.ConsumeRequest.acknowledge Acknowledges deliveries.
+    carillon.v1.ConsumeRequest.credit Allows more deliveries.
+    carillon.v1.ConsumeRequest.open Selects the consumer. It must be the first message.
+    carillon.v1.ConsumeRequest.reject Rejects deliveries.
+    carillon.v1.ConsumeRequest.sequence An optional number that the matching result repeats. A request without it gets a result only if there is a problem.
+    carillon.v1.ConsumeResponse A message from the cluster on the Consume stream.
+    carillon.v1.ConsumeResponse.Result The result of one request.
+    carillon.v1.ConsumeResponse.Result.error The error. It is absent if the request succeeded.
+    carillon.v1.ConsumeResponse.Result.sequence The `sequence` of the request.
+    carillon.v1.ConsumeResponse.Result.unknown The deliveries that were no longer outstanding, and were ignored. All other marks took effect.
+    carillon.v1.ConsumeResponse.delivery An event to process.
+    carillon.v1.ConsumeResponse.gap The offsets that the consumer lost because retention deleted the events.
+    carillon.v1.ConsumeResponse.mark Sent once, when the consumer has caught up with the newest event.
+    carillon.v1.ConsumeResponse.result The result of an earlier request.
+    carillon.v1.Consumer A named position in the event log. It delivers each matching event until the event is acknowledged or becomes a dead letter.
+    carillon.v1.Consumer.acknowledge_timeout How long a client has to acknowledge a delivery, from 100 milliseconds to 24 hours. The default is 30 seconds.
+    carillon.v1.Consumer.acknowledged Output only. The number of events that have been acknowledged.
+    carillon.v1.Consumer.acknowledged_offset Output only. No event up to this offset is pending, except for events that were replayed or requeued.
+    carillon.v1.Consumer.backoff The delay before a rejected event is delivered again. By default, it starts at 1 second and doubles each time, up to 5 minutes.
+    carillon.v1.Consumer.coalesce If true, only the newest of a key's undelivered events is delivered. It requires the mode KEYED.
+    carillon.v1.Consumer.coalesced Output only. The number of events that were replaced by a newer event with the same key.
+    carillon.v1.Consumer.counting Output only. Whether `lag` has not been counted up to the newest event yet, so that the real lag may be higher.
+    carillon.v1.Consumer.create_time Output only. When the consumer was created.
+    carillon.v1.Consumer.creator Output only. The principal that created the consumer.
+    carillon.v1.Consumer.cut_time Output only. When retention will delete the oldest pending event because of its age.
+    carillon.v1.Consumer.dead_letters Output only. The number of dead letters.
+    carillon.v1.Consumer.delivered_offset Output only. The highest offset that has been delivered.
+    carillon.v1.Consumer.description A description of the consumer.
+    carillon.v1.Consumer.filter The events that the consumer receives.
+    carillon.v1.Consumer.id Output only. The unique ID of the consumer.
+    carillon.v1.Consumer.in_flight Output only. The number of deliveries that have not been acknowledged yet.
+    carillon.v1.Consumer.job A job to enqueue for each event, instead of waiting for a client to fetch it. A completed execution acknowledges its event.
+    carillon.v1.Consumer.labels Labels for finding the consumer in lists.
+    carillon.v1.Consumer.lag Output only. The number of the consumer's events that are neither acknowledged nor dead letters.
+    carillon.v1.Consumer.lagging Output only. Whether the consumer is not paused and its oldest pending event is older than `lagging_after`. Only GetConsumer and ListConsumers set this field.
+    carillon.v1.Consumer.lagging_after The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes.
+    carillon.v1.Consumer.last_delivery_time Output only. When a client last fetched an event, or the consumer's job was last enqueued. An empty fetch does not count.
+    carillon.v1.Consumer.lost Output only. The number of events that retention deleted before they were acknowledged.
+    carillon.v1.Consumer.max_deliveries The number of delivery attempts before an event becomes a dead letter. The default is 10, or 1 for a consumer with a job, because the job has its own retries.
+    carillon.v1.Consumer.max_in_flight The maximum number of unacknowledged deliveries, at most 10,000. The default is 1,000.
+    carillon.v1.Consumer.mode The order in which events are delivered. The default is KEYED.
+    carillon.v1.Consumer.name The name of the consumer. Required.
+    carillon.v1.Consumer.oldest_pending_time Output only. When the oldest pending event was published.
+    carillon.v1.Consumer.pause Output only. Who paused the consumer, when and why. It is absent unless the consumer is paused.
+    carillon.v1.Consumer.redeliveries Output only. The number of deliveries that repeated an earlier delivery.
+    carillon.v1.Consumer.reenter How many times the consumer's job may run again within one chain of causes.
+    carillon.v1.Consumer.start_offset The offset at which a new consumer starts. 0 means the next event that is published, and 1 means the oldest stored event.
+    carillon.v1.Consumer.start_time The time at which a new consumer starts.
+    carillon.v1.Consumer.update_time Output only. When the consumer was last changed.
+    carillon.v1.Consumer.version Output only. The version of the consumer, which increases with each change.
+    carillon.v1.Consumer.waiting Output only. The reason why the consumer does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+    carillon.v1.ConsumerService Manages consumers, and delivers their events at least once.
+    carillon.v1.ConsumerService.Acknowledge Confirms that events have been processed, so that they are not delivered again.
+    carillon.v1.ConsumerService.Consume Receives and acknowledges deliveries over one bidirectional stream. The first request must be `open`, and each delivery uses one credit.
+    carillon.v1.ConsumerService.CreateConsumer Creates a consumer.
+    carillon.v1.ConsumerService.DeleteConsumer Deletes a consumer.
+    carillon.v1.ConsumerService.DiscardDeadLetters Starts an operation that discards a consumer's dead letters.
+    carillon.v1.ConsumerService.Fetch Returns deliveries as soon as there are any, or an empty response after `wait`.
+    carillon.v1.ConsumerService.GetConsumer Returns a consumer.
+    carillon.v1.ConsumerService.ListConsumers Lists consumers.
+    carillon.v1.ConsumerService.ListDeadLetters Lists a consumer's dead letters.
+    carillon.v1.ConsumerService.PauseConsumer Pauses the deliveries of a consumer.
+    carillon.v1.ConsumerService.Reject Reports that events could not be processed. They are delivered again later, or become dead letters.
+    carillon.v1.ConsumerService.RequeueDeadLetters Starts an operation that delivers a consumer's dead letters again.
+    carillon.v1.ConsumerService.ResumeConsumer Resumes the deliveries of a paused consumer.
+    carillon.v1.ConsumerService.SeekConsumer Moves a consumer to an offset or a time. Its pending events are dropped, and its dead letters are kept.
+    carillon.v1.ConsumerService.UpdateConsumer Updates a consumer. Use SeekConsumer to change its position.
+    carillon.v1.Count The number of records that are in a state, or that wait for a reason. Counts come from counters, so they need no scan.
+    carillon.v1.Count.count The number of records.
+    carillon.v1.Count.name The name of the state, reason or category, such as `RUNNING`.
+    carillon.v1.CrashReport States that no process of a session's attempts can still be running.
+    carillon.v1.CrashReport.evidence How the caller knows that the processes have ended.
+    carillon.v1.CrashReport.host The name of the crashed worker's host.
+    carillon.v1.CrashReport.name The worker's name. This field, `host` and `process` must equal those in the `Hello` that opened the session. Otherwise the call succeeds and changes nothing, because the session ID belongs to another worker, which can happen after a restore.
+    carillon.v1.CrashReport.process The process ID of the crashed worker.
+    carillon.v1.CreateBindingRequest.binding The binding to create. It replaces the principal's binding of the same name, if there is one.
+    carillon.v1.CreateBindingRequest.validate_only A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.
+    carillon.v1.CreateCalendarRequest.calendar The calendar to create.
+    carillon.v1.CreateCalendarRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateConsumerRequest.consumer The consumer to create.
+    carillon.v1.CreateConsumerRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateEventTypeRequest.event_type The event type to create.
+    carillon.v1.CreateEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateJobRequest.job The job to create.
+    carillon.v1.CreateJobRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateNoticeChannelRequest.channel The channel to create.
+    carillon.v1.CreateNoticeChannelRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreatePoolRequest.pool The pool to create.
+    carillon.v1.CreatePoolRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateScheduleRequest.schedule The schedule to create.
+    carillon.v1.CreateScheduleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateSecretRequest.secret The secret to create.
+    carillon.v1.CreateSecretRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateTokenRequest.binding A binding to create together with the token. Either both are created, or neither.
+    carillon.v1.CreateTokenRequest.lifetime How long the token is valid, at most ten years. The default is 90 days.
+    carillon.v1.CreateTokenRequest.secret_hash The SHA-256 hash of a secret with at least 128 random bits, which the caller generates and keeps. Repeating the request does not create a second token. Leave it empty if `token.subject` is set.
+    carillon.v1.CreateTokenRequest.token The token to create.
+    carillon.v1.CreateTokenRequest.validate_only Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.
+    carillon.v1.CreateTokenResponse.binding The binding that was created with the token, if there is one.
+    carillon.v1.CreateTokenResponse.secret This field is always empty, because only the caller knows the secret.
+    carillon.v1.CreateTokenResponse.token The token.
+    carillon.v1.DeadLetter An event that a consumer failed to process. It is not delivered again unless it is requeued.
+    carillon.v1.DeadLetter.deliveries The number of times that the event was delivered.
+    carillon.v1.DeadLetter.event The event.
+    carillon.v1.DeadLetter.reason The reason why the last delivery failed.
+    carillon.v1.DeadLetter.time When the event became a dead letter.
+    carillon.v1.Deduplication A deduplication rule. Among a job's executions that have the same key, only one runs at a time. An empty message means no rule.
     carillon.v1.Deduplication.conflict What happens to a new execution when its key is already held. Default: `keep`.
     carillon.v1.Deduplication.key_pointer A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.	A `dedup_key` in the request takes precedence.
     carillon.v1.Deduplication.window The time window for throttling and debouncing, which both require it. At most 31 days.
-    carillon.v1.Placement Which workers may run it.
-    carillon.v1.Placement.required Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default: any worker.	Every worker has the label `host`.
-    carillon.v1.Placement.preferred Prefer workers whose labels match this selector. Other eligible workers run the job if these have no capacity.
-    carillon.v1.Target On how many matching hosts. With COUNT and ALL, the execution is the parent of one for each host.
-    carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
-    carillon.v1.Target.count The number of hosts for the mode `count`.
-    carillon.v1.Target.wave The number of hosts that run at the same time, as one wave. Default: 0, which means all hosts.
-    carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.
-    carillon.v1.Target.stop_after Start no further wave after this many failures. Default: 0, which means no limit.
-    carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
-    carillon.v1.Target.seen_within Include an offline host if it had a worker this recently; 0s includes only online hosts. Default: 24h.
-    carillon.v1.PoolClaim Units of a pool that one execution takes.
-    carillon.v1.PoolClaim.units 0 is 1.
-    carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
-    carillon.v1.ResourceLimits.memory_bytes The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is killed.
-    carillon.v1.ResourceLimits.cpu_time The maximum CPU time of each process of an attempt, such as 90s.
-    carillon.v1.ResourceLimits.processes The maximum number of processes and threads of an attempt. Default: 256.
-    carillon.v1.ResourceLimits.open_files The maximum number of open files of each process. Default: 1024.
-    carillon.v1.ResourceLimits.file_bytes The maximum size of a file that an attempt writes. Default: 1GiB for a handler, and no limit for a command.
-    carillon.v1.ResourceLimits.scratch_bytes The maximum size of an attempt's scratch directory.
-    carillon.v1.ResourceLimits.cpu_permille The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core.
-    carillon.v1.ResourceLimits.network Give a sandboxed job access to the host's network. A job without a sandbox always has access.
-    carillon.v1.ResourceLimits.strict Run only on hosts that can enforce all of the job's resource limits.
-    carillon.v1.Approval Each execution is BLOCKED until somebody approves it. An empty message asks for no approval.
-    carillon.v1.Approval.by The role that may approve or reject an execution: `operator` or `admin`. Default: `operator`.
-    carillon.v1.Approval.not_self Prevent the person who requested an execution from approving it. Without access control, all callers count as one person.
-    carillon.v1.Approval.expires_after Expire an execution that is still waiting for approval this long after its scheduled time. Default: never.
-    carillon.v1.Retention How long finished executions are kept.
-    carillon.v1.Retention.completed Applies to completed executions.
-    carillon.v1.Retention.failed Applies to executions that failed, timed out or expired.
-    carillon.v1.Retention.cancelled Applies to cancelled executions.
-    carillon.v1.Retention.keep_last Always keep this many of a job's newest executions of each outcome, regardless of the other rules. Default: the cluster's setting.	If neither the job nor the cluster sets it, 3 of each outcome are kept, unless the age limit is under one hour or the job's own `count` or `bytes` is exceeded.
-    carillon.v1.Retention.Rule The strictest of the three bounds applies.
-    carillon.v1.Retention.Rule.age The maximum age to keep, such as 7d.	The age of an execution counts from its end.
-    carillon.v1.Retention.Rule.count The maximum number to keep.
-    carillon.v1.Retention.Rule.bytes The maximum total size to keep, such as 1GiB.	The size of an execution includes its payload, result and logs.
-    carillon.v1.SecretReference A secret by name and where the handler finds it.
-    carillon.v1.SecretReference.environment The name of an environment variable.
-    carillon.v1.SecretReference.descriptor The number of a file descriptor, 5 to 9.
-    carillon.v1.SecretReference.file The name of an environment variable that has the path of a file with the value.
-    carillon.v1.Isolation How far a handler is kept from its host.
-    carillon.v1.MaskingPolicy What a worker replaces in an attempt's log, beside the values of its secrets.
-    carillon.v1.MaskingPolicy.defaults Mask bearer tokens, private keys, and passwords in URLs and assignments in the job's logs. Default: true, unless the cluster's settings turn it off.
-    carillon.v1.MaskingPolicy.rules Regular expressions for other text to mask in the job's logs.
-    carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
-    carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.
-    carillon.v1.NotifyPolicy.on The kinds of notification to send. Naming `output` does not turn off the other kinds. Default: all except `output`.
-    carillon.v1.NotifyPolicy.longer_than Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.	The job is then overdue, and RAN_TOO_LONG is sent.
-    carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
-    carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
-    carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: never.
-    carillon.v1.JobHealth Whether a job does its work. If it has several problems, this is the most urgent one.
-    carillon.v1.JobHealth.message The reason as a sentence. It is empty for a healthy job.
-    carillon.v1.JobHealth.next_step What an operator can do about it, as a sentence.
-    carillon.v1.JobHealth.since_time When the failures, the run, the wait or the time without a success began.
-    carillon.v1.JobHealth.execution The execution to look at, if there is one.
-    carillon.v1.JobHealth.detail A code that narrows the reason down.
-    carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
-    carillon.v1.JobHealth.cause The error of the failed run, or why the execution waits.
-    carillon.v1.LogPolicy What happens to log lines beyond the limit.
-    carillon.v1.LogPolicy.limit_bytes The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.	That limit is the setting `log_bytes_per_attempt`.
-    carillon.v1.LogPolicy.overflow What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
-    carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
-    carillon.v1.ExclusionWindow.cron When it begins.
-    carillon.v1.ExclusionWindow.span How long it lasts, in elapsed time: 1 s to 366 days.
-    carillon.v1.ExclusionWindow.zone Empty is the zone of its calendar or schedule, and UTC for a queue.
-    carillon.v1.TraceContext W3C trace context.
-    carillon.v1.TraceContext.tracestate Only `traceparent` is carried.
-    carillon.v1.EventDraft One event to publish.
-    carillon.v1.EventDraft.not_before_time Not visible before.
-    carillon.v1.EventDraft.causation What caused it: an event's or an execution's id.
-    carillon.v1.ItemError What went wrong with one item, as a call would have said it.
-    carillon.v1.ItemError.code gRPC's code.
-    carillon.v1.ItemError.reason The stable upper-case reason.
-    carillon.v1.AccessService.SignIn Makes a token for the caller's own principal, so that a browser need not keep the caller's. It ends after twelve hours, and at the latest with the token that made it.
-    carillon.v1.AccessService.SignOut Revokes the caller's token, which SignIn must have made.
-    carillon.v1.AccessService.EnableAccess Switches access control on, and makes an admin with a token in the same step.
-    carillon.v1.AccessService.DisableAccess Tokens, bindings and audit events stay.
-    carillon.v1.AccessService.CheckAccess Whether a call is permitted under access control, also while that is off.
-    carillon.v1.AccessService.GetAccessReport Who would be refused if access control were switched on.
-    carillon.v1.Token What proves a principal: a bearer token, or a client's certificate with `subject`.
-    carillon.v1.Token.name A token is known by its `id` and its `principal`.
-    carillon.v1.Token.version A token changes only by RotateToken, which sets `expire_time`.
-    carillon.v1.Token.role Roles belong to principals: use a binding.
-    carillon.v1.Token.expire_time Absent for a subject without a lifetime: its certificate has an end.
-    carillon.v1.Token.use_time It would make a write of every read. ListAudit has the changes that a principal made.
-    carillon.v1.Token.revoked RevokeToken deletes a token.
-    carillon.v1.Token.subject As `clusterctl cert show -o json` prints it.
-    carillon.v1.Token.previous_expire_time After a rotation: until when the secret before it serves.
-    carillon.v1.Token.parent Of a token that SignIn made: the id of the token that it ends with.
-    carillon.v1.Token.fixed_expiry The token expires at `expire_time` even if a connected worker uses it.
-    carillon.v1.Token.renewable Whether the cluster extends `expire_time` while a connected worker uses the token. That requires a bearer token without `fixed_expiry`, whose principal has no other role than worker. Only in lists.
-    carillon.v1.Token.renew_time When `expire_time` was last extended.
-    carillon.v1.Token.update_time A token changes only by RotateToken, which sets `expire_time`.
-    carillon.v1.Token.labels Nothing selects it by labels: use the name of its principal.
-    carillon.v1.CreateTokenRequest.lifetime 90 days by default, ten years at most.
-    carillon.v1.CreateTokenRequest.validate_only Only the caller knows a new token's secret: create it, and undo that with RevokeToken.
-    carillon.v1.CreateTokenRequest.secret_hash SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes no second token. Empty with `token.subject`.
-    carillon.v1.CreateTokenRequest.binding Made in the same step, or neither is.
-    carillon.v1.CreateTokenResponse.secret Always empty: only the caller knows the secret.
-    carillon.v1.RotateTokenRequest.token The id of a token, or a principal that has only one.
-    carillon.v1.RotateTokenRequest.overlap How long the old one still serves.
-    carillon.v1.RotateTokenRequest.lifetime By default the one that the token had.
-    carillon.v1.RotateTokenRequest.secret_hash As in `CreateTokenRequest`.
-    carillon.v1.RevokeTokenRequest.token The id of a token.
-    carillon.v1.RevokeTokenRequest.principal Instead: all tokens, subjects and bindings of this principal.
-    carillon.v1.Binding Gives a principal a role. A record has to match each list that is not empty.
-    carillon.v1.Binding.name `PRINCIPAL-ROLE` by default.
-    carillon.v1.Binding.names Patterns over the names of jobs and events; for a worker, of handlers. `*` stands for any text.
-    carillon.v1.Binding.labels Nothing selects it by labels: use the name of its principal.
-    carillon.v1.Binding.Quota Limits at each node; 0 sets none. Of a principal's bindings the lowest limit counts.
-    carillon.v1.Binding.Quota.streams Open streams and long polls.
-    carillon.v1.Binding.Quota.bytes_per_second Of what the principal sends.
-    carillon.v1.CreateBindingRequest.binding Replaces the principal's binding of the same name.
-    carillon.v1.CreateBindingRequest.validate_only A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.
-    carillon.v1.SignInRequest.secret_hash As in `CreateTokenRequest`.
-    carillon.v1.SignInRequest.ticket Makes a token for a link instead: it serves for two minutes, and for one SignIn only.
-    carillon.v1.WhoAmIResponse.means By what: `token`, `certificate`, `loopback`; empty for `anonymous`.
-    carillon.v1.EnableAccessRequest.principal Becomes an admin; `admin` by default.
-    carillon.v1.EnableAccessRequest.secret_hash Of that admin's token, as in `CreateTokenRequest`.
-    carillon.v1.AccessStatus.token What `EnableAccess` made.
-    carillon.v1.CheckAccessRequest.method `ExecuteJob`, or `JobService.ExecuteJob`.
-    carillon.v1.CheckAccessRequest.resource By the method's service: a job (also for schedules and executions), a queue (also for workers), a module, or the name of an event. Empty asks whether there is any for which the call is permitted.
-    carillon.v1.CheckAccessRequest.principal Only admins may ask for others.
-    carillon.v1.CheckAccessResponse.binding The binding that permits it.
-    carillon.v1.CheckAccessResponse.reason Why it is not permitted.
-    carillon.v1.AccessReport.silent_nodes Nodes whose callers are missing.
-    carillon.v1.AccessReport.obstacles Why access control cannot be switched on.
-    carillon.v1.AccessReport.Caller Calls of the last hour.
-    carillon.v1.AccessReport.Caller.principal `anonymous` without valid credentials.
-    carillon.v1.AuditEvent.code gRPC's code.
-    carillon.v1.AuditEvent.count How many calls it stands for.
-    carillon.v1.OperationService.CancelOperation What is done stays done.
-    carillon.v1.OperationService.WaitOperation Answers when it is done, or at the deadline with what it is then.
-    carillon.v1.Operation.total How many it will touch, as far as is known.
-    carillon.v1.Operation.skipped Counted, but changed or gone when their turn came; due times that the overlap policy left out.
-    carillon.v1.Operation.description What it was asked to do, in one sentence.
-    carillon.v1.Operation.item_errors The first items that failed.
-    carillon.v1.Operation.labels No request gives an operation labels: use `kind`, `subject` and `creator`.
-    carillon.v1.Operation.subject What it is about: a schedule, a queue, a consumer.
-    carillon.v1.Operation.counting The count is not finished, and `total` is what it has found so far. Nothing is touched before its end.
-    carillon.v1.Operation.cancelled_by Who stopped it.
-    carillon.v1.Operation.range Of a backfill, or of a replay by time.
-    carillon.v1.Operation.priority Of REPRIORITIZE.
-    carillon.v1.Operation.warnings About the request that started it.
-    carillon.v1.ExecutionService.EnqueueBatch All or nothing, up to 10,000.
-    carillon.v1.ExecutionService.AwaitExecution Answers when it is terminal, or at the deadline with what it is then.
-    carillon.v1.ExecutionService.AbandonExecution Ends the running attempt as LOST without waiting for its worker, and fences its lease. The process may still be running. The execution then continues as after any lost attempt.
-    carillon.v1.ExecutionService.DiscardExecutions Takes executions off the list of dead letters.
-    carillon.v1.ExecutionService.FollowExecution State changes, progress and log lines from a position, without gap.
-    carillon.v1.ExecutionService.ListOutcomes How many executions ended in each minute of the last day, by outcome.
-    carillon.v1.ExecutionService.RefuseExecution Ends an execution that waits for approval: CANCELLED, with the reason REFUSED.
-    carillon.v1.Execution.attempt Attempts begun.
-    carillon.v1.Execution.cancelling RUNNING, and asked to stop.
-    carillon.v1.Execution.update_time Use `start_time`, `end_time` and the times of `attempts`.
-    carillon.v1.Execution.version Executions have no versions: FollowExecution sends each change.
-    carillon.v1.Execution.end_reason Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
-    carillon.v1.Execution.causation The event that a listener answered, or that caused it.
-    carillon.v1.Execution.placement As its request had it.
-    carillon.v1.Execution.redacted Masking leaves a marker in the text itself.
-    carillon.v1.Execution.retry As its request had it.
-    carillon.v1.Execution.timeouts As its request had it.
-    carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
-    carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
-    carillon.v1.Execution.step The step of its parent that it is, or the host of its parent's target that it is for.
-    carillon.v1.Execution.disposition Only in the answer of ExecuteJob, if the deduplication of the job has acted.
-    carillon.v1.Execution.worker_host The host of `worker`, if the attempt records one: see `Attempt.host`.
-    carillon.v1.Execution.worker_lost_time Set while the execution is RUNNING on a worker that has stopped answering: when the cluster noticed that.
-    carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
-    carillon.v1.Waiting.detail One sentence for people.
-    carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
-    carillon.v1.Waiting.behind How many are before it.
-    carillon.v1.Waiting.estimate It would be a guess: use `behind` and `until_time`.
-    carillon.v1.Waiting.subject The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT, QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
-    carillon.v1.Attempt.token The fencing token of its lease.
-    carillon.v1.Attempt.log_start The log of each attempt begins at 0.
-    carillon.v1.Attempt.retry_delay The wait before the next attempt, after one that failed or timed out.
-    carillon.v1.Attempt.handler_version As its worker named it in `Hello`.
-    carillon.v1.Attempt.unenforced What the host could not enforce.
-    carillon.v1.Attempt.reason Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
-    carillon.v1.Attempt.handler_duration How long the handler ran by its worker's clock, without the ways to and from the cluster.
-    carillon.v1.Attempt.log_bytes The log's size and what it lacks, as the worker counted them.
-    carillon.v1.Attempt.host The label `host` of its worker. For a library worker it is set only if the execution has a placement.
-    carillon.v1.DueTime The due time of a schedule that an execution stands for.
-    carillon.v1.DueTime.schedule_version Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.
-    carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
-    carillon.v1.DueTime.range ListSkips has the range, with this execution in `made_up_by`.
-    carillon.v1.DueTime.previous_success_time It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
-    carillon.v1.DueTime.late Every run is a little late. Compare `fire_time` with `due_time`.
-    carillon.v1.ExecutionProgress.percent 0 to 100.
-    carillon.v1.ExecutionProgress.time Use `Timeouts.progress` to end an attempt that shows none.
-    carillon.v1.ApprovalState.role As the job had them when the execution was created.
-    carillon.v1.ApprovalState.requesters Who asked for the execution, and who last replaced its payload.
-    carillon.v1.ApprovalState.revision How often deduplication has replaced the payload.
-    carillon.v1.EnqueueRequest.job Name or id.
-    carillon.v1.EnqueueRequest.content_type Empty is `application/json`.
-    carillon.v1.EnqueueRequest.queue Empty is the job's.
-    carillon.v1.EnqueueRequest.priority 1 to 9; 0 is the job's.
-    carillon.v1.EnqueueRequest.not_before_time Not before; at most one of this and `delay`.
-    carillon.v1.EnqueueRequest.finish_by_time Instead of `timeouts.finish_within`.
-    carillon.v1.EnqueueRequest.deduplication What it leaves out is the job's.
-    carillon.v1.EnqueueRequest.retry What it leaves out is the job's.
-    carillon.v1.EnqueueRequest.timeouts What it leaves out is the job's.
-    carillon.v1.EnqueueRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
-    carillon.v1.EnqueueRequest.parent A live execution that gets this one as a child. If it runs, it runs again after its children.
-    carillon.v1.EnqueueRequest.children They run first. All of them are accepted, or none; at most 1,000 with their own children.
-    carillon.v1.EnqueueResponse.children Of the flow's children, in the order given.
-    carillon.v1.EnqueueBatchResponse.responses One for each request, in order.
-    carillon.v1.GetExecutionRequest.include_logs Fills `logs`.
-    carillon.v1.CancelExecutionRequest.grace Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten it.
-    carillon.v1.CancelExecutionRequest.expected_version Executions have no versions, and their ids are never used again: leave it out.
-    carillon.v1.AbandonExecutionRequest.reason It is stored with the attempt and in the audit log.
-    carillon.v1.AbandonExecutionRequest.attempt The number of the attempt to end. The request is refused if another one is running. 0 is any attempt.
-    carillon.v1.AbandonExecutionRequest.cancel Also cancels the execution, so that it does not run again.
-    carillon.v1.AbandonExecutionRequest.force Ends the attempt even if its worker is in contact with the cluster.
-    carillon.v1.DeleteExecutionRequest.expected_version Executions have no versions, and their ids are never used again: leave it out.
-    carillon.v1.RequeueExecutionsRequest.keep_definition Keeps the definition and bundle that it was created with, instead of the newest.
-    carillon.v1.RequeueExecutionsRequest.failed_only Only what ended FAILED, TIMEOUT or EXPIRED.
-    carillon.v1.RequeueExecutionsResponse.items Where ids were given.
-    carillon.v1.RequeueExecutionsResponse.operation Where a filter was given.
-    carillon.v1.RequeueExecutionsResponse.would_touch With `validate_only`.
-    carillon.v1.RequeueExecutionsResponse.Item.error Why it was left out, with `failed_only`.
-    carillon.v1.RequeueExecutionsResponse.Item.requeued_before As what it had been requeued before, where it had.
-    carillon.v1.CancelExecutionsRequest.grace Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten it.
-    carillon.v1.LogLine.offset Of its first byte, within the attempt.
-    carillon.v1.LogLine.dropped_bytes Bytes left out right before this line.
-    carillon.v1.ListLogsRequest.attempt 0 is the newest.
-    carillon.v1.ListLogsRequest.tail From the end backwards.
-    carillon.v1.ListLogsResponse.previous_page_token With `tail`, `next_page_token` leads backwards.
-    carillon.v1.ListLogsResponse.open More may come: the attempt is open.
-    carillon.v1.ListLogsResponse.follow_position With `tail`, on the first page: the `position` at which FollowExecution goes on after the last line.
-    carillon.v1.FollowExecutionRequest.position Of the last item seen; empty is from the beginning.
-    carillon.v1.FollowExecutionRequest.children Also sends the states of the executions below it. After a `position`, each is sent once more.
-    carillon.v1.FollowExecutionResponse.position Give it back as `position` to go on right after this one.
-    carillon.v1.FollowExecutionResponse.warnings About the request; only in the first message.
-    carillon.v1.ListOutcomesRequest.job Name or id; empty is the whole cluster.
-    carillon.v1.ListOutcomesRequest.start_time Minutes before this one are left out. They are kept for 24 hours.
-    carillon.v1.ListOutcomesResponse.minutes Oldest first, without those in which nothing ended.
-    carillon.v1.GetFlowRequest.depth Levels below the execution; 0 is all.
-    carillon.v1.FlowNode.execution Without payload, result and attempts. A step or host that has not begun has no id, and is BLOCKED.
-    carillon.v1.FlowNode.wave From 1; 0 for a host that is kept.
-    carillon.v1.FlowNode.away The host has no worker that could run it.
-    carillon.v1.FlowNode.kept It completed before the flow was requeued.
-    carillon.v1.FlowNode.skipped It was not reached: it has no id, and is CANCELLED.
-    carillon.v1.GetFlowResponse.nodes Parents before children.
-    carillon.v1.ApproveExecutionRequest.revision `approval.revision` as the approver saw it. Another one is refused.
-    carillon.v1.ScheduleService.Forecast What will run when, with usual durations.
-    carillon.v1.ScheduleService.ListSkips What was skipped or missed, as ranges, newest first.
-    carillon.v1.Schedule.at_time Once.
-    carillon.v1.Schedule.zone IANA name; empty is UTC.
-    carillon.v1.Schedule.enabled Absent is true.
-    carillon.v1.Schedule.max_runs The most runs; 0 means no limit.
-    carillon.v1.Schedule.exclusions Due times inside these windows are left out. At most 16.
-    carillon.v1.Schedule.calendars Due times on the days and in the windows of these are left out. At most 8 names.
-    carillon.v1.Schedule.jitter Drawn anew for each firing.
-    carillon.v1.Schedule.spread Each due time is later by less than this. The id decides by how much, so it never changes.
-    carillon.v1.Schedule.buffer_limit Of BUFFER_ALL; 0 is 1,000.
-    carillon.v1.Schedule.catch_up_window Due times older than this are never made up; 24 h where it is absent.
-    carillon.v1.Schedule.catch_up_limit Of EACH; 0 is 100.
-    carillon.v1.Schedule.lateness A due time decided within this is late, not missed; 60 s where it is absent.
-    carillon.v1.Schedule.pause_on_failure Pauses it when a run ends FAILED, TIMEOUT or EXPIRED.
-    carillon.v1.Schedule.queue Empty is the job's.
-    carillon.v1.Schedule.priority 1 to 9; 0 is the job's.
-    carillon.v1.Schedule.pause Output only.
-    carillon.v1.Schedule.last_state It would cost a write at the end of every run. Get `last_execution`.
-    carillon.v1.Schedule.skipped_times Due times that will be left out.
-    carillon.v1.Schedule.words PreviewSchedule has the expression in plain words.
-    carillon.v1.Schedule.to_be_computed Without a next due time until the leader has computed it.
-    carillon.v1.Schedule.last_success_time It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
-    carillon.v1.Schedule.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
-    carillon.v1.Interval.anchor_time Where it is anchored; the schedule's start or creation where it is absent.
-    carillon.v1.Pause Why something stands still, who said so and until when.
-    carillon.v1.Pause.until_time Only a freeze and a consumer's pause have an end.
-    carillon.v1.GetScheduleRequest.schedule Id, or `name` where it is unique, or `job/name`.
-    carillon.v1.PauseScheduleRequest.until_time It resumes by itself then, at most 366 days from now.
-    carillon.v1.TriggerScheduleRequest.overlap Instead of the schedule's own.
-    carillon.v1.TriggerScheduleResponse.execution Empty where the overlap policy left it out.
-    carillon.v1.SkipDueTimesRequest.count The next so many.
-    carillon.v1.SkipDueTimesRequest.due_times Or these.
-    carillon.v1.SkipDueTimesRequest.undo Takes back these times, or so many of the count; with neither, all.
-    carillon.v1.ForecastRequest.range From now, and for 24 hours, where absent.
-    carillon.v1.ForecastRequest.filter As for ListSchedules.
-    carillon.v1.ForecastResponse.items Soonest first.
-    carillon.v1.ForecastResponse.Item.note Why it will not run, or may not, and what a transition of the zone did to it.
-    carillon.v1.ForecastResponse.Item.skipped It is left out on request: SkipDueTimes.
-    carillon.v1.ForecastResponse.Item.zone The schedule's zone.
-    carillon.v1.BackfillScheduleRequest.overlap BUFFER_ALL, the default, runs one after the other; ALLOW does not wait; SKIP leaves out what is due while an execution of the schedule is live.
-    carillon.v1.BackfillScheduleRequest.rate At most `permits` due times in each `period`.
-    carillon.v1.BackfillScheduleRequest.skip The id of a recorded skip to make up, instead of a range.
-    carillon.v1.PreviewScheduleRequest.schedule A stored schedule, or `definition`.
-    carillon.v1.PreviewScheduleRequest.count 0 is 10; at most 1,000.
-    carillon.v1.PreviewScheduleResponse.words In plain words.
-    carillon.v1.PreviewScheduleResponse.ends It never fires again after the last item.
-    carillon.v1.PreviewScheduleResponse.warnings What may be meant otherwise than it is read.
-    carillon.v1.PreviewScheduleResponse.Item.local Local time with the zone's abbreviation, for people: `Sun 2027-03-28 03:00 CEST`.
-    carillon.v1.PreviewScheduleResponse.Item.note What a transition of the zone did to it.
-    carillon.v1.Skip.on What stood in the way.
-    carillon.v1.Skip.made_up_by The execution that stands for it, or the backfill that made it up.
-    carillon.v1.Calendar Days on which schedules that name it do not fire.
-    carillon.v1.Calendar.zone IANA name; empty is the zone of each schedule.
-    carillon.v1.Calendar.days `2027-12-24`, `12-24` for every year, or a range of either: `12-24..01-02`. A space and a name may follow. At most 2,000.
-    carillon.v1.Calendar.schedules The first 100 that name it, as `job/name`. Only in GetCalendar.
-    carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
-    carillon.v1.WorkerService.ListChildResults The results that a lease had no room for. Only its holder gets them.
-    carillon.v1.HeldLease A lease by its execution and fencing token.
-    carillon.v1.HeldLease.ended The attempt has ended; its `Complete` or `Fail` is not answered yet.
-    carillon.v1.HandlerName.bundle Of its bundle.
-    carillon.v1.Hello What a worker is and can.
-    carillon.v1.Hello.capacity Attempts at once.
-    carillon.v1.Hello.session The session to go on with, empty for a new one.
-    carillon.v1.Hello.last_grant Number of the last grant received, 0 for none.
-    carillon.v1.Hello.unanswered Sequence numbers of changes that are not answered yet.
-    carillon.v1.Hello.isolation What this host enforces: `namespaces`, `cgroups`, `network` …
-    carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
-    carillon.v1.Capabilities What a worker's host can run. It may change during a session.
-    carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
-    carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, `keep-background` and `success-exit-codes` (it follows those fields of `Launch`), and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
-    carillon.v1.Capabilities.users As whom it can run a handler, its default first; `*` is anybody.
-    carillon.v1.Capabilities.boot_id Differs after each boot of its host.
-    carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
-    carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.
-    carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
-    carillon.v1.Welcome.last_answered Send unanswered changes again: none is applied twice.
-    carillon.v1.Welcome.log_budget_bytes Pace logs by the results of their chunks.
-    carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
-    carillon.v1.Welcome.warnings About the `Hello`.
-    carillon.v1.Lease One grant.
-    carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
-    carillon.v1.Lease.last_outcome Of the last attempt.
-    carillon.v1.Lease.progress_timeout `Timeouts.progress`, which the worker enforces.
-    carillon.v1.Lease.event The event that a listener answers.
-    carillon.v1.Lease.event_name Use the member `event` of a listener's payload.
-    carillon.v1.Lease.children Of the steps that it needs, and of its children: the first 100, or 256 KiB.
-    carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
-    carillon.v1.Lease.masking The job's, with the cluster's rules.
-    carillon.v1.Lease.children_page_token Set if `children` is not all: ListChildResults has the rest.
-    carillon.v1.ChildResult How a child or a needed step ended. One with a target or steps is followed by its hosts or steps.
-    carillon.v1.ChildResult.step Empty for a child; `outer/inner` for a step of a step.
-    carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
-    carillon.v1.Complete.exit_code The exit code of the process, if it is one of `Launch.success_exit_codes`.
-    carillon.v1.Fail An attempt that did not.
-    carillon.v1.Fail.retry_after Instead of the backoff.
-    carillon.v1.Fail.final Do not retry.
-    carillon.v1.Fail.snooze Later, uncounted.
-    carillon.v1.Fail.hold Later, uncounted; and nothing else of its key, job, queue or pool starts meanwhile.
-    carillon.v1.Fail.result Becomes the execution's result if this attempt is its last.
-    carillon.v1.Fail.events Published with the end of the attempt, also if another follows.
-    carillon.v1.Hold.name Empty is the execution's own; another's is refused.
-    carillon.v1.Hold.span At most 24 hours.
-    carillon.v1.AttemptReport What the supervisor saw.
-    carillon.v1.AttemptReport.no_output The log has only the worker's own messages, which cause no OUTPUT notification.
-    carillon.v1.LogChunk.offset Of the first byte, in uncompressed bytes of the attempt.
-    carillon.v1.LogChunk.data Encoded `LogLines`.
-    carillon.v1.LogLines What a chunk holds.
-    carillon.v1.WorkRequest.sequence Of a message that changes state: names it in `WorkResponse.Result`; grows by one, from 1.
-    carillon.v1.WorkRequest.last_grant The last grant received.
-    carillon.v1.WorkRequest.capabilities Replaces those of the session. It has no result: the answers to later beats show it.
-    carillon.v1.WorkRequest.Credit How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot drift.
-    carillon.v1.WorkRequest.Goodbye.returned Handed back: returned to the queue, and counted as nothing.
-    carillon.v1.WorkResponse.redirect Every node passes the stream on to the leader. After UNAVAILABLE, connect again.
-    carillon.v1.WorkResponse.Cancel.void Not the worker's any more: kill it at once and report nothing.
-    carillon.v1.WorkResponse.Result.error Absent is success.
-    carillon.v1.WorkResponse.Result.created Events and executions that a `Complete` made.
-    carillon.v1.WorkResponse.Result.index Of the log, where this was decided: the trailer `carillon-index` of other calls. Zero where it was refused before.
-    carillon.v1.WorkResponse.Beat.confirmed_sequence The renewal that was sent last and is confirmed by a quorum.
-    carillon.v1.WorkResponse.Beat.capabilities As in `Welcome`.
-    carillon.v1.KeepAliveResponse.ttl From when this was sent.
-    carillon.v1.LeaseExecutionsRequest.count At most; 0 is 1.
-    carillon.v1.LeaseExecutionsRequest.held All leases that the worker has. One that is missing is taken back: the answer that brought it may have been lost.
-    carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first; the call's deadline where it is absent.
-    carillon.v1.AppendLogsResponse.next_offset Where the next chunk begins.
-    carillon.v1.CloseSessionRequest.crash Set by the successor of a worker that crashed. The session's attempts end as LOST, also those with `without_contact`.
-    carillon.v1.CrashReport States that no process of a session's attempts can still run.
-    carillon.v1.CrashReport.name As in the `Hello` that opened the session. If they differ, the call succeeds and changes nothing: the id belongs to another worker, as it may after a restore.
-    carillon.v1.Worker.id The session's.
-    carillon.v1.Worker.node A session belongs to no node.
-    carillon.v1.Worker.seen_time Of one that has room and asks for no work: since when. Only in lists.
-    carillon.v1.Worker.completed A session counts nothing: use `Execution.worker` in ListExecutions.
-    carillon.v1.Worker.update_time Use `create_time` and the events `worker.*`.
-    carillon.v1.Worker.failed A session counts nothing: use `Execution.worker` in ListExecutions.
-    carillon.v1.GetWorkerRequest.worker A session id or a worker's name. If several sessions have the name, it means the only one that is connected.
-    carillon.v1.QueueService.UpdateQueue Makes it where it is new.
-    carillon.v1.QueueService.PurgeQueue Cancels the executions that wait in the queue.
-    carillon.v1.QueueService.ListHolds What handlers hold back at present.
-    carillon.v1.QueueService.ReleaseHold Ends a hold before its time.
-    carillon.v1.QueueService.Freeze Nothing of its scope starts until it ends; what runs goes on.
-    carillon.v1.Queue.id A queue is known by its `name`.
-    carillon.v1.Queue.concurrency Running at once; 0 is without limit.
-    carillon.v1.Queue.depth_limit In all; 0 is 10,000,000.
-    carillon.v1.Queue.depth_limit_per_key Waiting of one fairness key; 0 is without limit.
-    carillon.v1.Queue.aging Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
-    carillon.v1.Queue.concurrency_per_key Running at once of one fairness key; 0 is without limit.
-    carillon.v1.Queue.creator A queue begins with its first use. ListAudit says who changed it.
-    carillon.v1.Queue.pending Output only.
-    carillon.v1.Queue.next_window Of its `windows`, the present one or else the next.
-    carillon.v1.Queue.Depth What waits, by reason. Only in reads.
-    carillon.v1.PauseQueueRequest.until_time Absent: until ResumeQueue.
-    carillon.v1.Pool Named units that executions share, whatever their job.
-    carillon.v1.Pool.units_in_use Only in reads.
-    carillon.v1.Pool.units_reserved Free, but kept for the claim whose turn it is.
-    carillon.v1.Pool.holders The first 100 executions that have units.
-    carillon.v1.Pool.waiting Executions that wait for its units.
-    carillon.v1.HoldRecord A hold in force.
-    carillon.v1.HoldRecord.name Of the key, job, queue or pool.
-    carillon.v1.HoldRecord.execution The execution whose handler asked for it, with its job and queue.
-    carillon.v1.ListHoldsRequest.filter Over scope, name, job and queue.
-    carillon.v1.FreezeRequest.filter Which schedules, queues or modules; with EVERYTHING, which jobs. Empty is all.
-    carillon.v1.FreezeRequest.until_time Absent: until Unfreeze.
-    carillon.v1.FreezeRecord A freeze in force or gone; what it left out is a range with its id.
-    carillon.v1.FreezeRecord.end_time Absent while it is in force.
-    carillon.v1.FreezeRecord.ended_by Empty if it ended by itself.
-    carillon.v1.FreezeRecord.left_out Due times.
-    carillon.v1.FreezeRecord.touches How many schedules, and queues or jobs, it stopped when it began.
-    carillon.v1.FreezeRecord.made_up Runs that `make_up` has started or buffered so far.
-    carillon.v1.UnfreezeRequest.make_up Each schedule makes up what the freeze left out, as its `catch_up` says. Also after its end.
-    carillon.v1.ClusterService.AddMember Announces a node: its name and its address are kept for it, and it is let in when it asks.
-    carillon.v1.ClusterService.ReplaceMember Another node for one of the voters: a learner first, then in its place by one joint change. The answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
-    carillon.v1.ClusterService.Release After a restore.
-    carillon.v1.ClusterMember.name `n1`.
-    carillon.v1.ClusterMember.client_address Clients use `address` too.
-    carillon.v1.ClusterMember.lag Entries behind the leader's last.
-    carillon.v1.ClusterMember.snapshot_percent Under way: a snapshot to it, by percent.
-    carillon.v1.ClusterMember.replaces The voter that it shall replace.
-    carillon.v1.ClusterMember.snapshot_index Use `log_bytes` for the length of the log.
-    carillon.v1.ClusterMember.clock_offset Diagnose compares the clocks.
-    carillon.v1.ClusterMember.sync_p99 Use the node's metrics.
-    carillon.v1.ClusterMember.memory_bytes Use the node's metrics.
-    carillon.v1.ClusterMember.connections Use the node's metrics.
-    carillon.v1.ClusterMember.first_index Use `log_bytes` for the length of the log.
-    carillon.v1.ClusterMember.match As the leader knows it: every entry up to here is on its disk.
-    carillon.v1.ClusterMember.agreed_index The newest index at which its state was compared and found to equal a majority's.
-    carillon.v1.ClusterMember.since_time Since when it is known to the cluster.
-    carillon.v1.ClusterMember.free_bytes On the file system of its data directory.
-    carillon.v1.ClusterMember.slow_turns Turns of its event loop that took over 10 ms, since its start, by the method or command that took most of each.
-    carillon.v1.ClusterMember.certificate_end_time When the node's certificate ends.
-    carillon.v1.ClusterMember.console_url Where a browser finds its console, as `https://HOST:PORT`; empty if it serves none, or does not answer.
-    carillon.v1.ClusterMember.certificates The certificates that it serves or trusts, the one that ends first at the front.
-    carillon.v1.CertificateTerm When a certificate is valid.
-    carillon.v1.GetStatusRequest.local Only what this node knows, without asking the others.
-    carillon.v1.GetStatusRequest.alerts Also fill `alerts` and `alert_counts`, from the state of the node that answers.
-    carillon.v1.GetStatusRequest.omit_jobs With `alerts`: leave out jobs, which saves a pass over all of them.
-    carillon.v1.Alert Something that needs a person. A caller gets only the alerts about records that it may see.
-    carillon.v1.Alert.message What is wrong, as a sentence.
-    carillon.v1.Alert.next_step What an operator can do about it, as a sentence.
-    carillon.v1.Alert.time When the problem began, or when the token expires.
-    carillon.v1.ClusterStatus.cluster_name A cluster is known by its id in `cluster`.
-    carillon.v1.ClusterStatus.leader Empty where none is known.
-    carillon.v1.ClusterStatus.tolerates Voters that may still be lost.
-    carillon.v1.ClusterStatus.late_p99 Due to granted.
-    carillon.v1.ClusterStatus.held After a restore, until released.
-    carillon.v1.ClusterStatus.node The node that answered.
-    carillon.v1.ClusterStatus.idempotency_keys How many idempotency keys are remembered, and how many may be.
-    carillon.v1.ClusterStatus.alerts At most ten of each kind, if the request asks for them.
-    carillon.v1.ClusterStatus.alert_counts The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
-    carillon.v1.ClusterStatus.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
-    carillon.v1.AddMemberRequest.learner It stays without a vote until it is promoted by hand.
-    carillon.v1.AddMemberRequest.expected_configuration_index Refused where another configuration is in force; zero asks for none.
-    carillon.v1.PromoteMemberRequest.member By name, or `#4`.
-    carillon.v1.ReplaceMemberRequest.member Who leaves.
-    carillon.v1.ReplaceMemberRequest.address Of the newcomer, where it has not joined yet.
-    carillon.v1.ReplaceMemberRequest.name The newcomer's; a wiped node may come back under the name of the one that it replaces.
-    carillon.v1.ReplaceMemberResponse.member The newcomer.
-    carillon.v1.TransferLeadershipRequest.member Empty is the voter that is furthest.
-    carillon.v1.CheckConsistencyRequest.full Compare what the stores hold too, not only the running digests.
-    carillon.v1.CheckConsistencyResponse.NodeDigest.equal To a majority of the voters'.
-    carillon.v1.CheckConsistencyResponse.NodeDigest.note Why there is no digest.
-    carillon.v1.CheckConsistencyResponse.NodeDigest.contents Of everything that the store holds, where `full` was asked.
-    carillon.v1.ReleaseRequest.validate_only Only list what would happen.
-    carillon.v1.ReleaseRequest.make_up For the due times since the backup, instead of each schedule's `catch_up`.
-    carillon.v1.ReleaseRequest.rerun_running Must be true: what ran at the time of the backup becomes LOST and is retried by the rules of its job.
-    carillon.v1.ReleaseResponse.running The first 1,000 executions that ran at the time of the backup.
-    carillon.v1.ReleaseResponse.due_times How many due times wait for a decision, without those that are excluded.
-    carillon.v1.ReleaseResponse.range From the backup until this call.
-    carillon.v1.UpdateZonesRequest.bundle A bundle; empty is the leader's system's.
-    carillon.v1.ZoneData.release `2026a`.
-    carillon.v1.ZoneData.apply_time The event `zones.updated` has the time.
-    carillon.v1.EventService.PublishEvents 1 to 1,000, all or nothing.
-    carillon.v1.EventService.CancelEvent Removes a delayed event that still waits for its time.
-    carillon.v1.EventService.Subscribe From now, an offset or a time, then the live tail, without a gap between.
-    carillon.v1.EventService.TraceEvent The chain up and down from an event or an execution.
-    carillon.v1.EventService.ReplayEvents Gives stored events to a consumer or a job again. Nobody else sees them a second time.
-    carillon.v1.Event.offset Consecutive over all events of the cluster, from 1. A restore leaves one gap.
-    carillon.v1.Event.system The runtime's own.
-    carillon.v1.Event.replayed In a delivery that a replay has asked for.
-    carillon.v1.Event.executions Executions that listeners made of it.
-    carillon.v1.Event.stopped_listeners Each stop is an event `listener.stopped`.
-    carillon.v1.Event.not_before_time Of a delayed event. While it waits, `offset` is 0 and `time` is when it was accepted.
-    carillon.v1.PublishEventsResponse.Item.offset 0 where it is not visible yet.
-    carillon.v1.PublishEventsResponse.Item.duplicate The route took the call for a repeat, and this is the event of the first.
-    carillon.v1.GetEventRequest.event Id, or `#` and the offset.
-    carillon.v1.CancelEventRequest.event Id.
-    carillon.v1.EventFilter.names `vm.*`, `vm.**`; empty is all. Any of them.
-    carillon.v1.EventFilter.predicate Over the payload: `payload.size > 10`.
-    carillon.v1.EventFilter.include_system The runtime's own too.
-    carillon.v1.ListEventsRequest.name An event's name, or a pattern.
-    carillon.v1.ListEventsRequest.source Only the events of this source.
-    carillon.v1.ListEventsRequest.delayed The delayed events that still wait, instead of the published ones.
-    carillon.v1.ListEventsResponse.delayed_count How many delayed events wait in the cluster.
-    carillon.v1.SubscribeRequest.offset The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
-    carillon.v1.SubscribeRequest.history_only Ends at the newest event that was there when the call came.
-    carillon.v1.SubscribeRequest.progress_marks Sends a mark for about every thousand offsets without a match, from which a client can resume.
-    carillon.v1.SubscribeResponse.Gap Offsets that are gone: trimmed, or cut by a restore.
-    carillon.v1.SubscribeResponse.Gap.count Of a consumer: how many of its events were among them. Of a subscription: how many of them are gone, if not all are.
-    carillon.v1.SubscribeResponse.Mark Everything up to here was looked at.
-    carillon.v1.SubscribeResponse.Mark.live From here on it is live.
-    carillon.v1.TraceEventRequest.id An event's or an execution's id.
-    carillon.v1.TraceEventResponse.nodes Parents before children, the root first.
-    carillon.v1.TraceEventResponse.more Left out beyond `limit`.
-    carillon.v1.TraceEventResponse.Node.stopped A listener that was stopped, and why.
-    carillon.v1.ReplayEventsRequest.first_offset Offsets or `range`, not both. A start is required; without an end, up to the newest event.
-    carillon.v1.ReplayEventsRequest.filter Narrows what the consumer or the listener selects. A job that is no listener needs `names`.
-    carillon.v1.EventType.name A name or a pattern.
-    carillon.v1.EventType.hard_cap_bytes Consumers win over retention, up to this cap; then publishing is refused.
-    carillon.v1.EventType.module The module whose manifest declares it.
-    carillon.v1.EventType.owner Whom to ask about it; by default its module or its creator.
-    carillon.v1.EventType.first_offset Output only.
-    carillon.v1.EventType.system One of the runtime's own; its schema describes the payload.
-    carillon.v1.EventType.emitters Modules that declare it, and routes as `module/route`.
-    carillon.v1.EventType.listeners The jobs of listeners.
-    carillon.v1.EventType.warnings About the request that this answers.
-    carillon.v1.ConsumerService.SeekConsumer Forgets what is pending, and continues at an offset or a time. Dead letters stay.
-    carillon.v1.ConsumerService.Fetch Answers as soon as there is something to deliver, or empty after `wait`.
-    carillon.v1.ConsumerService.Consume The first message is `open`. Each delivery uses up one credit.
-    carillon.v1.Consumer.max_in_flight In flight at once; 0 is 1,000.
-    carillon.v1.Consumer.max_deliveries Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
-    carillon.v1.Consumer.acknowledge_timeout To acknowledge in; 30 s where it is absent, and at least 100 ms.
-    carillon.v1.Consumer.backoff After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
-    carillon.v1.Consumer.job Enqueue this job for each event, instead of waiting for `Fetch`. A completed execution acknowledges its event.
-    carillon.v1.Consumer.coalesce Of the events of a key that wait for their first delivery, only the newest is delivered. KEYED only.
-    carillon.v1.Consumer.reenter With a job: how often the same chain may come by here again.
-    carillon.v1.Consumer.lagging_after The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes.
-    carillon.v1.Consumer.start_offset 0 is from now, 1 from the oldest event that is stored.
-    carillon.v1.Consumer.start_time Where a new one begins.
-    carillon.v1.Consumer.acknowledged_offset Output only. Nothing up to this offset is pending, apart from what was replayed or requeued.
-    carillon.v1.Consumer.lag Its events that are neither acknowledged nor dead letters.
-    carillon.v1.Consumer.cut_time When retention will cut what it has not seen.
-    carillon.v1.Consumer.lost Its events that retention removed before they were acknowledged.
-    carillon.v1.Consumer.counting `lag` is not counted up to the newest event yet, and may be higher.
-    carillon.v1.Consumer.coalesced Events that a newer one of their key has replaced.
-    carillon.v1.Consumer.waiting Why it does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
-    carillon.v1.Consumer.last_delivery_time When a client last fetched an event, or its job was last enqueued. A fetch that finds nothing does not count.
-    carillon.v1.Consumer.lagging It is not paused, and its oldest pending event is older than `lagging_after`. Set by GetConsumer and ListConsumers.
-    carillon.v1.SeekConsumerRequest.offset The next to be delivered; 0 and 1 are the oldest that is stored.
-    carillon.v1.Delivery An event on its way to a consumer.
-    carillon.v1.Delivery.token Names this delivery; grows.
-    carillon.v1.Delivery.count 1 for the first.
-    carillon.v1.FetchRequest.count At most 1,000; 0 is 100.
-    carillon.v1.FetchRequest.wait At most 5 min. Without it the call answers with what there is.
-    carillon.v1.FetchResponse.gap Offsets that the consumer lost to retention.
-    carillon.v1.ConsumeRequest.sequence Comes back in a result. A message without it gets a result only if something is wrong.
-    carillon.v1.ConsumeRequest.Rejection.final To the dead letters at once.
-    carillon.v1.ConsumeResponse.Result.error Absent is success.
-    carillon.v1.ConsumeResponse.Result.unknown Marks that are not outstanding any more. The others have counted.
-    carillon.v1.AcknowledgeRequest.up_to_offset All up to and including this offset; STRICT only.
-    carillon.v1.AcknowledgeResponse.unknown Marks that are not outstanding any more.
-    carillon.v1.RequeueDeadLettersRequest.selection Its ids are those of events, or their offsets.
-    carillon.v1.DiscardDeadLettersRequest.selection Its ids are those of events, or their offsets.
-    carillon.v1.HostService.ListHosts Lists the hosts that have a worker, and those that are away, in the order of their names.
-    carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from later fleet runs. It is listed again if it returns.
-    carillon.v1.Host All workers with the same label `host`.
+    carillon.v1.DeleteBindingRequest.binding The name of the binding.
+    carillon.v1.DeleteBindingRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteCalendarRequest.calendar The name or ID of the calendar.
+    carillon.v1.DeleteCalendarRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteCalendarRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteConsumerRequest.consumer The name of the consumer.
+    carillon.v1.DeleteConsumerRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteConsumerRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteEventTypeRequest.event_type The name of the event type.
+    carillon.v1.DeleteEventTypeRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteExecutionRequest.execution The ID of the execution.
+    carillon.v1.DeleteExecutionRequest.expected_version Executions have no versions, and their IDs are never reused. Omit this field.
+    carillon.v1.DeleteJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteJobRequest.job The name or ID of the job.
+    carillon.v1.DeleteJobRequest.live_executions What happens to the job's waiting and running executions. The default is REFUSE.
+    carillon.v1.DeleteJobRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteModuleRequest.module The name or ID of the module.
+    carillon.v1.DeleteModuleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteNoticeChannelRequest.channel The name of the channel.
+    carillon.v1.DeleteNoticeChannelRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteNoticeChannelRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeletePoolRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeletePoolRequest.pool The name or ID of the pool.
+    carillon.v1.DeletePoolRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteScheduleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.DeleteScheduleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteSecretRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteSecretRequest.secret The name of the secret.
+    carillon.v1.DeleteSecretRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DeleteSecretResponse.warnings Human-readable warnings, such as the jobs that still use the secret.
+    carillon.v1.Delivery One delivery of an event to a consumer.
+    carillon.v1.Delivery.count The number of times that the event has been delivered, counting from 1.
+    carillon.v1.Delivery.deadline_time The event is delivered again unless it is acknowledged by this time.
+    carillon.v1.Delivery.event The event.
+    carillon.v1.Delivery.token Identifies this delivery. Tokens increase with each delivery.
+    carillon.v1.DeliveryMark Identifies a delivery in an acknowledgement or a rejection.
+    carillon.v1.DeliveryMark.offset The offset of the event.
+    carillon.v1.DeliveryMark.token The token of the delivery.
+    carillon.v1.DiagnoseRequest.node The name of the node to check. The default is the node that responds.
+    carillon.v1.DiagnoseResponse The finding of one check.
+    carillon.v1.DiagnoseResponse.check The name of the check, such as `clock`, `disk`, `files`, `version`, `certificate` or `lag`.
+    carillon.v1.DiagnoseResponse.finding A human-readable description of the finding.
+    carillon.v1.DiagnoseResponse.measured The duration that the check measured, such as a clock offset.
+    carillon.v1.DiagnoseResponse.node The name of the node that was checked.
+    carillon.v1.DiagnoseResponse.remedy A human-readable suggestion for fixing the problem.
+    carillon.v1.DiagnoseResponse.verdict The severity of the finding.
+    carillon.v1.DisableJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DisableJobRequest.job The name or ID of the job.
+    carillon.v1.DisableJobRequest.note The reason for disabling the job, which is shown in `Job.disabled`.
+    carillon.v1.DisableModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DisableModuleRequest.module The name or ID of the module.
+    carillon.v1.DisableModuleRequest.note The reason for disabling the module, which is shown in `Module.disabled`.
+    carillon.v1.DiscardDeadLettersRequest.consumer The name of the consumer.
+    carillon.v1.DiscardDeadLettersRequest.selection The dead letters to discard. `ids` may hold event IDs or offsets.
+    carillon.v1.DiscardDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DiscardExecutionsRequest.selection The dead letters to discard.
+    carillon.v1.DiscardExecutionsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.DiscardNoticesRequest.recipient An email address, or the name of a channel. Required.
+    carillon.v1.DiscardNoticesRequest.rejected_only If true, only REJECTED notifications are discarded, and those that are still being retried are kept.
+    carillon.v1.DiscardNoticesResponse.discarded The number of notifications that were discarded.
+    carillon.v1.DownloadBundleRequest.hash The SHA-256 hash of the bundle.
+    carillon.v1.DownloadBundleRequest.offset The offset in bytes at which the download starts.
+    carillon.v1.DownloadBundleResponse.crc32c The CRC-32C checksum of `data`.
+    carillon.v1.DownloadBundleResponse.data The next chunk of the archive.
+    carillon.v1.DownloadBundleResponse.offset The offset of `data` within the archive.
+    carillon.v1.DownloadBundleResponse.size The size of the whole archive, in bytes.
+    carillon.v1.DrainWorkerRequest.deadline How long the running attempts may continue before they are interrupted, at most 30 days. By default, there is no limit.
+    carillon.v1.DrainWorkerRequest.note The reason for the drain.
+    carillon.v1.DrainWorkerRequest.undo If true, the drain is cancelled and the worker receives work again.
+    carillon.v1.DrainWorkerRequest.worker A session ID or a worker's name, as in `GetWorkerRequest`.
+    carillon.v1.DueTime The scheduled run that an execution belongs to.
+    carillon.v1.DueTime.backfill The ID of the backfill operation that created the execution, if there is one.
+    carillon.v1.DueTime.due_time The scheduled time.
+    carillon.v1.DueTime.fire_time When the cluster created the execution.
+    carillon.v1.DueTime.grant_time When the cluster granted the lease. It is set only in a lease.
+    carillon.v1.DueTime.jittered_time The scheduled time plus the jitter. It is absent if no jitter was added.
+    carillon.v1.DueTime.late Every run is slightly late. Compare `fire_time` with `due_time` instead.
+    carillon.v1.DueTime.previous_success_time Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
+    carillon.v1.DueTime.range Use ListSkips, which returns the range with this execution in `made_up_by`.
+    carillon.v1.DueTime.schedule The name of the schedule.
+    carillon.v1.DueTime.schedule_version Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.
+    carillon.v1.DueTime.stands_for The number of missed scheduled runs that this execution replaces.
+    carillon.v1.EnableAccessRequest.lifetime How long the admin's token is valid.
+    carillon.v1.EnableAccessRequest.principal The principal that becomes an admin. The default is `admin`.
+    carillon.v1.EnableAccessRequest.secret_hash The SHA-256 hash of the secret of that admin's token, as in `CreateTokenRequest`.
+    carillon.v1.EnableJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.EnableJobRequest.job The name or ID of the job.
+    carillon.v1.EnableModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.EnableModuleRequest.module The name or ID of the module.
+    carillon.v1.EndedExecution A reference to an execution that has ended.
+    carillon.v1.EndedExecution.end_time When the execution ended.
+    carillon.v1.EndedExecution.execution The ID of the execution.
+    carillon.v1.EnqueueBatchRequest.requests The executions to create, at most 10,000.
+    carillon.v1.EnqueueBatchResponse.responses The result for each request, in the same order.
+    carillon.v1.EnqueueRequest A request to create one execution.
+    carillon.v1.EnqueueRequest.causation The ID of the event or execution that caused this execution.
+    carillon.v1.EnqueueRequest.child_policy What happens when a child does not complete. The default is the job's policy.
+    carillon.v1.EnqueueRequest.children Executions that run before this one. Either all of them are accepted, or none. There may be at most 1,000, including nested children.
+    carillon.v1.EnqueueRequest.concurrency_key The key to which the job's `concurrency.limit_per_key` applies. It takes precedence over a key from the payload.
+    carillon.v1.EnqueueRequest.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.EnqueueRequest.correlation The ID of the event or execution at the root of the chain of causes.
+    carillon.v1.EnqueueRequest.dedup_key The deduplication key. It takes precedence over a key from the payload.
+    carillon.v1.EnqueueRequest.deduplication Overrides the job's deduplication rule. Fields that are not set keep the job's values.
+    carillon.v1.EnqueueRequest.delay Delays the execution by this duration. It cannot be combined with `not_before_time`.
+    carillon.v1.EnqueueRequest.fairness_key The key by which the job's starts are shared fairly. It takes precedence over a key from the payload.
+    carillon.v1.EnqueueRequest.fairness_weight The share of starts for the fairness key, from 1 to 1,000. It overrides the job's weight, but not a weight that the queue sets for the key.
+    carillon.v1.EnqueueRequest.finish_by_time The execution is reported as late if it has not ended by this time. It replaces `timeouts.finish_within`.
+    carillon.v1.EnqueueRequest.job The name or ID of the job. Required.
+    carillon.v1.EnqueueRequest.labels Labels for finding the execution in lists.
+    carillon.v1.EnqueueRequest.not_before_time Delays the execution until this time. It cannot be combined with `delay`.
+    carillon.v1.EnqueueRequest.parent The ID of a live execution to which this one is added as a child. If the parent is running, it runs again after its children have ended.
+    carillon.v1.EnqueueRequest.payload The input of the execution, up to the size in the setting `payload_bytes`.
+    carillon.v1.EnqueueRequest.placement The workers that may run the execution. `required` applies in addition to the job's selector, and `preferred` replaces the job's.
+    carillon.v1.EnqueueRequest.pools Pool units to claim in addition to the job's, in at most 8 claims.
+    carillon.v1.EnqueueRequest.priority The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
+    carillon.v1.EnqueueRequest.queue The queue in which the execution waits. The default is the job's queue.
+    carillon.v1.EnqueueRequest.retry Overrides the job's retry policy. Fields that are not set keep the job's values.
+    carillon.v1.EnqueueRequest.start_by_time The execution expires if it has not started by this time.
+    carillon.v1.EnqueueRequest.target On how many hosts the execution runs. The default is the job's target.
+    carillon.v1.EnqueueRequest.timeouts Overrides the job's timeouts. Fields that are not set keep the job's values.
+    carillon.v1.EnqueueRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.EnqueueResponse The result of a request to create one execution.
+    carillon.v1.EnqueueResponse.children The results for the request's `children`, in the same order.
+    carillon.v1.EnqueueResponse.disposition Whether an execution was created, or how the request was deduplicated.
+    carillon.v1.EnqueueResponse.execution The ID of the new execution, or of the existing execution that holds the deduplication key.
+    carillon.v1.EnqueueResponse.state The state of `execution`.
+    carillon.v1.EnqueueResponse.warnings Human-readable warnings about the request.
+    carillon.v1.Event A named record that a client, a handler or Carillon itself has published.
+    carillon.v1.Event.causation The ID of the event or execution that caused this event.
+    carillon.v1.Event.content_type The media type of `payload`. If it is empty, the payload is JSON.
+    carillon.v1.Event.correlation The ID of the event or execution at the root of the chain of causes.
+    carillon.v1.Event.creator The principal that published the event.
+    carillon.v1.Event.executions The IDs of the executions that listeners created for the event.
+    carillon.v1.Event.headers Additional metadata, which filters can match.
+    carillon.v1.Event.id The unique ID of the event. Order events by `offset`, not by ID.
+    carillon.v1.Event.key The entity that the event is about. Ordering and coalescing use this key.
+    carillon.v1.Event.name The name of the event, such as `vm.created`.
+    carillon.v1.Event.not_before_time The time at which a delayed event is published. Until then, `offset` is 0 and `time` is when the event was accepted.
+    carillon.v1.Event.offset The event's position in the cluster's event log. Offsets are consecutive and start at 1, except that a restore leaves one gap.
+    carillon.v1.Event.payload The event's data.
+    carillon.v1.Event.redacted Currently always empty.
+    carillon.v1.Event.replayed Whether this delivery is part of a replay.
+    carillon.v1.Event.source The system that the event comes from. System events have the source `carillon`.
+    carillon.v1.Event.stopped_listeners Use the event `listener.stopped`, which is published for each listener that was not started.
+    carillon.v1.Event.system Whether this is a system event, which Carillon itself has published.
+    carillon.v1.Event.time When the event was published.
+    carillon.v1.Event.trace The trace that the event belongs to.
+    carillon.v1.EventDraft An event to publish.
+    carillon.v1.EventDraft.causation The ID of the event or execution that caused this event.
+    carillon.v1.EventDraft.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.EventDraft.correlation The ID of the event or execution at the root of the chain of causes.
+    carillon.v1.EventDraft.headers Additional metadata, which filters can match.
+    carillon.v1.EventDraft.key The entity that the event is about. Ordering and coalescing use this key.
+    carillon.v1.EventDraft.name The name of the event, such as `vm.created`. Required.
+    carillon.v1.EventDraft.not_before_time Delays the event: it is not published before this time, which may be up to 366 days ahead.
+    carillon.v1.EventDraft.payload The event's data, up to the size in the setting `event_bytes`.
+    carillon.v1.EventDraft.source The system that the event comes from.
+    carillon.v1.EventFilter Selects events. An event must match every field that is set.
+    carillon.v1.EventFilter.include_system If true, system events are included.
+    carillon.v1.EventFilter.key Matches only events with this key.
+    carillon.v1.EventFilter.names Event names or patterns, of which any one must match. In a pattern, `*` matches one part of a name (`vm.*`), and a final `**` matches one or more parts (`vm.**`). An empty list matches all names.
+    carillon.v1.EventFilter.predicate A filter expression over the event and its payload, such as `payload.size > 10`.
+    carillon.v1.EventFilter.source Matches only events from this source.
+    carillon.v1.EventService Publishes, reads and replays events, and manages event types.
+    carillon.v1.EventService.CancelEvent Deletes a delayed event that has not been published yet.
+    carillon.v1.EventService.CreateEventType Creates an event type.
+    carillon.v1.EventService.DeleteEventType Deletes an event type. The call fails while a module declares the type.
+    carillon.v1.EventService.GetEvent Returns an event.
+    carillon.v1.EventService.GetEventType Returns an event type.
+    carillon.v1.EventService.ListEventTypes Lists event types, including those of Carillon's system events.
+    carillon.v1.EventService.ListEvents Lists stored events.
+    carillon.v1.EventService.PublishEvents Publishes 1 to 1,000 events. Either all of them are accepted, or none.
+    carillon.v1.EventService.ReplayEvents Starts an operation that delivers stored events again to one consumer or job. No other reader receives them again.
+    carillon.v1.EventService.Subscribe Streams the stored events from an offset or a time, and then new events, with none missing in between. Without a starting point, it streams only new events.
+    carillon.v1.EventService.TraceEvent Returns the chain of causes and effects that an event or an execution belongs to.
+    carillon.v1.EventService.UpdateEventType Updates an event type.
+    carillon.v1.EventType The schema, owner and retention of the events that match a name or a pattern.
+    carillon.v1.EventType.bytes Output only. The total size of the stored events of this type, in bytes.
+    carillon.v1.EventType.consumers Output only. The consumers that select the event.
+    carillon.v1.EventType.consumers_win If true, retention keeps an event until every consumer has acknowledged it, up to `hard_cap_bytes`.
+    carillon.v1.EventType.count Output only. The number of stored events of this type.
+    carillon.v1.EventType.create_time Output only. When the event type was created.
+    carillon.v1.EventType.creator Output only. The principal that created the event type.
+    carillon.v1.EventType.description A description of the events.
+    carillon.v1.EventType.emitters Output only. The modules that declare the event, and the hooks that publish it as `module/route`.
+    carillon.v1.EventType.first_offset Output only. The offset of the oldest stored event of this type.
+    carillon.v1.EventType.hard_cap_bytes The maximum total size of the events that `consumers_win` keeps, in bytes. At this size, publishing is rejected. The default is 1 GiB.
+    carillon.v1.EventType.id Output only. The unique ID of the event type.
+    carillon.v1.EventType.labels Labels for finding the event type in lists.
+    carillon.v1.EventType.listeners Output only. The jobs that listen to the event.
+    carillon.v1.EventType.module Output only. The module whose manifest declares the type.
+    carillon.v1.EventType.name An event name or a pattern, such as `vm.*`. Required.
+    carillon.v1.EventType.owner The person or team to contact about these events. The default is the type's module or creator.
+    carillon.v1.EventType.retention How long the events are kept. The default age is that of the setting `event_retention`.
+    carillon.v1.EventType.schema A JSON Schema that the payload of each new event must satisfy.
+    carillon.v1.EventType.system Output only. Whether the type describes a system event. Its schema documents the payload.
+    carillon.v1.EventType.update_time Output only. When the event type was last changed.
+    carillon.v1.EventType.version Output only. The version of the event type, which increases with each change.
+    carillon.v1.EventType.warnings Output only. Human-readable warnings about the request.
+    carillon.v1.ExclusionWindow A recurring period in which nothing starts.
+    carillon.v1.ExclusionWindow.cron A cron expression for the times at which the window begins.
+    carillon.v1.ExclusionWindow.note A note that explains the window.
+    carillon.v1.ExclusionWindow.span The duration of the window in elapsed time, from 1 second to 366 days.
+    carillon.v1.ExclusionWindow.zone The IANA time zone of `cron`. The default is the zone of the calendar or schedule, and UTC for a queue.
+    carillon.v1.ExecuteJobRequest.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.ExecuteJobRequest.force If true, the job's deduplication rule is bypassed. The job's limits and approval rule still apply.
+    carillon.v1.ExecuteJobRequest.job The name or ID of the job.
+    carillon.v1.ExecuteJobRequest.labels Labels for finding the execution in lists.
+    carillon.v1.ExecuteJobRequest.payload The input of the execution.
+    carillon.v1.ExecuteJobRequest.placement The workers that may run the execution. `required` applies in addition to the job's selector, and `preferred` replaces the job's.
+    carillon.v1.ExecuteJobRequest.priority The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
+    carillon.v1.ExecuteJobRequest.queue The queue in which the execution waits. The default is the job's queue.
+    carillon.v1.ExecuteJobRequest.target On how many hosts the execution runs. The default is the job's target.
+    carillon.v1.ExecuteJobRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ExecuteJobRequest.wait If true, the call returns when the execution has ended. At the call's deadline, it returns the execution in its current state.
+    carillon.v1.Execution One run of a job, with one payload and all its attempts.
+    carillon.v1.Execution.approval The state of the approval, if the job requires one.
+    carillon.v1.Execution.attempt The number of attempts that have started.
+    carillon.v1.Execution.attempts The execution's attempts.
+    carillon.v1.Execution.bundle The hash of the bundle that contains the handler.
+    carillon.v1.Execution.cancel_reason The reason that was given when the execution was cancelled.
+    carillon.v1.Execution.cancelling Whether the execution is still RUNNING but has been asked to stop.
+    carillon.v1.Execution.causation The ID of the event or execution that caused this execution, such as the event that started a listener.
+    carillon.v1.Execution.child_policy What happens when one of the execution's children does not complete.
+    carillon.v1.Execution.children The number of the execution's children, steps or hosts.
+    carillon.v1.Execution.children_open The number of children, steps or hosts that have not ended.
+    carillon.v1.Execution.concurrency_key The key to which the job's `concurrency.limit_per_key` applies.
+    carillon.v1.Execution.content_type The media type of `payload`. If it is empty, the payload is JSON.
+    carillon.v1.Execution.correlation The ID of the event or execution at the root of the chain of causes.
+    carillon.v1.Execution.create_time When the execution was created.
+    carillon.v1.Execution.creator The principal that requested the execution.
+    carillon.v1.Execution.dead_letter Whether the execution has failed permanently and has been neither requeued nor discarded.
+    carillon.v1.Execution.dedup_key The deduplication key.
+    carillon.v1.Execution.disposition What the job's deduplication rule did with the request. Only ExecuteJob sets this field, and only if the rule took effect.
+    carillon.v1.Execution.due The scheduled run that the execution belongs to, if it comes from a schedule.
+    carillon.v1.Execution.due_time When the execution was first eligible to start.
+    carillon.v1.Execution.duration The duration of the last attempt, once the execution has ended.
+    carillon.v1.Execution.end_reason A machine-readable reason why the execution ended, such as `POISONED` or `RESULT_TOO_LARGE`. It supplements `error`.
+    carillon.v1.Execution.end_time When the execution ended.
+    carillon.v1.Execution.error The error of the last attempt.
+    carillon.v1.Execution.fairness_key The key by which the job's starts are shared fairly.
+    carillon.v1.Execution.finish_by_time The execution is reported as late if it has not ended by this time.
+    carillon.v1.Execution.flow_depth The number of levels between the execution and the top of its flow.
+    carillon.v1.Execution.handler The handler that the execution runs.
+    carillon.v1.Execution.host The name of the host, if the execution is the run on one host of its parent's target.
+    carillon.v1.Execution.id The unique ID of the execution, which stays the same across retries.
+    carillon.v1.Execution.job The name of the job.
+    carillon.v1.Execution.job_version The version of the job that the execution runs.
+    carillon.v1.Execution.labels Labels for finding the execution in lists.
+    carillon.v1.Execution.log_bytes The size of the last attempt's log, in bytes.
+    carillon.v1.Execution.log_dropped_bytes The number of bytes that were dropped from the last attempt's log.
+    carillon.v1.Execution.logs The log of the newest attempt as one string, or the last 256 KiB of a longer log. It is set only if the request has `include_logs`.
+    carillon.v1.Execution.max_attempts The maximum number of attempts: the first attempt plus the retries.
+    carillon.v1.Execution.module The name of the job's module, if it has one.
+    carillon.v1.Execution.not_before_time The time until which the execution is delayed.
+    carillon.v1.Execution.origin What created the execution.
+    carillon.v1.Execution.parent The ID of the parent execution, if this one is a child, a step or the run on one host.
+    carillon.v1.Execution.payload The input of the execution.
+    carillon.v1.Execution.payload_bytes The size of the payload, in bytes.
+    carillon.v1.Execution.placement The placement that the request specified.
+    carillon.v1.Execution.pools The pool units that the execution claims.
+    carillon.v1.Execution.priority The priority, from 1 (highest) to 9 (lowest).
+    carillon.v1.Execution.progress The progress that the handler last reported.
+    carillon.v1.Execution.queue The name of the execution's queue.
+    carillon.v1.Execution.redacted Masking leaves a marker in the text itself, so no list is needed.
+    carillon.v1.Execution.requeued_as The ID of the execution that repeats this one.
+    carillon.v1.Execution.requeued_from The ID of the execution that this one repeats.
+    carillon.v1.Execution.result The output that the handler returned.
+    carillon.v1.Execution.result_bytes The size of the result, in bytes.
+    carillon.v1.Execution.result_content_type The media type of `result`. If it is empty, the result is JSON.
+    carillon.v1.Execution.retry The retry policy that the request specified.
+    carillon.v1.Execution.start_by_time The execution expires if it has not started by this time.
+    carillon.v1.Execution.start_time When the current or last attempt started.
+    carillon.v1.Execution.state The current state.
+    carillon.v1.Execution.step The name of the step, if the execution is a step of its parent.
+    carillon.v1.Execution.target On how many hosts the execution runs.
+    carillon.v1.Execution.timeouts The timeouts that the request specified.
+    carillon.v1.Execution.trace The trace that the execution belongs to.
+    carillon.v1.Execution.update_time Use `start_time`, `end_time` and the times in `attempts`.
+    carillon.v1.Execution.version Executions have no versions. Use FollowExecution to receive each change.
+    carillon.v1.Execution.waiting The reason why the execution is not running yet.
+    carillon.v1.Execution.warnings Human-readable warnings about the request.
+    carillon.v1.Execution.worker The name of the worker that runs or ran the last attempt.
+    carillon.v1.Execution.worker_host The host of `worker`, if the attempt records one. See `Attempt.host`.
+    carillon.v1.Execution.worker_lost_time When the cluster noticed that the worker had stopped responding. It is set only while the execution is RUNNING on such a worker.
+    carillon.v1.ExecutionProgress The progress that a handler has reported.
+    carillon.v1.ExecutionProgress.message A description of the current activity.
+    carillon.v1.ExecutionProgress.percent The percentage of the work that is done, from 0 to 100.
+    carillon.v1.ExecutionProgress.time Use `Timeouts.progress` to stop an attempt that reports no progress.
+    carillon.v1.ExecutionService Creates, inspects and controls executions.
+    carillon.v1.ExecutionService.AbandonExecution Ends the running attempt as LOST without waiting for its worker, and invalidates its lease. The process may still be running. The execution then continues as it would after any lost attempt.
+    carillon.v1.ExecutionService.ApproveExecution Approves an execution that is waiting for approval.
+    carillon.v1.ExecutionService.AwaitExecution Waits until an execution has ended, and returns it. At the call's deadline, it returns the execution in its current state.
+    carillon.v1.ExecutionService.CancelExecution Cancels an execution. A waiting execution ends immediately. A running one receives SIGTERM, and SIGKILL after its grace period.
+    carillon.v1.ExecutionService.CancelExecutions Starts an operation that cancels the selected executions.
+    carillon.v1.ExecutionService.DeleteExecution Deletes an execution that has ended.
+    carillon.v1.ExecutionService.DiscardExecutions Starts an operation that removes executions from the list of dead letters. The executions remain until retention deletes them.
+    carillon.v1.ExecutionService.Enqueue Creates an execution of a job.
+    carillon.v1.ExecutionService.EnqueueBatch Creates up to 10,000 executions. Either all of them are accepted, or none.
+    carillon.v1.ExecutionService.FollowExecution Streams an execution's state changes, progress and log lines. The stream can resume from a position without a gap.
+    carillon.v1.ExecutionService.GetExecution Returns an execution.
+    carillon.v1.ExecutionService.GetFlow Returns the tree of steps, hosts and children below an execution.
+    carillon.v1.ExecutionService.ListExecutions Lists executions.
+    carillon.v1.ExecutionService.ListLogs Returns the log lines of an attempt.
+    carillon.v1.ExecutionService.ListOutcomes Returns the number of executions that ended in each minute of the last 24 hours, by outcome.
+    carillon.v1.ExecutionService.RefuseExecution Rejects an execution that is waiting for approval. The execution ends as CANCELLED, with the reason REFUSED.
+    carillon.v1.ExecutionService.RequeueExecutions Runs ended executions again, as new executions. With a filter, the work is done by an operation.
+    carillon.v1.Extend A request to postpone the deadline of a running attempt.
+    carillon.v1.Extend.by The time from now until the new deadline, at most 24 hours. A deadline that is already later does not change.
+    carillon.v1.Extend.execution The ID of the execution.
+    carillon.v1.Extend.token The fencing token of the lease.
+    carillon.v1.ExtendLeaseRequest.extend The attempt and its extension.
+    carillon.v1.ExtendLeaseRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.ExtendLeaseRequest.session The ID of the worker's session.
+    carillon.v1.ExtendLeaseResponse.deadline_time The attempt's new deadline.
+    carillon.v1.Fail Reports that an attempt did not succeed.
+    carillon.v1.Fail.content_type The media type of `result`. The default is `application/json`.
+    carillon.v1.Fail.error A description of the error. Text beyond 8 KiB is truncated.
+    carillon.v1.Fail.events Events to publish when the attempt ends, even if it is retried.
+    carillon.v1.Fail.execution The ID of the execution.
+    carillon.v1.Fail.exit_code The exit code of the process, if it exited.
+    carillon.v1.Fail.final If true, the execution is not retried.
+    carillon.v1.Fail.hold Like `snooze`, but also prevents other executions of the same key, job, queue or pool from starting meanwhile.
+    carillon.v1.Fail.outcome How the attempt ended.
+    carillon.v1.Fail.reason A short reason for the end of the attempt. Text beyond 256 bytes is truncated.
+    carillon.v1.Fail.report The worker's measurements of the attempt.
+    carillon.v1.Fail.result Output that becomes the execution's result if this attempt is its last.
+    carillon.v1.Fail.retry_after Retry after this delay, instead of the job's backoff.
+    carillon.v1.Fail.signal The number of the signal that ended the process, or 0.
+    carillon.v1.Fail.snooze Run the execution again after this delay. The attempt does not count against the retries.
+    carillon.v1.Fail.token The fencing token of the lease.
+    carillon.v1.FailExecutionRequest.fail The report on the attempt.
+    carillon.v1.FailExecutionRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.FailExecutionRequest.session The ID of the worker's session.
+    carillon.v1.FailExecutionResponse.next_attempt_time The earliest start of the next attempt, if the execution is retried.
+    carillon.v1.FailExecutionResponse.state The state of the execution after the report.
+    carillon.v1.FetchRequest.consumer The name of the consumer.
+    carillon.v1.FetchRequest.count The maximum number of deliveries to return, at most 1,000. The default is 100.
+    carillon.v1.FetchRequest.wait How long to wait for the first delivery, at most 5 minutes. By default, the call does not wait.
+    carillon.v1.FetchResponse.deliveries The deliveries. Each must be acknowledged or rejected before its deadline.
+    carillon.v1.FetchResponse.gap The offsets that the consumer lost because retention deleted the events.
+    carillon.v1.FlowNode One execution, step or host in the tree of a flow.
+    carillon.v1.FlowNode.away Whether the host has no worker that could run the execution.
+    carillon.v1.FlowNode.depth The level of the node below the requested execution.
+    carillon.v1.FlowNode.execution The execution, without its payload, result and attempts. A step or host that has not started has no ID and is BLOCKED.
+    carillon.v1.FlowNode.host The name of the host, if the node is the run on one host.
+    carillon.v1.FlowNode.kept Whether the node completed before the flow was requeued, and so does not run again.
+    carillon.v1.FlowNode.more_children Whether the node has children that the response omits.
+    carillon.v1.FlowNode.needs The names of the steps that this step needs.
+    carillon.v1.FlowNode.parent The ID of the parent execution.
+    carillon.v1.FlowNode.skipped Whether the flow ended without reaching the node. Its execution then has no ID and is CANCELLED.
+    carillon.v1.FlowNode.step The name of the step, if the node is one.
+    carillon.v1.FlowNode.wave The number of the host's wave, counting from 1. It is 0 if `kept` is set.
+    carillon.v1.FlowStep One step of a flow, which runs another job.
+    carillon.v1.FlowStep.job The name of the job to run. The default is the name of the step.
+    carillon.v1.FlowStep.name The name of the step, which must be unique within the job.
+    carillon.v1.FlowStep.needs The names of the steps that must complete first. This step receives their results in its lease.
+    carillon.v1.FlowStep.payload The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
+    carillon.v1.FollowExecutionRequest.children If true, the stream also includes the states of the executions below this one. When the stream resumes from a `position`, each of these states is sent again.
+    carillon.v1.FollowExecutionRequest.execution The ID of the execution.
+    carillon.v1.FollowExecutionRequest.omit_logs If true, the stream omits log lines.
+    carillon.v1.FollowExecutionRequest.position The position of the last item that the client received. If it is empty, the stream starts at the beginning.
+    carillon.v1.FollowExecutionResponse.execution The ID of the execution that the item belongs to.
+    carillon.v1.FollowExecutionResponse.line A log line.
+    carillon.v1.FollowExecutionResponse.position The position of this item. Pass it as `position` to resume immediately after the item.
+    carillon.v1.FollowExecutionResponse.progress A progress report.
+    carillon.v1.FollowExecutionResponse.state The execution after a change of its state.
+    carillon.v1.FollowExecutionResponse.warnings Human-readable warnings about the request. Only the first message has them.
+    carillon.v1.ForecastRequest.filter A filter expression that selects schedules, as for ListSchedules.
+    carillon.v1.ForecastRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ForecastRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ForecastRequest.range The period to forecast. By default, it starts now and lasts 24 hours.
+    carillon.v1.ForecastResponse.Item One upcoming scheduled run.
+    carillon.v1.ForecastResponse.Item.due_time The scheduled time.
+    carillon.v1.ForecastResponse.Item.job The name of the job.
+    carillon.v1.ForecastResponse.Item.note A human-readable note on why the run will not or may not start, and on how a clock change affects it.
+    carillon.v1.ForecastResponse.Item.outlook Whether the run is expected to be created.
+    carillon.v1.ForecastResponse.Item.schedule The name of the schedule.
+    carillon.v1.ForecastResponse.Item.skipped Whether the run will be skipped because of SkipDueTimes.
+    carillon.v1.ForecastResponse.Item.usual_duration The median duration of the job's last five attempts that completed.
+    carillon.v1.ForecastResponse.Item.zone The schedule's time zone.
+    carillon.v1.ForecastResponse.items The scheduled runs in this page, soonest first.
+    carillon.v1.ForecastResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ForgetHostRequest.host The name of the host.
+    carillon.v1.ForgetHostResponse.warnings Human-readable warnings, such as the jobs that still name the host.
+    carillon.v1.FreezeRecord A current or past freeze. ListSkips returns the runs that it skipped, as ranges with the freeze's ID.
+    carillon.v1.FreezeRecord.end_time When the freeze ended. It is absent while the freeze is in effect.
+    carillon.v1.FreezeRecord.ended_by The principal that ended the freeze. It is empty if the freeze ended automatically.
+    carillon.v1.FreezeRecord.filter The filter expression that selects what is frozen.
+    carillon.v1.FreezeRecord.id The unique ID of the freeze.
+    carillon.v1.FreezeRecord.left_out The number of scheduled runs that the freeze skipped.
+    carillon.v1.FreezeRecord.made_up The number of skipped runs that `UnfreezeRequest.make_up` has started or buffered so far.
+    carillon.v1.FreezeRecord.pause Who started the freeze, when, why and until when.
+    carillon.v1.FreezeRecord.scope What the freeze stops.
+    carillon.v1.FreezeRecord.touches The number of schedules, and of queues or jobs, that the freeze matched when it began.
+    carillon.v1.FreezeRequest.filter A filter expression that selects the schedules, queues or modules of the scope, or the jobs if the scope is EVERYTHING. An empty filter selects all of them.
+    carillon.v1.FreezeRequest.note The reason for the freeze, at most 1,024 bytes.
+    carillon.v1.FreezeRequest.scope What the freeze stops. The default is EVERYTHING.
+    carillon.v1.FreezeRequest.until_time When the freeze ends automatically, at most 366 days from now. If it is absent, the freeze lasts until Unfreeze.
+    carillon.v1.FreezeRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.GetBundleRequest.hash The SHA-256 hash of the bundle.
+    carillon.v1.GetCalendarRequest.calendar The name or ID of the calendar.
+    carillon.v1.GetConsumerRequest.consumer The name of the consumer.
+    carillon.v1.GetEventRequest.event The ID of the event, or `#` followed by its offset.
+    carillon.v1.GetEventTypeRequest.event_type The name of the event type.
+    carillon.v1.GetExecutionRequest.execution The ID of the execution.
+    carillon.v1.GetExecutionRequest.include_logs If true, the response includes the log in `logs`.
+    carillon.v1.GetExecutionRequest.omit_payload If true, the response omits the payload.
+    carillon.v1.GetFlowRequest.depth The number of levels below the execution to return. 0 means all levels.
+    carillon.v1.GetFlowRequest.execution The ID of the execution at the top of the tree.
+    carillon.v1.GetFlowRequest.page_size The maximum number of nodes in the page, at most 1,000. The default is 1,000.
+    carillon.v1.GetFlowRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.GetFlowResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.GetFlowResponse.nodes The nodes in this page. Parents come before their children.
+    carillon.v1.GetHostRequest.host The name of the host.
+    carillon.v1.GetJobRequest.job The name or ID of the job.
+    carillon.v1.GetModuleRequest.module The name or ID of the module.
+    carillon.v1.GetNoticeChannelRequest.channel The name of the channel.
+    carillon.v1.GetOperationRequest.operation The ID of the operation.
+    carillon.v1.GetPoolRequest.pool The name or ID of the pool.
+    carillon.v1.GetQueueRequest.queue The name of the queue.
+    carillon.v1.GetScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.GetSecretKeysRequest.local If true, only the node that responds is examined, which works without a leader.
+    carillon.v1.GetSecretRequest.secret The name of the secret.
+    carillon.v1.GetStatusRequest.alerts If true, the response includes `alerts` and `alert_counts`, based on the state of the node that responds.
+    carillon.v1.GetStatusRequest.local If true, the node reports only what it knows itself, without contacting the other nodes.
+    carillon.v1.GetStatusRequest.omit_jobs If true, alerts about jobs are omitted, which saves a scan of all jobs. It applies only with `alerts`.
+    carillon.v1.GetWorkerRequest.worker A session ID or a worker's name. If several sessions have the name, it refers to the only one that is connected.
+    carillon.v1.HandlerName A handler that a worker can run.
+    carillon.v1.HandlerName.bundle The hash of the bundle that contains the handler.
+    carillon.v1.HandlerName.module The module that the handler belongs to. It is empty for jobs without a module.
+    carillon.v1.HandlerName.name The name of the handler. With `module`, `*` means all of the module's handlers.
+    carillon.v1.HandlerName.version The version of the handler, which is recorded with each attempt.
+    carillon.v1.HeldLease Identifies a lease that a worker holds.
+    carillon.v1.HeldLease.ended Whether the attempt has ended, and the worker is still waiting for the response to its `Complete` or `Fail`.
+    carillon.v1.HeldLease.execution The ID of the execution.
+    carillon.v1.HeldLease.token The fencing token of the lease.
+    carillon.v1.Hello Describes a worker and the work that it accepts. It opens or resumes a session.
+    carillon.v1.Hello.any_handler If true, the worker receives every job of its queues, and not only those in `handlers`. It is meant for workers that download the bundles of modules.
+    carillon.v1.Hello.capabilities The runtimes, features and users that the worker's host supports.
+    carillon.v1.Hello.capacity The maximum number of attempts that the worker runs at the same time.
+    carillon.v1.Hello.handlers The handlers that the worker can run.
+    carillon.v1.Hello.held The leases that the worker still holds, when it resumes a session.
+    carillon.v1.Hello.host The name of the worker's host.
+    carillon.v1.Hello.isolation The isolation features that the host enforces, such as `namespaces`, `cgroups` and `network`.
+    carillon.v1.Hello.labels The worker's labels, which placements select by.
+    carillon.v1.Hello.last_grant The `grant` number of the last lease that the worker received, or 0 if there is none.
+    carillon.v1.Hello.name The name of the worker. Required.
+    carillon.v1.Hello.process The process ID of the worker.
+    carillon.v1.Hello.queues The queues from which the worker takes executions.
+    carillon.v1.Hello.session The ID of the session to resume. Leave it empty to open a new session.
+    carillon.v1.Hello.ttl This field has no effect, because the setting `session_ttl` applies.
+    carillon.v1.Hello.unanswered The sequence numbers of the requests that have no result yet. This field has no effect: send those requests again.
+    carillon.v1.Hello.version The version of the worker's software.
+    carillon.v1.Hold A handler's request that related executions do not start for a while, for example because a service is overloaded.
+    carillon.v1.Hold.name The name of the key, job, queue or pool. The default is the execution's own, and any other name is rejected.
+    carillon.v1.Hold.scope Which executions are held.
+    carillon.v1.Hold.span The duration of the hold, at most 24 hours.
+    carillon.v1.HoldRecord A hold that a handler has set, which prevents related executions from starting.
+    carillon.v1.HoldRecord.execution The ID of the execution whose handler set the hold.
+    carillon.v1.HoldRecord.id The unique ID of the hold.
+    carillon.v1.HoldRecord.job The job of that execution.
+    carillon.v1.HoldRecord.name The name of the key, job, queue or pool that is held.
+    carillon.v1.HoldRecord.queue The queue of that execution.
+    carillon.v1.HoldRecord.scope Which executions are held.
+    carillon.v1.HoldRecord.start_time When the hold began.
+    carillon.v1.HoldRecord.until_time When the hold ends.
+    carillon.v1.Host A machine, identified by the `host` label of its workers.
+    carillon.v1.Host.away_reason The reason why the host is away.
     carillon.v1.Host.away_time When the host went away. It is absent while the host is online.
-    carillon.v1.Host.workers The names of its workers, at most 100. For a host that is away, these are its last workers.
-    carillon.v1.Host.capacity How many attempts its workers can run at once.
-    carillon.v1.Host.running How many attempts the cluster counts as running there.
-    carillon.v1.Host.software_version The version of its newest worker.
-    carillon.v1.Host.expire_time When a host that is away leaves the list by itself. It is absent if the host stays until it is forgotten.
-    carillon.v1.Host.jobs The jobs whose placement names this host, at most 100. Only GetHost sets it.
-    carillon.v1.Host.create_time When the host joined the list.
-    carillon.v1.Host.labels The labels of its newest worker.
-    carillon.v1.ListHostsRequest.filter Its fields are `name`, `state`, `away_time` and `labels.KEY`, as in `state = AWAY`.
-    carillon.v1.ListHostsResponse.counts All hosts are counted as ONLINE or AWAY, whatever the filter selects.
-    carillon.v1.ForgetHostResponse.warnings For example, the jobs that still name the host.
-    carillon.v1.JobService.SummarizeJobs How jobs are doing, sorted and counted: for overviews.
-    carillon.v1.JobService.ListJobDays Outcomes and durations by day. They outlast the retention of executions.
-    carillon.v1.JobService.ExecuteJob The manual trigger.
-    carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
-    carillon.v1.Job A definition. An execution keeps the version that it was created with, except that a waiting one follows a change of the placement. Waiting executions of a module's job follow the newest version.
-    carillon.v1.Job.name The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
-    carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job follows its module: it runs each new version, stops while the module is disabled, and is deleted with it.
-    carillon.v1.Job.handler A file in the module, a function in a file (`jobs/sync.py#run`), or a handler name that workers offer.	A job needs a handler, a command or steps.
-    carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
-    carillon.v1.Job.description A description of what the job does.
-    carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
-    carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
-    carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
-    carillon.v1.Job.retry When a failed attempt is retried.
-    carillon.v1.Job.timeouts Time limits for attempts and executions.
-    carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
-    carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
-    carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
-    carillon.v1.Job.labels Labels for finding the job in lists.
-    carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
-    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	Without `key_pointer`, all executions that have no `dedup_key` share one key.
-    carillon.v1.Job.placement The workers that may run the job.
-    carillon.v1.Job.target On how many of the matching hosts the job runs: all, a number, or one for an ordinary run. Default: one.
-    carillon.v1.Job.resources Resource limits for each attempt.
-    carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.
+    carillon.v1.Host.boot_time When the host last booted.
+    carillon.v1.Host.capacity The number of attempts that the host's workers can run at the same time.
+    carillon.v1.Host.create_time When the host was added to the list.
+    carillon.v1.Host.expire_time When a host that is away is removed from the list automatically. It is absent if the host stays until ForgetHost is called.
+    carillon.v1.Host.jobs The jobs whose placement names this host, at most 100. Only GetHost sets this field.
+    carillon.v1.Host.labels The labels of the host's newest worker.
+    carillon.v1.Host.name The name of the host.
+    carillon.v1.Host.running The number of attempts that the cluster considers to be running on the host.
+    carillon.v1.Host.software_version The software version of the host's newest worker.
+    carillon.v1.Host.state Whether the host is online.
+    carillon.v1.Host.workers The names of the host's workers, at most 100. For a host that is away, these are its last workers.
+    carillon.v1.HostService Reports which hosts are online or away.
+    carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from future runs on multiple hosts. The host is listed again if it returns.
+    carillon.v1.HostService.GetHost Returns a host.
+    carillon.v1.HostService.ListHosts Lists the hosts that have a worker and those that are away, ordered by name.
+    carillon.v1.IndexedLabel An execution label that is indexed for fast searches.
+    carillon.v1.IndexedLabel.key The label's key.
+    carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901) into the payload. A string, number or boolean at that location becomes the label's value, unless the request sets the label itself.
+    carillon.v1.Interval A fixed interval between scheduled runs.
+    carillon.v1.Interval.anchor_time The time from which the intervals are counted. The default is the schedule's start time, or else its creation time.
+    carillon.v1.Interval.every The length of the interval, as a number of units.
+    carillon.v1.Interval.unit The unit of `every`.
+    carillon.v1.Isolation A namespace for the isolation modes.
+    carillon.v1.ItemError The error for one item of a larger request, in the form that a call for that item alone would return.
+    carillon.v1.ItemError.code The gRPC status code.
+    carillon.v1.ItemError.field The path of the invalid field, if there is one.
+    carillon.v1.ItemError.message A human-readable description of the error.
+    carillon.v1.ItemError.reason A stable, machine-readable reason in upper case, such as `QUEUE_FULL`.
+    carillon.v1.ItemError.retry_after How long to wait before a retry, if a retry can help.
+    carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version.
     carillon.v1.Job.approval Hold each execution until somebody with this role approves it.
-    carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.
-    carillon.v1.Job.secrets The secrets that the job receives.
-    carillon.v1.Job.pools The pools from which each attempt takes units, at most 8. An attempt takes all of its units or none.
+    carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
+    carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
+    carillon.v1.Job.child_policy What happens when a step, a child or the run on one host does not complete. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
+    carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
+    carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
+    carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
+    carillon.v1.Job.counts Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have ended in each final state.
+    carillon.v1.Job.create_time Output only. When the job was created.
+    carillon.v1.Job.creator Output only. The principal that created the job.
+    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	Without `key_pointer`, all executions that have no `dedup_key` share one key.
+    carillon.v1.Job.description A description of what the job does.
+    carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
+    carillon.v1.Job.disabled Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own definition.
+    carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
+    carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
     carillon.v1.Job.fairness_weight The share of starts for a fairness key that has no weight of its own, from 1 to 1000. Default: 1.
-    carillon.v1.Job.logs How much log output each attempt keeps.
-    carillon.v1.Job.child_policy What happens when a step, a child or the run on one host does not complete. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
-    carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. A JSON pointer takes a label's value from the payload.
-    carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
-    carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
-    carillon.v1.Job.input The standard input of the command. Default: the payload.
-    carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
-    carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
-    carillon.v1.Job.user The user that the job runs as. Default: the worker's user.	Executions wait for a worker that is allowed to switch to this user.
-    carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
-    carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
-    carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
-    carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
-    carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
-    carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
-    carillon.v1.Job.steps Other jobs to run instead of a command or handler, at most 100. Each step starts after the steps that it needs.
-    carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
-    carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
+    carillon.v1.Job.handler A file in the module, a function in a file (`jobs/sync.py#run`), or a handler name that workers offer.	A job needs a handler, a command or steps.
+    carillon.v1.Job.health Output only. The job's health. Only GetJob and ListJobs set this field.
+    carillon.v1.Job.id Output only. The unique ID of the job.
     carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	A job that has this field and was created disabled can be tried out: its scheduled runs are skipped, but a run that somebody requests starts.
-    carillon.v1.Job.next_run_time Output only.
-    carillon.v1.Job.bundle Of the bundle that the newest executions use.
-    carillon.v1.Job.usual_duration The median of the last five attempts that completed.
-    carillon.v1.Job.warnings What keeps it from running, such as a disabled module.
-    carillon.v1.Job.disabled Who disabled it, and why: absent where its definition says so.
-    carillon.v1.Job.last_success The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
-    carillon.v1.Job.runtime What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
-    carillon.v1.Job.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
-    carillon.v1.Job.owner The `owner` of the ApplyJobs that made it.
-    carillon.v1.Job.health Set by GetJob and ListJobs.
-    carillon.v1.Job.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
-    carillon.v1.FlowStep.job A job's name; empty is `name`.
-    carillon.v1.FlowStep.needs Names of steps. Their results are in its lease.
-    carillon.v1.FlowStep.payload JSON; empty is the payload of the flow.
-    carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
-    carillon.v1.GetJobRequest.job Name or id.
-    carillon.v1.ListJobsRequest.module Only the jobs of this module, by name or id.
-    carillon.v1.SummarizeJobsRequest.skip So many jobs are left out before the page.
-    carillon.v1.SummarizeJobsRequest.filter As for ListJobs.
-    carillon.v1.SummarizeJobsRequest.order_by `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`, `failing_since` or `urgency`, each also with ` desc`. Jobs without the value come last.
-    carillon.v1.SummarizeJobsRequest.module By name.
-    carillon.v1.SummarizeJobsRequest.words Each word is in the name, module, description, handler or command, in any case of ASCII letters.
-    carillon.v1.SummarizeJobsRequest.only Only the jobs of this count: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION or DISABLED.
-    carillon.v1.SummarizeJobsResponse.total Of all pages.
-    carillon.v1.SummarizeJobsResponse.counts These counts ignore `only`. Jobs are counted as JOBS, FAILING, OVERDUE, STUCK, STALE, UNHEALTHY (in any of those four), NEEDS_ATTENTION (unhealthy, or with dead letters) and DISABLED. A job with several problems is counted for each. Executions are counted as RUNNING, WAITING and DEAD_LETTERS.
-    carillon.v1.SummarizeJobsResponse.note Set if there were too many jobs to examine. The counts are lower bounds then.
-    carillon.v1.JobSummary.runs The last twelve that ended, oldest first. Retention may have removed their executions.
-    carillon.v1.JobSummary.failing_since The first failure after the last success; absent unless it is failing.
-    carillon.v1.JobSummary.stuck Its next execution, if that has no worker, is paused or disabled, or has waited for five minutes.
-    carillon.v1.JobSummary.schedules The first three, with name, timing, zone, `enabled` and pause.
-    carillon.v1.JobSummary.events The patterns of the events for which it is a listener.
-    carillon.v1.JobSummary.Run.duration Of its last attempt; absent if it never started.
-    carillon.v1.ListJobDaysRequest.job Name or id; empty is all jobs that the caller sees.
-    carillon.v1.ListJobDaysRequest.module Only the jobs of this module, by name.
-    carillon.v1.ListJobDaysResponse.days Of the last 64, oldest first, without those on which nothing ended.
-    carillon.v1.ListJobDaysResponse.note Set if only the first 2,000 jobs are in the sums.
-    carillon.v1.ListJobDaysResponse.Day.start_time Midnight in UTC.
-    carillon.v1.ListJobDaysResponse.Day.failed With those that timed out or expired.
-    carillon.v1.ListJobDaysResponse.Day.min_duration Of the attempts that completed.
-    carillon.v1.UpdateJobRequest.expected_version ABORTED `VERSION_MISMATCH` where it is set and differs.
-    carillon.v1.ExecuteJobRequest.wait Answer when the execution is terminal, or at the deadline with what it is then.
-    carillon.v1.ExecuteJobRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
-    carillon.v1.ExecuteJobRequest.force The job's deduplication does not apply. Its limits and its approval do.
-    carillon.v1.ApplyJobsRequest.prune Jobs of `owner` that are not named are deleted.
-    carillon.v1.ApplyJobsRequest.owner Marks what this set owns: a module, or a name of one's own.
-    carillon.v1.MaintenanceService.SaveSnapshot A backup of the node's state, with all that was acknowledged before the call: the header's `archive`, the chunks' data in order, and a trailer (docs/operate/backup-and-recovery.md) make the file.
-    carillon.v1.MaintenanceService.Compact Rewrites a node's state, which frees the space of deleted records. It goes on if the call ends first.
-    carillon.v1.SaveSnapshotRequest.rate Bytes a second at most; 0 is no bound.
-    carillon.v1.SaveSnapshotRequest.token Of an earlier call's header, at the same node: goes on with that backup from `offset` on. Where the node has it no more a new one begins, with a header.
-    carillon.v1.SaveSnapshotResponse.Header.configuration `Configuration.encoded()`.
-    carillon.v1.SaveSnapshotResponse.Header.archive What the file begins with, as it is.
-    carillon.v1.SaveSnapshotResponse.Header.size Of the whole file.
-    carillon.v1.SaveSnapshotResponse.Header.token To go on after this call broke.
-    carillon.v1.SaveSnapshotResponse.Header.node The node that has it.
-    carillon.v1.SaveSnapshotResponse.Chunk.offset In the file, from its beginning.
-    carillon.v1.SaveSnapshotResponse.Chunk.crc32c Of `data`.
-    carillon.v1.DiagnoseRequest.node Empty is the node that answers.
-    carillon.v1.DiagnoseResponse.check `clock`, `disk`, `files`, `version`, `certificate`, `lag` …
-    carillon.v1.DiagnoseResponse.remedy What to do.
-    carillon.v1.SetLogLevelRequest.label A part of the daemon; empty is all.
-    carillon.v1.CompactRequest.node Empty is the node that answers.
-    carillon.v1.CompactResponse.bytes_before Of the state's files. Changes that were only in memory and in the log count only afterwards.
-    carillon.v1.ModuleService.GetBundle How much of an upload is here, to go on after.
-    carillon.v1.ModuleService.RollbackModule Applies the manifest and the bundle of an earlier version again.
-    carillon.v1.ModuleService.CallHook Publishes the event of a module's route, with the body as its payload.
-    carillon.v1.Bundle The files of a module, as a tar or zip archive that is named by its hash.
-    carillon.v1.Bundle.hash SHA-256, lower-case hex.
-    carillon.v1.UploadBundleRequest.hash In the first message.
-    carillon.v1.UploadBundleRequest.offset Of `data`; equals what is here already.
-    carillon.v1.Module.module_version As the manifest says: `1.0.0`.
-    carillon.v1.Module.manifest JSON, as it was applied.
+    carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. A JSON pointer takes a label's value from the payload.
+    carillon.v1.Job.input The standard input of the command. Default: the payload.
+    carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
+    carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
+    carillon.v1.Job.labels Labels for finding the job in lists.
+    carillon.v1.Job.last_execution Output only. The ID of the job's last execution.
+    carillon.v1.Job.last_failure Output only. The most recent execution that ended as FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.Job.last_run_time Output only. When the job last ran.
+    carillon.v1.Job.last_state Output only. The state of the execution that ended most recently.
+    carillon.v1.Job.last_success Output only. The most recent execution that ended as COMPLETED.
+    carillon.v1.Job.logs How much log output each attempt keeps.
+    carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
+    carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job follows its module: it runs each new version, stops while the module is disabled, and is deleted with it.
+    carillon.v1.Job.name The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
+    carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
+    carillon.v1.Job.next_run_time Output only. The time of the job's next scheduled run.
+    carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
+    carillon.v1.Job.owner Output only. The `owner` of the ApplyJobs call that created the job.
+    carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.
+    carillon.v1.Job.placement The workers that may run the job.
+    carillon.v1.Job.pools The pools from which each attempt takes units, at most 8. An attempt takes all of its units or none.
+    carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
+    carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
+    carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
+    carillon.v1.Job.resources Resource limits for each attempt.
+    carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.
+    carillon.v1.Job.retry When a failed attempt is retried.
+    carillon.v1.Job.runtime Output only. The runtime that a worker needs if the handler is a function: `typescript`, `javascript` or `python`.
+    carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
+    carillon.v1.Job.secrets The secrets that the job receives.
+    carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
+    carillon.v1.Job.steps Other jobs to run instead of a command or handler, at most 100. Each step starts after the steps that it needs.
+    carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
+    carillon.v1.Job.target On how many of the matching hosts the job runs: all, a number, or one for an ordinary run. Default: one.
+    carillon.v1.Job.timeouts Time limits for attempts and executions.
+    carillon.v1.Job.update_time Output only. When the job was last changed.
+    carillon.v1.Job.user The user that the job runs as. Default: the worker's user.	Executions wait for a worker that is allowed to switch to this user.
+    carillon.v1.Job.usual_duration Output only. The median duration of the last five attempts that completed.
+    carillon.v1.Job.version Output only. The version of the job, which increases with each change.
+    carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
+    carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+    carillon.v1.Job.warnings Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
+    carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
+    carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
+    carillon.v1.JobHealth The health of a job. If the job has several problems, this message describes the most urgent one.
+    carillon.v1.JobHealth.cause The error of the failed run, or the reason why the execution is waiting.
+    carillon.v1.JobHealth.count The number of consecutive runs that failed or were skipped.
+    carillon.v1.JobHealth.detail A code that gives more detail on the reason.
+    carillon.v1.JobHealth.execution The ID of the execution to inspect, if there is one.
+    carillon.v1.JobHealth.host The host of that execution, if it is known.
+    carillon.v1.JobHealth.limit The time limit that was exceeded.
+    carillon.v1.JobHealth.message A human-readable description of the problem. It is empty for a healthy job.
+    carillon.v1.JobHealth.next_step A human-readable suggestion for fixing the problem.
+    carillon.v1.JobHealth.reason The reason why the job is unhealthy.
+    carillon.v1.JobHealth.since_time When the problem began: the first failure, the start of the run or wait, or the start of the period without a success.
+    carillon.v1.JobHealth.state The job's overall health.
+    carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
+    carillon.v1.JobHealth.usual_duration The usual duration of the job's attempts.
+    carillon.v1.JobNotice A notification about one job, for one recipient.
+    carillon.v1.JobNotice.attempt The number of the attempt.
+    carillon.v1.JobNotice.count The number of changes that the notification covers. A waiting notification is merged into the next one of the same job and kind.
+    carillon.v1.JobNotice.end_time When the notification was delivered, discarded or superseded.
+    carillon.v1.JobNotice.error The attempt's error, or the reason why the execution is waiting.
+    carillon.v1.JobNotice.execution The ID of the execution that the notification is about.
+    carillon.v1.JobNotice.exit_code The exit code of the attempt's process.
+    carillon.v1.JobNotice.first_time When the first of those changes happened.
+    carillon.v1.JobNotice.health The problem that the notification is about. It is absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
+    carillon.v1.JobNotice.host The host on which the attempt ran.
+    carillon.v1.JobNotice.id The unique ID of the notification.
+    carillon.v1.JobNotice.job The name of the job. It is empty if the backlog was full, in which case this record replaces `count` notifications about various jobs.
+    carillon.v1.JobNotice.job_id The ID of the job.
+    carillon.v1.JobNotice.kind The kind of notification.
+    carillon.v1.JobNotice.last_error The reason why the recipient's last message was not delivered, or the setting that is missing to send one.
+    carillon.v1.JobNotice.last_success_time When the job last succeeded.
+    carillon.v1.JobNotice.limit The `longer_than`, `start_within` or `success_within` limit that was exceeded.
+    carillon.v1.JobNotice.message_id The ID of the message that contains the notification.
+    carillon.v1.JobNotice.module The name of the job's module, if it has one.
+    carillon.v1.JobNotice.next_try_time When the next delivery attempt is made.
+    carillon.v1.JobNotice.reason A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is the same as for FAILED if the run failed, and otherwise empty.
+    carillon.v1.JobNotice.recipient An email address, or the name of a channel.
+    carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before. See `NotifyPolicy.remind_every`.
+    carillon.v1.JobNotice.shortened Whether the log, the error and the command were omitted because the receiver rejected the full message.
+    carillon.v1.JobNotice.state The state of the delivery.
+    carillon.v1.JobNotice.time When the reported change happened.
+    carillon.v1.JobNotice.tries The number of delivery attempts.
+    carillon.v1.JobService Manages job definitions, and runs jobs on demand.
+    carillon.v1.JobService.ApplyJobs Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the differences without applying them.
+    carillon.v1.JobService.CreateJob Creates a job.
+    carillon.v1.JobService.DeleteJob Deletes a job and its schedules. Its finished executions remain until retention deletes them.
+    carillon.v1.JobService.DisableJob Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its running attempts continue.
+    carillon.v1.JobService.EnableJob Enables a job, so that its executions can start.
+    carillon.v1.JobService.ExecuteJob Runs a job now, and optionally waits for the result.
+    carillon.v1.JobService.GetJob Returns a job.
+    carillon.v1.JobService.ListJobDays Returns daily totals of outcomes and durations. They remain available after retention has deleted the executions.
+    carillon.v1.JobService.ListJobs Lists jobs.
+    carillon.v1.JobService.SummarizeJobs Returns the health and recent runs of jobs, sorted and counted for an overview.
+    carillon.v1.JobService.UpdateJob Updates a job. A job cannot be renamed.
+    carillon.v1.JobSummary A job's health and recent history.
+    carillon.v1.JobSummary.Run A run that has ended.
+    carillon.v1.JobSummary.Run.duration The duration of the last attempt. It is absent if the execution never started.
+    carillon.v1.JobSummary.Run.end_time When the execution ended.
+    carillon.v1.JobSummary.Run.execution The ID of the execution.
+    carillon.v1.JobSummary.Run.state The state in which the execution ended.
+    carillon.v1.JobSummary.at_boot Whether the job runs when a host boots.
+    carillon.v1.JobSummary.dead_letters The number of the job's dead letters.
+    carillon.v1.JobSummary.description The job's description.
+    carillon.v1.JobSummary.disabled Whether the job is disabled.
+    carillon.v1.JobSummary.events The patterns of the events that the job listens to.
+    carillon.v1.JobSummary.failing_since The time of the first failure after the last success. It is absent unless the job is failing.
+    carillon.v1.JobSummary.failures_in_a_row The number of consecutive runs that have failed.
+    carillon.v1.JobSummary.health The job's health.
+    carillon.v1.JobSummary.last_failure The most recent execution that ended as FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.JobSummary.last_run_time When the job last ran.
+    carillon.v1.JobSummary.last_success The most recent execution that ended as COMPLETED.
+    carillon.v1.JobSummary.module The name of the job's module, if it has one.
+    carillon.v1.JobSummary.name The name of the job.
+    carillon.v1.JobSummary.next_run_skipped Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
+    carillon.v1.JobSummary.next_run_time The time of the job's next scheduled run.
+    carillon.v1.JobSummary.queue The name of the job's queue.
+    carillon.v1.JobSummary.running The number of running executions.
+    carillon.v1.JobSummary.runs The last twelve runs that ended, oldest first. Retention may already have deleted their executions.
+    carillon.v1.JobSummary.schedule_count The total number of the job's schedules.
+    carillon.v1.JobSummary.schedules The job's first three schedules. Only their name, timing, `zone`, `enabled` and `pause` are set.
+    carillon.v1.JobSummary.stuck The job's next execution, if that execution has no worker, is paused or disabled, or has waited for five minutes.
+    carillon.v1.JobSummary.usual_duration The median duration of the last five attempts that completed.
+    carillon.v1.JobSummary.waiting The number of waiting executions.
+    carillon.v1.KeepAliveRequest.held All leases that the worker holds.
+    carillon.v1.KeepAliveRequest.last_grant The `grant` number of the last lease that the worker received.
+    carillon.v1.KeepAliveRequest.session The ID of the worker's session.
+    carillon.v1.KeepAliveResponse.cancels The attempts that the worker must stop.
+    carillon.v1.KeepAliveResponse.drain Set if the worker is being drained.
+    carillon.v1.KeepAliveResponse.ttl The session's time to live, counted from when the request was sent.
+    carillon.v1.Launch Describes how to start the process of an attempt. Each field has the same meaning as the field of that name in `Job`.
+    carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.
+    carillon.v1.Lease.attempt The number of this attempt, counting from 1.
+    carillon.v1.Lease.bundle The hash of the bundle that contains the handler.
+    carillon.v1.Lease.children The results of the execution's children and of the steps that it needs. The lease holds at most 100 results or 256 KiB.
+    carillon.v1.Lease.children_page_token Set if `children` is incomplete. Pass it to ListChildResults to get the remaining results.
+    carillon.v1.Lease.config The job's configuration, as JSON.
+    carillon.v1.Lease.content_type The media type of `payload`. If it is empty, the payload is JSON.
+    carillon.v1.Lease.correlation The ID of the event or execution at the root of the chain of causes.
+    carillon.v1.Lease.deadline_time When the attempt times out.
+    carillon.v1.Lease.due The scheduled time of the execution, and when it was created and leased.
+    carillon.v1.Lease.event The ID of the event that started the execution, if the job is a listener.
+    carillon.v1.Lease.event_name Use the member `event` of the listener's payload.
+    carillon.v1.Lease.execution The ID of the execution.
+    carillon.v1.Lease.grant The sequence number of this lease within the session. It increases with each lease, possibly with gaps.
+    carillon.v1.Lease.handler The handler to run.
+    carillon.v1.Lease.handler_path The path of the handler within the bundle. It is empty for a job without a module.
+    carillon.v1.Lease.job The name of the job.
+    carillon.v1.Lease.job_version The version of the job.
+    carillon.v1.Lease.kill_grace The time between SIGTERM and SIGKILL when the attempt is stopped.
+    carillon.v1.Lease.labels The execution's labels.
+    carillon.v1.Lease.last_error The error of the previous attempt.
+    carillon.v1.Lease.last_outcome The outcome of the previous attempt.
+    carillon.v1.Lease.launch How to start the attempt's process.
+    carillon.v1.Lease.logs The limit on the size of the attempt's log.
+    carillon.v1.Lease.masking The job's masking policy, combined with the cluster's rules.
+    carillon.v1.Lease.max_attempts The maximum number of attempts: the first attempt plus the retries.
+    carillon.v1.Lease.module The name of the job's module, if it has one.
+    carillon.v1.Lease.origin What created the execution.
+    carillon.v1.Lease.parent The ID of the parent execution, if there is one.
+    carillon.v1.Lease.payload The input of the execution.
+    carillon.v1.Lease.progress_timeout The value of `Timeouts.progress`, which the worker enforces.
+    carillon.v1.Lease.queue The name of the execution's queue.
+    carillon.v1.Lease.requeued_from The ID of the execution that this one repeats.
+    carillon.v1.Lease.resources The resource limits that the worker should enforce.
+    carillon.v1.Lease.schedule The name of the schedule that created the execution, if there is one.
+    carillon.v1.Lease.secrets The secrets that the attempt receives. ResolveSecrets returns their values.
+    carillon.v1.Lease.step The name of the step, if the execution is a step of a flow.
+    carillon.v1.Lease.timeout The maximum duration of the attempt.
+    carillon.v1.Lease.token The fencing token, which increases with every lease. Each report on the attempt must include it.
+    carillon.v1.Lease.trace The trace that the execution belongs to.
+    carillon.v1.Lease.without_contact How long the attempt may continue after the last confirmed renewal, in addition to the session's `ttl`. The cluster keeps the session and this lease for the same time.
+    carillon.v1.LeaseExecutionsRequest.count The maximum number of leases to return. The default is 1.
+    carillon.v1.LeaseExecutionsRequest.held All leases that the worker holds. The cluster takes back any lease that is missing here, because the response that granted it may have been lost.
+    carillon.v1.LeaseExecutionsRequest.last_grant The `grant` number of the last lease that the worker received.
+    carillon.v1.LeaseExecutionsRequest.session The ID of the worker's session.
+    carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first lease, at most 60 seconds, which is also the default. The call always returns shortly before its deadline.
+    carillon.v1.LeaseExecutionsResponse.cancels The attempts that the worker must stop.
+    carillon.v1.LeaseExecutionsResponse.drain Set if the worker is being drained.
+    carillon.v1.LeaseExecutionsResponse.leases The attempts to run. The list is empty if no work arrived in time.
+    carillon.v1.ListAuditEventsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListAuditEventsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListAuditEventsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListAuditEventsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListAuditEventsResponse.events The audit events in this page.
+    carillon.v1.ListAuditEventsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListAuditEventsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListBindingsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListBindingsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListBindingsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListBindingsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListBindingsResponse.bindings The bindings in this page.
+    carillon.v1.ListBindingsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListCalendarsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListCalendarsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListCalendarsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListCalendarsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListCalendarsResponse.calendars The calendars in this page.
+    carillon.v1.ListCalendarsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListChildResultsRequest.execution The ID of the execution.
+    carillon.v1.ListChildResultsRequest.page_token The `children_page_token` of the lease, or the `next_page_token` of the previous page.
+    carillon.v1.ListChildResultsRequest.session The ID of the worker's session.
+    carillon.v1.ListChildResultsRequest.token The fencing token of the lease.
+    carillon.v1.ListChildResultsResponse.children The results in this page.
+    carillon.v1.ListChildResultsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListConsumersRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListConsumersRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListConsumersRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListConsumersRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListConsumersResponse.consumers The consumers in this page.
+    carillon.v1.ListConsumersResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListDeadLettersRequest.consumer The name of the consumer.
+    carillon.v1.ListDeadLettersRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListDeadLettersRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListDeadLettersRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListDeadLettersRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListDeadLettersResponse.dead_letters The dead letters in this page.
+    carillon.v1.ListDeadLettersResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListEventTypesRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListEventTypesRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListEventTypesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListEventTypesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListEventTypesResponse.event_types The event types in this page.
+    carillon.v1.ListEventTypesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListEventsRequest.delayed If true, the call lists the delayed events that have not been published yet, instead of the published events.
+    carillon.v1.ListEventsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListEventsRequest.name Lists only the events that match this name or pattern.
+    carillon.v1.ListEventsRequest.omit_payloads If true, the response omits the payloads.
+    carillon.v1.ListEventsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListEventsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListEventsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListEventsRequest.source Lists only the events from this source.
+    carillon.v1.ListEventsResponse.counts Currently always empty.
+    carillon.v1.ListEventsResponse.delayed_count The number of delayed events in the cluster that have not been published yet.
+    carillon.v1.ListEventsResponse.events The events in this page.
+    carillon.v1.ListEventsResponse.first_offset The offset of the oldest event that is still stored.
+    carillon.v1.ListEventsResponse.last_offset The offset of the newest event.
+    carillon.v1.ListEventsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListEventsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListExecutionsRequest.dead_letters_only If true, only dead letters are listed.
+    carillon.v1.ListExecutionsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListExecutionsRequest.include_payloads If true, the response includes the payloads.
+    carillon.v1.ListExecutionsRequest.job Lists only the executions of this job, given by name or ID.
+    carillon.v1.ListExecutionsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListExecutionsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListExecutionsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListExecutionsRequest.queue Lists only the executions in this queue.
+    carillon.v1.ListExecutionsRequest.schedule Lists only the executions of this schedule, given by name, `job/name` or ID.
+    carillon.v1.ListExecutionsRequest.state Lists only the executions in this state.
+    carillon.v1.ListExecutionsResponse.counts The number of executions that are WAITING, that are RUNNING, and that have ended in each final state. The counts cover the selected job, or else the whole cluster.
+    carillon.v1.ListExecutionsResponse.executions The executions in this page.
+    carillon.v1.ListExecutionsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListExecutionsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListFreezesRequest.include_ended If true, the last 100 freezes that have ended are included.
+    carillon.v1.ListFreezesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListFreezesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListFreezesResponse.freezes The freezes in this page.
+    carillon.v1.ListFreezesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListHoldsRequest.filter A filter expression over `scope`, `name`, `job` and `queue`.
+    carillon.v1.ListHoldsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListHoldsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListHoldsResponse.holds The holds in this page.
+    carillon.v1.ListHoldsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListHostsRequest.filter A filter expression over `name`, `state`, `away_time` and `labels.KEY`, such as `state = AWAY`.
+    carillon.v1.ListHostsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListHostsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListHostsResponse.counts The number of hosts that are ONLINE and AWAY, regardless of the filter.
+    carillon.v1.ListHostsResponse.hosts The hosts in this page.
+    carillon.v1.ListHostsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListHostsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListJobDaysRequest.job The name or ID of a job. If it is empty, the totals cover all jobs that the caller may see.
+    carillon.v1.ListJobDaysRequest.module Includes only the jobs of the module with this name.
+    carillon.v1.ListJobDaysResponse.Day The totals for one day.
+    carillon.v1.ListJobDaysResponse.Day.cancelled The number of executions that were cancelled.
+    carillon.v1.ListJobDaysResponse.Day.completed The number of executions that completed.
+    carillon.v1.ListJobDaysResponse.Day.failed The number of executions that failed, timed out or expired.
+    carillon.v1.ListJobDaysResponse.Day.max_duration The maximum duration of the attempts that completed.
+    carillon.v1.ListJobDaysResponse.Day.mean_duration The mean duration of the attempts that completed.
+    carillon.v1.ListJobDaysResponse.Day.min_duration The minimum duration of the attempts that completed.
+    carillon.v1.ListJobDaysResponse.Day.start_time The start of the day, which is midnight in UTC.
+    carillon.v1.ListJobDaysResponse.days The totals for the last 64 days, oldest first. Days on which no execution ended are omitted.
+    carillon.v1.ListJobDaysResponse.note Set if the totals cover only the first 2,000 jobs.
+    carillon.v1.ListJobsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListJobsRequest.module Lists only the jobs of this module, given by name or ID.
+    carillon.v1.ListJobsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListJobsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListJobsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListJobsResponse.counts The total number of jobs. It is omitted if the caller may see only some jobs.
+    carillon.v1.ListJobsResponse.jobs The jobs in this page.
+    carillon.v1.ListJobsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListJobsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListLogsRequest.attempt The number of the attempt. The default is the newest attempt.
+    carillon.v1.ListLogsRequest.execution The ID of the execution.
+    carillon.v1.ListLogsRequest.page_size The maximum number of log chunks in the page, at most 1,000. The default is 50. A chunk holds the lines that the worker sent together.
+    carillon.v1.ListLogsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListLogsRequest.stream Returns only the lines of this stream. The default is all streams.
+    carillon.v1.ListLogsRequest.tail If true, the first page holds the end of the log, and later pages lead backwards.
+    carillon.v1.ListLogsResponse.dropped_bytes The number of bytes that were dropped from the log.
+    carillon.v1.ListLogsResponse.follow_position The `position` from which FollowExecution continues after the last line. It is set only on the first page of a request with `tail`.
+    carillon.v1.ListLogsResponse.lines The lines in this page.
+    carillon.v1.ListLogsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListLogsResponse.open Whether the attempt is still running, so that more lines may follow.
+    carillon.v1.ListLogsResponse.previous_page_token Set `tail` in the request, so that `next_page_token` leads backwards.
+    carillon.v1.ListLogsResponse.truncated Whether part of the log was dropped.
+    carillon.v1.ListMembersResponse.configuration_index The log index of the current membership configuration.
+    carillon.v1.ListMembersResponse.joint Whether the cluster is in a joint configuration, in which both the old and the new voters must agree.
+    carillon.v1.ListMembersResponse.members The cluster's members.
+    carillon.v1.ListModulesRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListModulesRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListModulesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListModulesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListModulesResponse.counts Currently always empty.
+    carillon.v1.ListModulesResponse.modules The modules in this page.
+    carillon.v1.ListModulesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListNote Describes a search that stopped early.
+    carillon.v1.ListNote.scanned The number of records that the call examined.
+    carillon.v1.ListNote.stopped_early Whether the search reached its limit of examined records before the end of the list, because a term of the filter has no index. Continue with `next_page_token`.
+    carillon.v1.ListNoticeChannelsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListNoticeChannelsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListNoticeChannelsResponse.channels The channels in this page.
+    carillon.v1.ListNoticeChannelsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListNoticesRequest.job Lists only the notifications about the job with this name.
+    carillon.v1.ListNoticesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListNoticesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListNoticesRequest.recipient Lists only the notifications for this recipient.
+    carillon.v1.ListNoticesRequest.undelivered If true, only WAITING, SENDING and REJECTED notifications are listed.
+    carillon.v1.ListNoticesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListNoticesResponse.notices The notifications in this page.
+    carillon.v1.ListOperationsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListOperationsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListOperationsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListOperationsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListOperationsResponse.counts The number of running operations. It is omitted if the caller may see only some of them.
+    carillon.v1.ListOperationsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListOperationsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListOperationsResponse.operations The operations in this page.
+    carillon.v1.ListOutcomesRequest.job The name or ID of a job. If it is empty, the counts cover the whole cluster.
+    carillon.v1.ListOutcomesRequest.start_time Omits the minutes before this time. Counts are kept for 24 hours.
+    carillon.v1.ListOutcomesResponse.Minute The number of executions that ended in each final state during one minute.
+    carillon.v1.ListOutcomesResponse.Minute.start_time The start of the minute.
+    carillon.v1.ListOutcomesResponse.minutes The counts, oldest first. Minutes in which no execution ended are omitted.
+    carillon.v1.ListPoolsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListPoolsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListPoolsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListPoolsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListPoolsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListPoolsResponse.pools The pools in this page.
+    carillon.v1.ListQueuesRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListQueuesRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListQueuesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListQueuesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListQueuesResponse.counts Currently always empty.
+    carillon.v1.ListQueuesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListQueuesResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListQueuesResponse.queues The queues in this page.
+    carillon.v1.ListSchedulesRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListSchedulesRequest.job Lists only the schedules of this job.
+    carillon.v1.ListSchedulesRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListSchedulesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListSchedulesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListSchedulesResponse.counts The number of schedules. It is omitted if the caller may see only some of them.
+    carillon.v1.ListSchedulesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListSchedulesResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListSchedulesResponse.schedules The schedules in this page.
+    carillon.v1.ListSecretsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListSecretsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListSecretsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListSecretsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListSecretsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListSecretsResponse.secrets The secrets in this page.
+    carillon.v1.ListSettingsHistoryRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListSettingsHistoryRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListSettingsHistoryResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListSettingsHistoryResponse.settings The versions in this page, newest first.
+    carillon.v1.ListSkipsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListSkipsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListSkipsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListSkipsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListSkipsRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique. Required.
+    carillon.v1.ListSkipsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListSkipsResponse.skips The ranges in this page.
+    carillon.v1.ListTokensRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListTokensRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListTokensRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListTokensRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListTokensResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListTokensResponse.tokens The tokens in this page.
+    carillon.v1.ListWorkersRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListWorkersRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListWorkersRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListWorkersRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListWorkersResponse.counts The total number of sessions.
+    carillon.v1.ListWorkersResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListWorkersResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListWorkersResponse.workers The workers in this page.
+    carillon.v1.LogChunk A part of an attempt's log.
+    carillon.v1.LogChunk.attempt The number of the attempt. This field has no effect, because the token identifies the attempt.
+    carillon.v1.LogChunk.compression The compression of `data`.
+    carillon.v1.LogChunk.data The lines, as an encoded `LogLines` message.
+    carillon.v1.LogChunk.dropped_bytes The number of bytes that the worker dropped before this chunk.
+    carillon.v1.LogChunk.execution The ID of the execution.
+    carillon.v1.LogChunk.last Whether this is the attempt's last chunk, which may slightly exceed the log's size limit.
+    carillon.v1.LogChunk.offset The offset of the chunk's first byte within the attempt's log, in uncompressed bytes.
+    carillon.v1.LogChunk.token The fencing token of the lease.
+    carillon.v1.LogChunk.uncompressed_bytes The number of bytes that the chunk adds to the log. If it is 0, the cluster measures the lines.
+    carillon.v1.LogLine One line of an attempt's log.
+    carillon.v1.LogLine.attempt The number of the attempt.
+    carillon.v1.LogLine.dropped_bytes The number of bytes that were dropped immediately before this line.
+    carillon.v1.LogLine.offset The offset of the line's first byte within the attempt's log.
+    carillon.v1.LogLine.stream The stream that the line was written to.
+    carillon.v1.LogLine.text The text of the line.
+    carillon.v1.LogLine.time When the line was written.
+    carillon.v1.LogLines The content of a `LogChunk`.
+    carillon.v1.LogPolicy Limits the size of an attempt's log.
+    carillon.v1.LogPolicy.limit_bytes The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.	That limit is the setting `log_bytes_per_attempt`.
+    carillon.v1.LogPolicy.overflow What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
+    carillon.v1.MaintenanceService Backs up, diagnoses and maintains individual nodes.
+    carillon.v1.MaintenanceService.Compact Rewrites a node's stored state to free the space of deleted records. The compaction continues even if the call ends first.
+    carillon.v1.MaintenanceService.Diagnose Runs health checks on a node, and streams the findings.
+    carillon.v1.MaintenanceService.SaveSnapshot Streams a backup of the node's state, which includes every change that was acknowledged before the call. The backup file consists of the header's `archive`, the data of the chunks in order, and a trailer that docs/operate/backup-and-recovery.md describes.
+    carillon.v1.MaintenanceService.SetLogLevel Temporarily changes the log level of the node that responds.
+    carillon.v1.MaskingPolicy The text that a worker masks in an attempt's log, in addition to the values of the job's secrets.
+    carillon.v1.MaskingPolicy.defaults Mask bearer tokens, private keys, and passwords in URLs and assignments in the job's logs. Default: true, unless the cluster's settings turn it off.
+    carillon.v1.MaskingPolicy.rules Regular expressions for other text to mask in the job's logs.
+    carillon.v1.Module A set of jobs, schedules, listeners and hooks that is deployed and rolled back as a whole.
+    carillon.v1.Module.Emitter An event that the module publishes.
+    carillon.v1.Module.Emitter.description A description of the event.
+    carillon.v1.Module.Emitter.event The name of the event.
+    carillon.v1.Module.Emitter.schema A JSON Schema that the event's payload must satisfy.
+    carillon.v1.Module.Handler A job that the manifest declares.
+    carillon.v1.Module.Handler.description Use `Job.description`.
+    carillon.v1.Module.Handler.job The job that was created for this entry.
+    carillon.v1.Module.Handler.name The name in the manifest.
+    carillon.v1.Module.Handler.path The path of the handler within the bundle.
+    carillon.v1.Module.Handler.retries The maximum number of retries, if the manifest sets it.
+    carillon.v1.Module.Handler.schedule The job's cron expression, if it has one.
+    carillon.v1.Module.Handler.timeout The maximum duration of an attempt.
+    carillon.v1.Module.Listener A job that runs for each matching event.
+    carillon.v1.Module.Listener.coalesce If true, there is at most one live execution for each event key.
+    carillon.v1.Module.Listener.event The name or pattern of the events.
+    carillon.v1.Module.Listener.handler The handler that runs.
+    carillon.v1.Module.Listener.job The job that was created for this listener.
+    carillon.v1.Module.Listener.predicate The filter that the events must match, which is `filter` in the manifest.
+    carillon.v1.Module.Listener.reenter How many times the listener may run again within one chain of causes.
+    carillon.v1.Module.Route A hook, which turns an HTTP request into an event.
+    carillon.v1.Module.Route.dedup_pointers JSON pointers to the values that identify a duplicate. Calls with equal values publish only one event within `dedup_window`. If the list is empty, the whole payload is compared.
+    carillon.v1.Module.Route.dedup_window How long after a call an equal call counts as a duplicate.
+    carillon.v1.Module.Route.description A description of the hook.
+    carillon.v1.Module.Route.event The name of the event that is published.
+    carillon.v1.Module.Route.key_pointer A JSON pointer to the event's key in the payload.
+    carillon.v1.Module.Route.role The role that a caller needs.
+    carillon.v1.Module.Route.route The name of the route, which is the last segment of the hook's URL.
+    carillon.v1.Module.Route.secret The name of the secret with which each call must be signed. The signature then replaces `role`.
+    carillon.v1.Module.Route.signature_header The HTTP header that carries the signature. The default is `X-Hub-Signature-256`.
+    carillon.v1.Module.Version An earlier version of the module.
+    carillon.v1.Module.Version.apply_time When the version was applied.
+    carillon.v1.Module.Version.author The principal that applied the version.
+    carillon.v1.Module.Version.bundle The hash of the version's bundle.
+    carillon.v1.Module.Version.version The version in the manifest.
+    carillon.v1.Module.bundle The hash of the module's bundle.
+    carillon.v1.Module.changes Output only. What happened to the module's jobs, schedules and listeners. It is set only in the response to a call that changes the module.
+    carillon.v1.Module.create_time When the module was created.
+    carillon.v1.Module.creator The principal that created the module.
+    carillon.v1.Module.description A description of the module.
+    carillon.v1.Module.disabled Output only. Who disabled the module, when and why.
+    carillon.v1.Module.emitters The events that the manifest declares that the module publishes.
+    carillon.v1.Module.handlers The jobs that the manifest declares.
+    carillon.v1.Module.history The earlier versions that RollbackModule can restore, newest first.
+    carillon.v1.Module.id The unique ID of the module.
     carillon.v1.Module.isolation Use `Job.isolation`.
     carillon.v1.Module.labels Use `Job.labels`.
-    carillon.v1.Module.history What RollbackModule can go back to, newest first.
-    carillon.v1.Module.disabled Who disabled it, and why.
-    carillon.v1.Module.changes In the answer to a call that changes it: what became of its jobs, schedules and listeners.
-    carillon.v1.Module.Handler.description Use `Job.description`.
-    carillon.v1.Module.Listener.predicate The manifest's `filter`.
-    carillon.v1.Module.Listener.coalesce At most one live execution for each key of the events.
-    carillon.v1.Module.Listener.reenter How often the same chain may come by here again.
-    carillon.v1.Module.Route.role What a caller needs.
-    carillon.v1.Module.Route.key_pointer Where the payload has the event's key, as a JSON pointer.
-    carillon.v1.Module.Route.dedup_pointers Calls with equal values here publish one event in `dedup_window`. Empty is the whole payload.
-    carillon.v1.Module.Route.secret The name of the secret with which each call is signed. The signature then stands for `role`.
-    carillon.v1.ApplyModuleRequest.manifest JSON; comments and last commas are allowed.
-    carillon.v1.ApplyModuleRequest.validate_only The answer says what would change; the bundle need not be there yet.
-    carillon.v1.ApplyModuleRequest.enable Enable it in the same entry.
-    carillon.v1.ApplyModuleRequest.name The module's name, if the manifest has none.
-    carillon.v1.ApplyModuleRequest.functions The leader reads this from the bundle. What a client says counts only in a dry run before the upload.
-    carillon.v1.BundleFunctions Present if the bundle has `.ts`, `.mts` or `.mjs` files whose default export is called.
-    carillon.v1.BundleFunctions.scripts The files with these endings that run as scripts instead: they are executable and begin with `#!`.
-    carillon.v1.ApplyModuleResponse.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
-    carillon.v1.ApplyModuleResponse.Change.kind `job`, `schedule`, `listener`, `route`, `event_type`.
-    carillon.v1.ApplyModuleResponse.Change.change `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.
-    carillon.v1.ApplyModuleResponse.Change.changed_fields Which differ from before.
-    carillon.v1.ApplyModuleResponse.Change.kept_fields Which stay as somebody set them, although the manifest says otherwise.
-    carillon.v1.ApplyModuleResponse.Change.disabled Who switched it off, where it stays off: a disabled job, a paused schedule.
-    carillon.v1.ApplyModuleResponse.Change.waiting Of a job that is deleted: its executions that wait and run, and go on.
-    carillon.v1.RollbackModuleRequest.module_version Empty is the one before.
-    carillon.v1.ValidateManifestRequest.name The module's name, if the manifest has none.
-    carillon.v1.ValidateManifestResponse.module What it would be.
-    carillon.v1.ValidateManifestResponse.Problem.path JSON pointer.
-    carillon.v1.CallHookRequest.key The event's key, instead of the one that the route takes from the payload.
-    carillon.v1.NoticeService.UpdateNoticeSettings Undelivered notifications, including rejected ones, are tried again at once, even if nothing changes.
-    carillon.v1.NoticeService.DeleteNoticeChannel Its undelivered notifications wait for a new channel of that name, or for DiscardNotices. If `NoticeSettings.mail_domain` is set, they are mailed to that name instead.
-    carillon.v1.NoticeService.ListNotices The undelivered notifications and the last 2,000 others, newest first.
+    carillon.v1.Module.listeners The listeners that the manifest declares.
+    carillon.v1.Module.manifest The manifest that was applied, as JSON.
+    carillon.v1.Module.module_version The version in the manifest, such as `1.0.0`.
+    carillon.v1.Module.name The name of the module.
+    carillon.v1.Module.routes The hooks that the manifest declares.
+    carillon.v1.Module.state Whether the module's jobs may run.
+    carillon.v1.Module.update_time When the module was last changed.
+    carillon.v1.Module.version The version of the module, which increases with each change.
+    carillon.v1.ModuleService Deploys and manages modules, stores their bundles, and receives the calls of their hooks.
+    carillon.v1.ModuleService.ApplyModule Creates or updates a module from a manifest and a bundle, together with its jobs, schedules and listeners.
+    carillon.v1.ModuleService.CallHook Publishes the event of one of a module's routes, with the request body as its payload.
+    carillon.v1.ModuleService.DeleteModule Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
+    carillon.v1.ModuleService.DisableModule Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
+    carillon.v1.ModuleService.DownloadBundle Downloads a bundle in chunks.
+    carillon.v1.ModuleService.EnableModule Enables a module, so that its jobs can run.
+    carillon.v1.ModuleService.GetBundle Returns the status of a bundle, including the offset from which an interrupted upload can resume.
+    carillon.v1.ModuleService.GetModule Returns a module.
+    carillon.v1.ModuleService.ListModules Lists modules.
+    carillon.v1.ModuleService.RollbackModule Applies the manifest and the bundle of an earlier version again.
+    carillon.v1.ModuleService.UploadBundle Uploads a bundle in chunks. An interrupted upload can be resumed.
+    carillon.v1.ModuleService.ValidateManifest Checks a manifest and lists its problems, without changing anything.
+    carillon.v1.NoticeChannel A named list of email addresses, or a webhook. Exactly one of `addresses`, `url` and `url_secret` must be set.
+    carillon.v1.NoticeChannel.addresses At most 16 email addresses. Each is a separate recipient, so a rejected address does not delay the others.
+    carillon.v1.NoticeChannel.all_jobs If true, the channel is subscribed to all jobs, and not only to those that name it.
+    carillon.v1.NoticeChannel.body_template A template for the webhook's body, which is used instead of `format`. It is JSON of at most 16 KiB, whose strings may contain placeholders such as `{{summary}}`, `{{log:900}}` and `{{secret:NAME}}`. Only admins see it.
+    carillon.v1.NoticeChannel.create_time Output only. When the channel was created.
+    carillon.v1.NoticeChannel.creator Output only. The principal that created the channel.
+    carillon.v1.NoticeChannel.description A description of the channel.
+    carillon.v1.NoticeChannel.format The format of the webhook's body. The default is JSON.
+    carillon.v1.NoticeChannel.header_secrets HTTP headers whose values are secrets. It maps the name of each header to the name of its secret.
+    carillon.v1.NoticeChannel.headers HTTP headers for the webhook. There may be at most 16, including `header_secrets`. Only admins see the values.
+    carillon.v1.NoticeChannel.id Output only. The unique ID of the channel.
+    carillon.v1.NoticeChannel.modules The modules to whose jobs the channel is subscribed, in addition to the jobs that name it.
+    carillon.v1.NoticeChannel.name The name of the channel. Required.
+    carillon.v1.NoticeChannel.on The kinds of notification that the channel receives through `all_jobs` and `modules`. The default is all kinds except OUTPUT.
+    carillon.v1.NoticeChannel.separate If true, the webhook gets one request for each notification, instead of digests. A `body_template` that contains `{{action}}` implies this setting.
+    carillon.v1.NoticeChannel.signing_secret The name of the secret with which the webhook's requests are signed.
+    carillon.v1.NoticeChannel.update_time Output only. When the channel was last changed.
+    carillon.v1.NoticeChannel.url The URL of the webhook. Only admins see the part after the host.
+    carillon.v1.NoticeChannel.url_secret The name of a secret that holds the URL of the webhook.
+    carillon.v1.NoticeChannel.version Output only. The version of the channel, which increases with each change.
+    carillon.v1.NoticeChannel.warnings Output only. Human-readable warnings about the request.
+    carillon.v1.NoticeService Configures how notifications are sent, and reports on their delivery.
+    carillon.v1.NoticeService.CreateNoticeChannel Creates a notification channel.
+    carillon.v1.NoticeService.DeleteNoticeChannel Deletes a notification channel. Its undelivered notifications wait until a channel of that name is created or DiscardNotices is called. If `NoticeSettings.mail_domain` is set, they are emailed to that name instead.
     carillon.v1.NoticeService.DiscardNotices Discards the undelivered notifications of a recipient, such as a mistyped address.
-    carillon.v1.NoticeService.TestNotice The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored.
-    carillon.v1.NoticeSettings.smtp_url `smtp://host:port` or `smtps://host:port`. Without it, mail waits.
-    carillon.v1.NoticeSettings.sender The address that mail comes from. Required with `smtp_url`.
-    carillon.v1.NoticeSettings.smtp_password_secret The name of the secret that has the password.
-    carillon.v1.NoticeSettings.allowed_hosts What webhooks may reach: `host`, `host:port`, `*.domain` or `*`. Empty is nothing. The mail server needs no entry.
-    carillon.v1.NoticeSettings.console_url Where people reach the console, for links. Empty is the leader's own address.
-    carillon.v1.NoticeSettings.digest_window A notice is sent once 3 s have passed without another for its recipient, or after this time. After three messages in a row, a recipient gets one in this time. 1 s to 1 day; absent is 1 minute.
-    carillon.v1.NoticeSettings.allow_plaintext `smtp://` demands STARTTLS, except on loopback. This sends without TLS; not with `smtp_user`.
-    carillon.v1.NoticeSettings.trusted_certificates PEM. They are trusted beside the system's.
-    carillon.v1.NoticeSettings.proxy The URL of a proxy for webhooks.
-    carillon.v1.NoticeSettings.timeout For one try. 1 s to 5 minutes; absent is 30 s.
-    carillon.v1.NoticeSettings.mail_domain A recipient that has no `@` and is not a channel, such as `root`, is mailed at this domain. Without it, notifications to such a recipient wait.
-    carillon.v1.NoticeSettings.heartbeat_url The leader sends a GET request to this URL at every interval in which it can commit, so that an outside monitor notices when the cluster stops. The host needs no entry in `allowed_hosts`.
+    carillon.v1.NoticeService.GetNoticeChannel Returns a notification channel.
+    carillon.v1.NoticeService.GetNoticeSettings Returns the notification settings.
+    carillon.v1.NoticeService.ListNoticeChannels Lists notification channels.
+    carillon.v1.NoticeService.ListNotices Lists all undelivered notifications and the last 2,000 others, newest first.
+    carillon.v1.NoticeService.TestNotice Sends one test notification from the leader, and returns when the receiver has accepted it. If the delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or retried.
+    carillon.v1.NoticeService.UpdateNoticeChannel Updates a notification channel.
+    carillon.v1.NoticeService.UpdateNoticeSettings Updates the notification settings. Undelivered notifications, including rejected ones, are retried immediately, even if nothing changes.
+    carillon.v1.NoticeSettings The cluster's settings for email, webhooks and the heartbeat.
+    carillon.v1.NoticeSettings.allow_plaintext If true, email is sent without TLS. It cannot be combined with `smtp_user`. By default, `smtp://` requires STARTTLS, except on a loopback address.
+    carillon.v1.NoticeSettings.allowed_hosts The hosts that webhooks may call, each as `host`, `host:port`, `*.domain` or `*`. An empty list allows none. The mail server needs no entry.
+    carillon.v1.NoticeSettings.console_url The URL of the console, for links in notifications. The default is the address of the leader's own console.
+    carillon.v1.NoticeSettings.digest_window The period in which notifications are combined into one message, from 1 second to 1 day. The default is 1 minute. A notification is sent when its recipient has had no new one for 3 seconds, and at the latest after this period. After three messages in a row, a recipient gets one message per period.
+    carillon.v1.NoticeSettings.heartbeat_error Output only. The reason why the last heartbeat failed. It is empty if the last heartbeat succeeded.
+    carillon.v1.NoticeSettings.heartbeat_interval The interval between heartbeats, from 1 second to 1 day. The default is 1 minute.
+    carillon.v1.NoticeSettings.heartbeat_success_time Output only. When the heartbeat URL last accepted a request.
+    carillon.v1.NoticeSettings.heartbeat_url A URL to which the leader sends a GET request in every interval in which it can commit, so that an external monitor detects when the cluster stops. The host needs no entry in `allowed_hosts`.
     carillon.v1.NoticeSettings.heartbeat_url_secret The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
-    carillon.v1.NoticeSettings.heartbeat_interval From 1 second to 1 day. The default is 1 minute.
-    carillon.v1.NoticeSettings.heartbeat_success_time When the heartbeat URL last accepted a request.
-    carillon.v1.NoticeSettings.heartbeat_error Why the last heartbeat failed. It is empty if the last heartbeat succeeded.
-    carillon.v1.NoticeChannel Recipients under a name. It has one of `addresses`, `url` and `url_secret`.
-    carillon.v1.NoticeChannel.addresses At most 16. Each is a recipient of its own, so that one that is refused delays no other.
-    carillon.v1.NoticeChannel.url Of a webhook. Only admins see what follows its host.
-    carillon.v1.NoticeChannel.url_secret The name of a secret that has the URL.
-    carillon.v1.NoticeChannel.signing_secret The name of the secret with which a webhook is signed.
-    carillon.v1.NoticeChannel.all_jobs Beside the jobs that name it, it hears of all jobs, or of those of these modules.
-    carillon.v1.NoticeChannel.on The kinds that it gets through `all_jobs` and `modules`. If it is empty, it gets all except OUTPUT.
-    carillon.v1.NoticeChannel.headers HTTP headers for the webhook. With `header_secrets`, there are at most 16. Only admins see the values.
-    carillon.v1.NoticeChannel.header_secrets HTTP headers whose values are secrets: the name of each header, and the name of its secret.
-    carillon.v1.NoticeChannel.body_template The body of the webhook, instead of a `format`: JSON of at most 16 KiB, whose strings may contain placeholders such as `{{summary}}`, `{{log:900}}` and `{{secret:NAME}}`. Only admins see it.
-    carillon.v1.NoticeChannel.separate The webhook gets one request for each notification, and no digests. A `body_template` that contains `{{action}}` implies this.
-    carillon.v1.NoticeChannel.warnings About the request that this answers.
-    carillon.v1.JobNotice A change in how a job fares, for one recipient.
-    carillon.v1.JobNotice.job Empty if the backlog was full: it then stands for `count` notices of various jobs.
-    carillon.v1.JobNotice.count How many changes it stands for. A waiting notice is folded into the next of its job and kind.
-    carillon.v1.JobNotice.first_time Of the first of them.
-    carillon.v1.JobNotice.reason For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT: as for FAILED if the run failed, and otherwise empty.
-    carillon.v1.JobNotice.error What the attempt reported, or why the execution waits.
-    carillon.v1.JobNotice.limit The `longer_than`, `start_within` or `success_within` that has passed.
-    carillon.v1.JobNotice.health The problem that the notification is about. Absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
-    carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before: see `NotifyPolicy.remind_every`.
-    carillon.v1.JobNotice.recipient A mail address, or the name of a channel.
-    carillon.v1.JobNotice.last_error Why its recipient's last message was not delivered, or what is missing to send one.
-    carillon.v1.JobNotice.end_time When it was delivered, discarded or superseded.
-    carillon.v1.JobNotice.shortened The receiver rejected the full message, so the log, the error and the command were left out.
-    carillon.v1.UpdateNoticeSettingsRequest.update_mask Without it, all settings are replaced.
-    carillon.v1.ListNoticesRequest.job The name of a job.
-    carillon.v1.ListNoticesRequest.undelivered Only WAITING, SENDING and REJECTED.
-    carillon.v1.DiscardNoticesRequest.rejected_only Discards only the REJECTED notifications, and keeps those that are still being tried.
-    carillon.v1.TestNoticeRequest.recipient A mail address, or the name of a channel.
-    carillon.v1.SecretService.GetSecretKeys Which keys the secrets need, and which each node finds in its key file.
-    carillon.v1.SecretService.RotateSecretKey Seals all values with another key of the key file. After an interruption, call it again.
-    carillon.v1.SecretService.ResolveSecrets The values for a lease that the caller holds. Each call is audited, so it ignores idempotency keys.
-    carillon.v1.Secret Never answers its value.
-    carillon.v1.Secret.value Input only; 1 byte to 64 KiB.
-    carillon.v1.Secret.modules The modules whose jobs and hooks may use it. Empty is all, and also jobs without a module.
-    carillon.v1.Secret.no_jobs No job gets it: it is for hooks or notices.
-    carillon.v1.Secret.key The id of the key that seals it.
-    carillon.v1.Secret.users What names it, such as `job backup`: the first 100. Only `GetSecret` has them.
-    carillon.v1.Secret.resolve_time When a worker last got it, to a minute.
-    carillon.v1.UpdateSecretRequest.update_mask Empty changes the fields that are set, so that a new value never opens a secret to more jobs.
-    carillon.v1.GetSecretKeysRequest.local Only the node that answers, which then needs no leader.
-    carillon.v1.SecretKeys.keys Those that every node needs.
-    carillon.v1.SecretKeys.Key.secrets How many values it seals.
-    carillon.v1.SecretKeys.Key.active Whether it seals new values.
-    carillon.v1.SecretKeys.Holder.keys The ids of the keys in its file, in their order.
-    carillon.v1.SecretKeys.Holder.problem Why it has none.
-    carillon.v1.RotateSecretKeyRequest.key A key's id. Empty is the last one in the leader's file.
-    carillon.v1.RotateSecretKeyRequest.force Goes on although a member lacks the key or does not answer, or a value cannot be opened.
-    carillon.v1.RotateSecretKeyResponse.resealed How many values this call has sealed again.
-    carillon.v1.ResolveSecretsRequest.names Some of `Lease.secrets`; empty is all of them.
-    carillon.v1.SettingsService.ListSettingsHistory The settings in force, and up to 100 versions before them.
-    carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
-    carillon.v1.Settings.batch_items The size of a batch is fixed, so that clients can rely on it: send several batches.
-    carillon.v1.Settings.batch_bytes The size of a batch is fixed, so that clients can rely on it: send several batches.
-    carillon.v1.Settings.labels A record has up to 64 labels of 256 bytes: put larger data into the payload.
-    carillon.v1.Settings.label_value_bytes A record has up to 64 labels of 256 bytes: put larger data into the payload.
-    carillon.v1.Settings.attempt_timeout It would change all jobs at once: use `timeouts.attempt` of a job.
-    carillon.v1.Settings.log_budget_bytes_per_second Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
-    carillon.v1.Settings.log_budget_percent Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
-    carillon.v1.Settings.bundle_bytes The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.
-    carillon.v1.Settings.live_executions Use `queue_depth`, or `depth_limit` of a queue.
-    carillon.v1.Settings.listeners_per_event An event starts up to 16 listeners in its own log entry: use consumers for more.
-    carillon.v1.Settings.lost_limit It would change all jobs at once: use `retry.lost_limit` of a job.
+    carillon.v1.NoticeSettings.mail_domain The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it, notifications to such a recipient wait.
+    carillon.v1.NoticeSettings.proxy The URL of a proxy for webhooks.
+    carillon.v1.NoticeSettings.sender The sender's email address. It is required if `smtp_url` is set.
+    carillon.v1.NoticeSettings.smtp_password_secret The name of the secret that holds the password for the mail server.
+    carillon.v1.NoticeSettings.smtp_url The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, emails wait.
+    carillon.v1.NoticeSettings.smtp_user The user name for the mail server.
+    carillon.v1.NoticeSettings.timeout The timeout of one delivery attempt, from 1 second to 5 minutes. The default is 30 seconds.
+    carillon.v1.NoticeSettings.trusted_certificates Certificates in PEM format that are trusted in addition to the system's certificate authorities.
+    carillon.v1.NoticeSettings.version Output only. The version of the settings, which increases with each change.
+    carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
+    carillon.v1.NotifyPolicy.longer_than Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.	The job is then overdue, and RAN_TOO_LONG is sent.
+    carillon.v1.NotifyPolicy.on The kinds of notification to send. Naming `output` does not turn off the other kinds. Default: all except `output`.
+    carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: never.
+    carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
+    carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
+    carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.
+    carillon.v1.OpenSessionRequest.hello The description of the worker.
+    carillon.v1.OpenSessionResponse.welcome The session.
+    carillon.v1.Operation A bulk action on many executions, scheduled runs or events. It first counts the matching items and then processes them in steps, and it survives a change of leader.
+    carillon.v1.Operation.cancelled_by The principal that cancelled the operation.
+    carillon.v1.Operation.counting Whether the operation is still counting items. No item is processed until the count is finished.
+    carillon.v1.Operation.create_time When the operation was created.
+    carillon.v1.Operation.creator The principal that started the operation, and with whose permissions it acts.
+    carillon.v1.Operation.description A human-readable description of the action, in one sentence.
+    carillon.v1.Operation.done The number of items that were processed successfully.
+    carillon.v1.Operation.end_time When the operation ended.
+    carillon.v1.Operation.error The reason why the operation failed or is waiting.
+    carillon.v1.Operation.estimate The estimated time until the operation ends.
+    carillon.v1.Operation.failed The number of items that could not be processed.
+    carillon.v1.Operation.id The unique ID of the operation.
+    carillon.v1.Operation.item_errors The errors of the first ten items that failed.
+    carillon.v1.Operation.kind The kind of action.
+    carillon.v1.Operation.labels Operations have no labels. Use `kind`, `subject` and `creator`.
+    carillon.v1.Operation.priority The new priority, if the kind is REPRIORITIZE.
+    carillon.v1.Operation.range The time range of a backfill, or of a replay by time.
+    carillon.v1.Operation.selection The selection in the request.
+    carillon.v1.Operation.skipped The number of items that were counted but had changed or been deleted before they were reached. For a backfill, it is the number of runs that the overlap policy skipped.
+    carillon.v1.Operation.state The current state.
+    carillon.v1.Operation.subject The schedule, queue or consumer that the operation acts on.
+    carillon.v1.Operation.total The number of items that the operation will process. It is a lower bound while `counting` is set.
+    carillon.v1.Operation.update_time When the operation last changed.
+    carillon.v1.Operation.version The version of this record.
+    carillon.v1.Operation.warnings Human-readable warnings about the request that started the operation.
+    carillon.v1.OperationService Tracks and cancels operations.
+    carillon.v1.OperationService.CancelOperation Stops an operation. The work that it has already done is not undone.
+    carillon.v1.OperationService.GetOperation Returns an operation.
+    carillon.v1.OperationService.ListOperations Lists the running operations and the last 1,000 that have ended.
+    carillon.v1.OperationService.WaitOperation Waits until an operation has ended, and returns it. At the call's deadline, it returns the operation in its current state.
+    carillon.v1.Pause Records who paused, disabled or froze something, why, and until when.
+    carillon.v1.Pause.author The principal that made the request.
+    carillon.v1.Pause.note The reason that was given.
+    carillon.v1.Pause.start_time When the pause began.
+    carillon.v1.Pause.until_time When the pause ends automatically. It is absent if the pause has no end.
+    carillon.v1.PauseConsumerRequest.consumer The name of the consumer.
+    carillon.v1.PauseConsumerRequest.note The reason for the pause.
+    carillon.v1.PauseConsumerRequest.until_time When the consumer resumes automatically. If it is absent, the pause lasts until ResumeConsumer.
+    carillon.v1.PauseQueueRequest.note The reason for the pause.
+    carillon.v1.PauseQueueRequest.queue The name of the queue.
+    carillon.v1.PauseQueueRequest.until_time When the queue resumes automatically, at most 366 days from now. If it is absent, the pause lasts until ResumeQueue.
+    carillon.v1.PauseScheduleRequest.note The reason for the pause.
+    carillon.v1.PauseScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.PauseScheduleRequest.until_time When the schedule resumes automatically, at most 366 days from now. If it is absent, the pause lasts until ResumeSchedule.
+    carillon.v1.Placement Selects the workers that may run an execution.
+    carillon.v1.Placement.preferred Prefer workers whose labels match this selector. Other eligible workers run the job if these have no capacity.
+    carillon.v1.Placement.required Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default: any worker.	Every worker has the label `host`.
+    carillon.v1.Pool A named number of units that the running executions of any jobs share, such as database connections.
+    carillon.v1.Pool.create_time Output only. When the pool was created.
+    carillon.v1.Pool.creator Output only. The principal that created the pool.
+    carillon.v1.Pool.description A description of the pool.
+    carillon.v1.Pool.holders Output only. The IDs of the first 100 executions that hold units.
+    carillon.v1.Pool.id Output only. The unique ID of the pool.
+    carillon.v1.Pool.labels Labels for finding the pool in lists.
+    carillon.v1.Pool.name The name of the pool. Required.
+    carillon.v1.Pool.units The total number of units, from 1 to 1,000,000. Required.
+    carillon.v1.Pool.units_in_use Output only. The number of units that running attempts hold. Only GetPool and ListPools set this field and those after it.
+    carillon.v1.Pool.units_reserved Output only. The number of free units that are reserved for the next claim in line.
+    carillon.v1.Pool.update_time Output only. When the pool was last changed.
+    carillon.v1.Pool.version Output only. The version of the pool, which increases with each change.
+    carillon.v1.Pool.waiting Output only. The number of executions that wait for units.
+    carillon.v1.PoolClaim The units of a pool that an execution holds while it runs.
+    carillon.v1.PoolClaim.pool The name of the pool.
+    carillon.v1.PoolClaim.units The number of units. The default is 1.
+    carillon.v1.PreviewScheduleRequest.after_time The time after which the preview starts. The default is now.
+    carillon.v1.PreviewScheduleRequest.count The number of scheduled times to return, at most 1,000. The default is 10.
+    carillon.v1.PreviewScheduleRequest.definition A schedule to preview without storing it.
+    carillon.v1.PreviewScheduleRequest.schedule A stored schedule to preview, given by ID, by `job/name` or by name. Set either this field or `definition`.
+    carillon.v1.PreviewScheduleResponse.Item One scheduled run.
+    carillon.v1.PreviewScheduleResponse.Item.due_time The scheduled time.
+    carillon.v1.PreviewScheduleResponse.Item.local The local time for display, with the zone's abbreviation, such as `Sun 2027-03-28 03:00 CEST`.
+    carillon.v1.PreviewScheduleResponse.Item.note A human-readable note on how a clock change affects the run.
+    carillon.v1.PreviewScheduleResponse.Item.utc_offset The offset of the local time from UTC.
+    carillon.v1.PreviewScheduleResponse.ends Whether the schedule never runs again after the last item.
+    carillon.v1.PreviewScheduleResponse.items The next scheduled runs, soonest first.
+    carillon.v1.PreviewScheduleResponse.warnings Human-readable warnings, such as parts of the expression that may not mean what was intended.
+    carillon.v1.PreviewScheduleResponse.words A description of the schedule in plain words.
+    carillon.v1.ProgressReport A report on the progress of a running attempt.
+    carillon.v1.ProgressReport.execution The ID of the execution.
+    carillon.v1.ProgressReport.message A description of the current activity.
+    carillon.v1.ProgressReport.percent The percentage of the work that is done, from 0 to 100.
+    carillon.v1.ProgressReport.token The fencing token of the lease.
+    carillon.v1.PromoteMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
+    carillon.v1.PromoteMemberRequest.member The name of the member, or its number, such as `#4`.
+    carillon.v1.PromoteMemberRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.PublishEventsRequest.events The events to publish, from 1 to 1,000.
+    carillon.v1.PublishEventsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.PublishEventsResponse.Item The result for one event.
+    carillon.v1.PublishEventsResponse.Item.duplicate Whether the hook recognized the call as a duplicate. The item then describes the event of the first call.
+    carillon.v1.PublishEventsResponse.Item.executions The IDs of the executions that listeners created for the event.
+    carillon.v1.PublishEventsResponse.Item.id The ID of the event.
+    carillon.v1.PublishEventsResponse.Item.offset The offset of the event. It is 0 for a delayed event that has not been published yet.
+    carillon.v1.PublishEventsResponse.items The result for each event, in the same order.
+    carillon.v1.PurgeQueueRequest.filter A filter expression, as for ListExecutions. An empty filter selects all waiting executions.
+    carillon.v1.PurgeQueueRequest.queue The name of the queue.
+    carillon.v1.PurgeQueueRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.Queue A named queue in which executions wait. A queue is created automatically when it is first used.
+    carillon.v1.Queue.Depth The executions that wait for one reason.
+    carillon.v1.Queue.Depth.count The number of executions.
+    carillon.v1.Queue.Depth.oldest_time The earliest `due_time` among these executions.
+    carillon.v1.Queue.Depth.reason The name of a `Waiting.Reason`, or `UNCLASSIFIED`.
+    carillon.v1.Queue.FairnessWeight The weight of one fairness key.
+    carillon.v1.Queue.FairnessWeight.key The fairness key.
+    carillon.v1.Queue.FairnessWeight.weight The key's share of starts, from 1 to 1,000.
+    carillon.v1.Queue.aging Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.
+    carillon.v1.Queue.blocked Output only. The number of BLOCKED executions.
+    carillon.v1.Queue.concurrency The maximum number of the queue's executions that run at the same time. 0 means no limit.
+    carillon.v1.Queue.concurrency_per_key The maximum number of executions with the same fairness key that run at the same time. 0 means no limit.
+    carillon.v1.Queue.create_time Output only. When the queue was created.
+    carillon.v1.Queue.creator A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.
+    carillon.v1.Queue.delayed Output only. The number of DELAYED executions.
+    carillon.v1.Queue.depth_limit The maximum number of waiting executions. The default is the setting `queue_depth`, initially 10,000,000.
+    carillon.v1.Queue.depth_limit_per_key The maximum number of waiting executions with the same fairness key. 0 means no limit.
+    carillon.v1.Queue.depths Output only. The pending and delayed executions, grouped by the reason for their wait. Only GetQueue and ListQueues set this field.
+    carillon.v1.Queue.description A description of the queue.
+    carillon.v1.Queue.id Queues have no IDs. Use `name`.
+    carillon.v1.Queue.labels Labels for finding the queue in lists.
+    carillon.v1.Queue.name The name of the queue.
+    carillon.v1.Queue.next_window Output only. The current occurrence of `windows`, or else the next one.
+    carillon.v1.Queue.oldest_pending_time Output only. The earliest `due_time` among the pending executions.
+    carillon.v1.Queue.pause Output only. Who paused the queue, when and why. It is absent unless the queue is paused.
+    carillon.v1.Queue.pending Output only. The number of PENDING executions.
+    carillon.v1.Queue.rate The maximum rate at which attempts start, for all of the queue's jobs together.
+    carillon.v1.Queue.running Output only. The number of RUNNING executions.
+    carillon.v1.Queue.update_time Output only. When the queue was last changed.
+    carillon.v1.Queue.version Output only. The version of the queue, which increases with each change.
+    carillon.v1.Queue.weights The weights of at most 1,000 fairness keys. They override the weights of jobs and requests.
+    carillon.v1.Queue.windows At most 16 recurring windows in which no attempt starts.
+    carillon.v1.Queue.workers Output only. The number of workers that serve the queue.
+    carillon.v1.QueueService Manages queues, pools, holds and freezes.
+    carillon.v1.QueueService.CreatePool Creates a pool.
+    carillon.v1.QueueService.DeletePool Deletes a pool. The call fails while a job or a live execution claims the pool.
+    carillon.v1.QueueService.Freeze Starts a freeze. Nothing in its scope starts until it ends, but running attempts continue.
+    carillon.v1.QueueService.GetPool Returns a pool.
+    carillon.v1.QueueService.GetQueue Returns a queue.
+    carillon.v1.QueueService.ListFreezes Lists the freezes that are in effect, and optionally those that have ended.
+    carillon.v1.QueueService.ListHolds Lists the holds that handlers have set and that are still in effect.
+    carillon.v1.QueueService.ListPools Lists pools.
+    carillon.v1.QueueService.ListQueues Lists queues.
+    carillon.v1.QueueService.PauseQueue Pauses a queue. It still accepts executions, but none of them starts. Running attempts continue.
+    carillon.v1.QueueService.PurgeQueue Starts an operation that cancels the executions that wait in a queue.
+    carillon.v1.QueueService.ReleaseHold Ends a hold early.
+    carillon.v1.QueueService.ReprioritizeQueue Starts an operation that changes the priority of the executions that wait in a queue.
+    carillon.v1.QueueService.ResumeQueue Resumes a paused queue.
+    carillon.v1.QueueService.Unfreeze Ends a freeze, and optionally starts the scheduled runs that it skipped.
+    carillon.v1.QueueService.UpdatePool Updates a pool. A pool cannot shrink below the size of a claim on it.
+    carillon.v1.QueueService.UpdateQueue Updates a queue, or creates it if it does not exist.
+    carillon.v1.RateLimit A rate limit, implemented as a token bucket.
+    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the starts that the rate allows in 100ms, and at least 1.	Only jobs and queues use this field.
+    carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	Only jobs use this field.
+    carillon.v1.RateLimit.period The period of the rate limit. Default: 1s.
+    carillon.v1.RateLimit.permits The number of starts in each period. A rate limit requires this field.
+    carillon.v1.RefuseExecutionRequest.execution The ID of the execution.
+    carillon.v1.RefuseExecutionRequest.note A note that is stored with the decision.
+    carillon.v1.RejectRequest.consumer The name of the consumer.
+    carillon.v1.RejectRequest.delay The delay before the events are delivered again, at most 24 hours. The default is the consumer's backoff.
+    carillon.v1.RejectRequest.final If true, the events become dead letters immediately.
+    carillon.v1.RejectRequest.marks The deliveries to reject, at most 1,000.
+    carillon.v1.RejectRequest.reason The reason for the rejection, which is stored with a dead letter. Text beyond 512 bytes is truncated.
+    carillon.v1.RejectResponse.unknown The deliveries that were no longer outstanding, and were ignored.
+    carillon.v1.ReleaseHoldRequest.hold The ID of the hold.
+    carillon.v1.ReleaseRequest.make_up Which of the scheduled runs since the backup are started. By default, each schedule's `catch_up` policy decides.
+    carillon.v1.ReleaseRequest.rerun_running Must be true, except in a dry run. It confirms that the attempts that were running at the time of the backup end as LOST, and are retried according to their jobs' policies.
+    carillon.v1.ReleaseRequest.validate_only If true, the response describes what would happen, but the cluster stays held.
+    carillon.v1.ReleaseResponse.due_times The number of scheduled runs that have not been processed yet, apart from excluded ones.
+    carillon.v1.ReleaseResponse.held Whether the cluster is still held.
+    carillon.v1.ReleaseResponse.range The period from the backup until this call.
+    carillon.v1.ReleaseResponse.running The IDs of the first 1,000 executions that were running at the time of the backup.
+    carillon.v1.ReleaseResponse.snapshot_time When the backup was taken.
+    carillon.v1.RemoveMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
+    carillon.v1.RemoveMemberRequest.member The name of the member, or its number, such as `#4`.
+    carillon.v1.RemoveMemberRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ReplaceMemberRequest.address The address of the new node, if it has not joined yet.
+    carillon.v1.ReplaceMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
+    carillon.v1.ReplaceMemberRequest.member The voter to replace, given by name or by number, such as `#4`.
+    carillon.v1.ReplaceMemberRequest.name The name of the new node. A node whose data was wiped may return under the name of the voter that it replaces.
+    carillon.v1.ReplaceMemberRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ReplaceMemberResponse.configuration_index The log index of the current membership configuration.
+    carillon.v1.ReplaceMemberResponse.member The new node.
+    carillon.v1.ReplaceMemberResponse.step The progress of the replacement.
+    carillon.v1.ReplayEventsRequest.consumer The consumer that receives the events.
+    carillon.v1.ReplayEventsRequest.filter Narrows the events that the consumer or listener selects. For a job that is not a listener, `filter.names` is required.
+    carillon.v1.ReplayEventsRequest.first_offset The offset of the first event to replay. Give either offsets or `range`. A start is required.
+    carillon.v1.ReplayEventsRequest.job The job that runs for each event.
+    carillon.v1.ReplayEventsRequest.last_offset The offset of the last event to replay. The default is the newest event.
+    carillon.v1.ReplayEventsRequest.range The period whose events are replayed, instead of offsets. Without an end, the replay continues to the newest event.
+    carillon.v1.ReplayEventsRequest.rate The maximum rate at which events are replayed.
+    carillon.v1.ReplayEventsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ReportProgressRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.ReportProgressRequest.progress The attempt and its progress.
+    carillon.v1.ReportProgressRequest.session The ID of the worker's session.
+    carillon.v1.ReportProgressResponse.cancelling Whether the worker should stop the attempt.
+    carillon.v1.ReprioritizeQueueRequest.filter A filter expression, as for ListExecutions. An empty filter selects all waiting executions.
+    carillon.v1.ReprioritizeQueueRequest.priority The new priority, from 1 (highest) to 9 (lowest). Required.
+    carillon.v1.ReprioritizeQueueRequest.queue The name of the queue.
+    carillon.v1.ReprioritizeQueueRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RequeueDeadLettersRequest.consumer The name of the consumer.
+    carillon.v1.RequeueDeadLettersRequest.selection The dead letters to deliver again. `ids` may hold event IDs or offsets.
+    carillon.v1.RequeueDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RequeueExecutionsRequest.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.RequeueExecutionsRequest.failed_only If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued.
+    carillon.v1.RequeueExecutionsRequest.keep_definition If true, each new execution uses the job definition and bundle of the original, instead of the newest ones.
+    carillon.v1.RequeueExecutionsRequest.payload A payload that replaces the original one.
+    carillon.v1.RequeueExecutionsRequest.selection The executions to run again. If both IDs and a filter are given, only the IDs that match the filter are requeued.
+    carillon.v1.RequeueExecutionsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RequeueExecutionsResponse.Item The result for one execution.
+    carillon.v1.RequeueExecutionsResponse.Item.error The reason why the execution was skipped, because of `failed_only` or the filter.
+    carillon.v1.RequeueExecutionsResponse.Item.execution The ID of the original execution.
+    carillon.v1.RequeueExecutionsResponse.Item.new_job_version The version of the job that the new execution runs.
+    carillon.v1.RequeueExecutionsResponse.Item.old_job_version The version of the job that the original execution ran.
+    carillon.v1.RequeueExecutionsResponse.Item.requeued_as The ID of the new execution.
+    carillon.v1.RequeueExecutionsResponse.Item.requeued_before The ID of the execution that an earlier requeue created, if there was one.
+    carillon.v1.RequeueExecutionsResponse.items The result for each execution, if the request selected by ID.
+    carillon.v1.RequeueExecutionsResponse.operation The operation that does the work, if the request selected by filter.
+    carillon.v1.RequeueExecutionsResponse.warnings Human-readable warnings about the request.
+    carillon.v1.RequeueExecutionsResponse.would_touch The number of executions that would be requeued. It is set only with `validate_only`.
+    carillon.v1.ResolveSecretsRequest.execution The ID of the execution.
+    carillon.v1.ResolveSecretsRequest.names The names of the secrets to return, from `Lease.secrets`. An empty list means all of them.
+    carillon.v1.ResolveSecretsRequest.session The ID of the worker's session.
+    carillon.v1.ResolveSecretsRequest.token The fencing token of the lease.
+    carillon.v1.ResolveSecretsResponse.Value The value of one secret.
+    carillon.v1.ResolveSecretsResponse.Value.name The name of the secret.
+    carillon.v1.ResolveSecretsResponse.Value.value The decrypted value.
+    carillon.v1.ResolveSecretsResponse.Value.version The version of the secret.
+    carillon.v1.ResolveSecretsResponse.values The requested secrets.
+    carillon.v1.ResourceLimits Resource limits for each attempt. A value of 0 means that the job sets no limit of its own.
+    carillon.v1.ResourceLimits.cpu_permille The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core.
+    carillon.v1.ResourceLimits.cpu_time The maximum CPU time of each process of an attempt, such as 90s.
+    carillon.v1.ResourceLimits.file_bytes The maximum size of a file that an attempt writes. Default: 1GiB for a handler, and no limit for a command.
+    carillon.v1.ResourceLimits.memory_bytes The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is killed.
+    carillon.v1.ResourceLimits.network Give a sandboxed job access to the host's network. A job without a sandbox always has access.
+    carillon.v1.ResourceLimits.open_files The maximum number of open files of each process. Default: 1024.
+    carillon.v1.ResourceLimits.processes The maximum number of processes and threads of an attempt. Default: 256.
+    carillon.v1.ResourceLimits.scratch_bytes The maximum size of an attempt's scratch directory.
+    carillon.v1.ResourceLimits.strict Run only on hosts that can enforce all of the job's resource limits.
+    carillon.v1.ResumeConsumerRequest.consumer The name of the consumer.
+    carillon.v1.ResumeQueueRequest.queue The name of the queue.
+    carillon.v1.ResumeScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.Retention How long finished executions are kept.
+    carillon.v1.Retention.Rule Limits on the age, number and size of the records that are kept. The strictest limit applies.
+    carillon.v1.Retention.Rule.age The maximum age to keep, such as 7d.	The age of an execution counts from its end.
+    carillon.v1.Retention.Rule.bytes The maximum total size to keep, such as 1GiB.	The size of an execution includes its payload, result and logs.
+    carillon.v1.Retention.Rule.count The maximum number to keep.
+    carillon.v1.Retention.cancelled Applies to cancelled executions.
+    carillon.v1.Retention.completed Applies to completed executions.
+    carillon.v1.Retention.failed Applies to executions that failed, timed out or expired.
+    carillon.v1.Retention.keep_last Always keep this many of a job's newest executions of each outcome, regardless of the other rules. Default: the cluster's setting.	If neither the job nor the cluster sets it, 3 of each outcome are kept, unless the age limit is under one hour or the job's own `count` or `bytes` is exceeded.
+    carillon.v1.RetryPolicy How often an execution is retried, and the backoff between attempts. The defaults given here are those of a job.
+    carillon.v1.RetryPolicy.backoff Whether the delay between attempts grows or stays fixed. Default: `exponential`.
+    carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
+    carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
+    carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The leader draws the random number and records it in the log.
+    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row have lost their worker or run out of memory, from 1 to 100. Default: 3.	These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
+    carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
+    carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
+    carillon.v1.RetryPolicy.on_lost What happens after an attempt is lost or interrupted. Default: `repeat`.	It applies to attempts that end LOST, INTERRUPTED or MEMORY.
+    carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	An explicit 0 differs from an absent value.
+    carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`.
+    carillon.v1.RevokeTokenRequest.token The ID of the token to revoke.
+    carillon.v1.RollbackModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.RollbackModuleRequest.module The name or ID of the module.
+    carillon.v1.RollbackModuleRequest.module_version The version to restore. The default is the previous version.
+    carillon.v1.RollbackModuleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RotateSecretKeyRequest.force If true, the rotation continues even if a member lacks the key or does not respond, or a value cannot be decrypted.
+    carillon.v1.RotateSecretKeyRequest.key The ID of the new key. The default is the last key in the leader's key file.
+    carillon.v1.RotateSecretKeyResponse.key The ID of the key that is now active.
+    carillon.v1.RotateSecretKeyResponse.resealed The number of values that this call re-encrypted.
+    carillon.v1.RotateSecretKeyResponse.warnings Human-readable warnings about the rotation.
+    carillon.v1.RotateTokenRequest.lifetime How long the new secret is valid. The default is the token's previous lifetime.
+    carillon.v1.RotateTokenRequest.overlap How long the old secret remains valid, at most 30 days. By default, it expires immediately.
+    carillon.v1.RotateTokenRequest.secret_hash The SHA-256 hash of the new secret, as in `CreateTokenRequest`.
+    carillon.v1.RotateTokenRequest.token The ID of a token, or the name of a principal that has only one token.
+    carillon.v1.SaveSnapshotRequest.offset The offset in the backup file at which to resume.
+    carillon.v1.SaveSnapshotRequest.rate The maximum transfer rate in bytes per second. 0 means no limit.
+    carillon.v1.SaveSnapshotRequest.token The token from the header of an earlier call to the same node. The call then resumes that backup at `offset`. If the node no longer has the backup, it starts a new one and sends a new header.
+    carillon.v1.SaveSnapshotResponse.Chunk A part of the backup file.
+    carillon.v1.SaveSnapshotResponse.Chunk.crc32c The CRC-32C checksum of `data`.
+    carillon.v1.SaveSnapshotResponse.Chunk.data The bytes of this part.
+    carillon.v1.SaveSnapshotResponse.Chunk.offset The offset of `data` from the start of the backup file.
+    carillon.v1.SaveSnapshotResponse.File One file of the node's stored state.
+    carillon.v1.SaveSnapshotResponse.File.crc32c The CRC-32C checksum of the file.
+    carillon.v1.SaveSnapshotResponse.File.name The name of the file.
+    carillon.v1.SaveSnapshotResponse.File.size The size of the file, in bytes.
+    carillon.v1.SaveSnapshotResponse.Header The description of a backup.
+    carillon.v1.SaveSnapshotResponse.Header.archive The bytes with which the backup file begins. Write them unchanged.
+    carillon.v1.SaveSnapshotResponse.Header.cluster The ID of the cluster.
+    carillon.v1.SaveSnapshotResponse.Header.configuration The cluster's membership configuration, in Carillon's internal encoding.
+    carillon.v1.SaveSnapshotResponse.Header.configuration_index The log index of that configuration.
+    carillon.v1.SaveSnapshotResponse.Header.digest The digest of the state at `index`.
+    carillon.v1.SaveSnapshotResponse.Header.files The files of the state.
+    carillon.v1.SaveSnapshotResponse.Header.index The index of the last log entry that the backup includes.
+    carillon.v1.SaveSnapshotResponse.Header.node The name of the node that holds the backup.
+    carillon.v1.SaveSnapshotResponse.Header.size The size of the whole backup file, in bytes.
+    carillon.v1.SaveSnapshotResponse.Header.term The Raft term of that entry.
+    carillon.v1.SaveSnapshotResponse.Header.time The time of the backup.
+    carillon.v1.SaveSnapshotResponse.Header.token The token with which an interrupted transfer can be resumed.
+    carillon.v1.SaveSnapshotResponse.Header.version The version of the node's software.
+    carillon.v1.SaveSnapshotResponse.chunk The next part of the backup file.
+    carillon.v1.SaveSnapshotResponse.header The description of the backup, which is sent first.
+    carillon.v1.Schedule A rule that creates executions of a job at certain times.
+    carillon.v1.Schedule.at_time The time of a single run.
+    carillon.v1.Schedule.buffer_limit The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000.
+    carillon.v1.Schedule.buffered Output only. The number of runs that the overlap policy has buffered.
+    carillon.v1.Schedule.calendars The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped.
+    carillon.v1.Schedule.catch_up Which missed runs are started late. The default is LATEST.
+    carillon.v1.Schedule.catch_up_limit The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is 100.
+    carillon.v1.Schedule.catch_up_window Missed runs that are older than this are never started. The default is the cluster's setting, initially 24 hours.
+    carillon.v1.Schedule.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.Schedule.create_time Output only. When the schedule was created.
+    carillon.v1.Schedule.creator Output only. The principal that created the schedule.
+    carillon.v1.Schedule.cron A cron expression with five fields, or six with seconds first.
+    carillon.v1.Schedule.description A description of the schedule.
+    carillon.v1.Schedule.enabled Whether the schedule creates executions. The default is true.
+    carillon.v1.Schedule.end_time No run is scheduled after this time.
+    carillon.v1.Schedule.exclusions Runs that are scheduled inside these windows are skipped. There may be at most 16 windows.
+    carillon.v1.Schedule.id Output only. The unique ID of the schedule.
+    carillon.v1.Schedule.interval A fixed interval between runs.
+    carillon.v1.Schedule.jitter The maximum random delay of each execution, at most 24 hours. A new delay is drawn for each run.
+    carillon.v1.Schedule.job The job that the schedule runs. Required.
+    carillon.v1.Schedule.labels Labels for finding the schedule in lists.
+    carillon.v1.Schedule.last_execution Output only. The ID of the schedule's last execution.
+    carillon.v1.Schedule.last_run_time Output only. When the schedule last ran.
+    carillon.v1.Schedule.last_state Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.
+    carillon.v1.Schedule.last_success_time Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
+    carillon.v1.Schedule.lateness How late the cluster may process a scheduled run before the run counts as missed. The default is the cluster's setting, initially 60 seconds.
+    carillon.v1.Schedule.live_executions Output only. The number of the schedule's executions that have not ended.
+    carillon.v1.Schedule.max_runs The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count.
+    carillon.v1.Schedule.missed Output only. The number of scheduled runs that were missed.
+    carillon.v1.Schedule.name The name of the schedule, which is unique within its job.
+    carillon.v1.Schedule.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
+    carillon.v1.Schedule.next_run_time Output only. The time of the next scheduled run.
+    carillon.v1.Schedule.overlap What happens at a scheduled time while an earlier execution is still live. The default is SKIP.
+    carillon.v1.Schedule.pause Output only. Who paused the schedule, when and why. It is absent unless the schedule is paused.
+    carillon.v1.Schedule.pause_on_failure If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.Schedule.payload The input of each execution.
+    carillon.v1.Schedule.priority The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
+    carillon.v1.Schedule.queue The queue for the schedule's executions. The default is the job's queue.
+    carillon.v1.Schedule.runs Output only. The number of runs that the schedule has started.
+    carillon.v1.Schedule.skip_next Output only. The number of upcoming runs that SkipDueTimes has marked to be skipped.
+    carillon.v1.Schedule.skipped_times Output only. The upcoming scheduled times that SkipDueTimes has marked to be skipped.
+    carillon.v1.Schedule.skips Output only. The number of scheduled runs that were skipped.
+    carillon.v1.Schedule.spread Shifts every scheduled time by the same offset, which is less than this duration (at most 24 hours). The offset is derived from the schedule's ID, so it never changes.
+    carillon.v1.Schedule.start_time No run is scheduled before this time.
+    carillon.v1.Schedule.to_be_computed Output only. Whether the leader has yet to compute the next scheduled time.
+    carillon.v1.Schedule.update_time Output only. When the schedule was last changed.
+    carillon.v1.Schedule.version Output only. The version of the schedule, which increases with each change.
+    carillon.v1.Schedule.warnings Output only. Human-readable warnings about the schedule or the request.
+    carillon.v1.Schedule.words Use PreviewSchedule, which describes the expression in plain words.
+    carillon.v1.Schedule.zone The IANA time zone, such as `Europe/Berlin`. The default is UTC.
+    carillon.v1.ScheduleService Manages schedules, and the calendars that exclude days from them.
+    carillon.v1.ScheduleService.BackfillSchedule Starts an operation that runs the job for each scheduled time in a past range.
+    carillon.v1.ScheduleService.CreateCalendar Creates a calendar.
+    carillon.v1.ScheduleService.CreateSchedule Creates a schedule for a job.
+    carillon.v1.ScheduleService.DeleteCalendar Deletes a calendar. The call fails while a schedule uses the calendar.
+    carillon.v1.ScheduleService.DeleteSchedule Deletes a schedule, with its history of skipped runs.
+    carillon.v1.ScheduleService.Forecast Lists the upcoming runs of all schedules, with the usual duration of each.
+    carillon.v1.ScheduleService.GetCalendar Returns a calendar.
+    carillon.v1.ScheduleService.GetSchedule Returns a schedule.
+    carillon.v1.ScheduleService.ListCalendars Lists calendars.
+    carillon.v1.ScheduleService.ListSchedules Lists schedules.
+    carillon.v1.ScheduleService.ListSkips Lists a schedule's skipped and missed runs as time ranges, newest first.
+    carillon.v1.ScheduleService.PauseSchedule Pauses a schedule. Its runs are skipped until it resumes.
+    carillon.v1.ScheduleService.PreviewSchedule Describes a schedule in plain words, and lists its next scheduled times.
+    carillon.v1.ScheduleService.ResumeSchedule Resumes a paused schedule. The runs that were skipped during the pause are not repeated.
+    carillon.v1.ScheduleService.SkipDueTimes Skips upcoming scheduled runs, or withdraws such a request.
+    carillon.v1.ScheduleService.TriggerSchedule Runs a schedule's job now, even during a pause. The scheduled times do not change.
+    carillon.v1.ScheduleService.UpdateCalendar Updates a calendar. The change applies immediately to the schedules that use it.
+    carillon.v1.ScheduleService.UpdateSchedule Updates a schedule. A schedule cannot be renamed or moved to another job.
+    carillon.v1.Secret A named, encrypted value for jobs, hooks or notifications. This message never contains the value in a response.
+    carillon.v1.Secret.create_time Output only. When the secret was created.
+    carillon.v1.Secret.creator Output only. The principal that created the secret.
+    carillon.v1.Secret.description A description of the secret.
+    carillon.v1.Secret.id Output only. The unique ID of the secret.
+    carillon.v1.Secret.key Output only. The ID of the key that encrypts the value.
+    carillon.v1.Secret.labels Labels for finding the secret in lists.
+    carillon.v1.Secret.modules The modules whose jobs and hooks may use the secret. If the list is empty, all modules and all jobs without a module may use it.
+    carillon.v1.Secret.name The name of the secret. Required.
+    carillon.v1.Secret.no_jobs If true, no job may use the secret. It is then only for hooks and notifications.
+    carillon.v1.Secret.resolve_time Output only. When a worker last received the value, accurate to one minute.
+    carillon.v1.Secret.update_time Output only. When the secret was last changed.
+    carillon.v1.Secret.users Output only. The first 100 resources that refer to the secret, such as `job backup`. Only GetSecret sets this field.
+    carillon.v1.Secret.value Input only. The value, from 1 byte to 64 KiB.
+    carillon.v1.Secret.version Output only. The version of the secret, which increases with each change.
+    carillon.v1.Secret.warnings Output only. Human-readable warnings about the secret or the request.
+    carillon.v1.SecretKeys The encryption keys that the secrets need, and the nodes that have them.
+    carillon.v1.SecretKeys.Holder The keys that one node has.
+    carillon.v1.SecretKeys.Holder.answered Whether the node responded.
+    carillon.v1.SecretKeys.Holder.keys The IDs of the keys in the node's key file, in the order of the file.
+    carillon.v1.SecretKeys.Holder.node The name of the node.
+    carillon.v1.SecretKeys.Holder.problem The reason why the node has no keys.
+    carillon.v1.SecretKeys.Key An encryption key.
+    carillon.v1.SecretKeys.Key.active Whether new values are encrypted with this key.
+    carillon.v1.SecretKeys.Key.id The ID of the key.
+    carillon.v1.SecretKeys.Key.secrets The number of values that the key encrypts.
+    carillon.v1.SecretKeys.keys The keys that every node needs.
+    carillon.v1.SecretKeys.nodes The keys that each node has.
+    carillon.v1.SecretKeys.warnings Human-readable warnings, such as a node that lacks a key.
+    carillon.v1.SecretReference Names a secret, and says how its value is passed to the command or handler.
+    carillon.v1.SecretReference.descriptor The number of the file descriptor from which the value can be read, from 5 to 9.
+    carillon.v1.SecretReference.environment The name of the environment variable that holds the value.
+    carillon.v1.SecretReference.file The name of the environment variable that holds the path of a file with the value.
+    carillon.v1.SecretReference.name The name of the secret.
+    carillon.v1.SecretService Manages secrets and the keys that encrypt them, and passes their values to workers.
+    carillon.v1.SecretService.CreateSecret Creates a secret.
+    carillon.v1.SecretService.DeleteSecret Deletes a secret. The response warns if the secret is still in use.
+    carillon.v1.SecretService.GetSecret Returns a secret, without its value.
+    carillon.v1.SecretService.GetSecretKeys Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
+    carillon.v1.SecretService.ListSecrets Lists secrets, without their values.
+    carillon.v1.SecretService.ResolveSecrets Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency keys are ignored.
+    carillon.v1.SecretService.RotateSecretKey Re-encrypts all values with another key from the key file. If the call is interrupted, repeat it.
+    carillon.v1.SecretService.UpdateSecret Updates a secret's value or its other fields.
+    carillon.v1.SeekConsumerRequest.consumer The name of the consumer.
+    carillon.v1.SeekConsumerRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.SeekConsumerRequest.offset The offset of the next event to deliver. Both 0 and 1 mean the oldest stored event.
+    carillon.v1.SeekConsumerRequest.time Continues with the first event that was published at or after this time.
+    carillon.v1.Selection Selects the records for a bulk action, either by a filter or by ID. Only RequeueExecutions accepts both together.
+    carillon.v1.Selection.filter A filter expression in the style of AIP-160.
+    carillon.v1.Selection.ids The IDs of the records, at most 1,000.
+    carillon.v1.SetLogLevelRequest.expires_after How long the change lasts, at most 7 days. The default is one hour.
+    carillon.v1.SetLogLevelRequest.label The part of the daemon whose level changes: `node`, `worker`, `gateway` or `daemon`. The default is all parts.
+    carillon.v1.SetLogLevelRequest.level The log level, such as `debug`, `info` or `error`. Required.
+    carillon.v1.Settings The cluster-wide limits and defaults. In a request, a field that is 0 or absent takes its default. GetSettings returns the effective values.
+    carillon.v1.Settings.attempt_timeout This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.
+    carillon.v1.Settings.audit_age How long audit events are kept, at least one hour. The default is 90 days.
+    carillon.v1.Settings.author Output only. The principal that last changed the settings.
+    carillon.v1.Settings.batch_bytes The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
+    carillon.v1.Settings.batch_items The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
+    carillon.v1.Settings.bundle_bytes The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.
+    carillon.v1.Settings.catch_up_window The `catch_up_window` of new schedules that do not set their own. The default is 24 hours.
+    carillon.v1.Settings.chain_budget The maximum number of executions in one chain of causes. The default is 10,000.
+    carillon.v1.Settings.chain_depth The maximum depth of a chain of causes through listeners and follow-up executions. The default is 32.
+    carillon.v1.Settings.confine_roles If true, a role that is limited to certain modules cannot use the events and queues of other modules.
+    carillon.v1.Settings.consumers The maximum number of consumers. The default is 10,000.
+    carillon.v1.Settings.event_bytes The maximum size of an event's payload in bytes, at most 1 MiB. The default is 256 KiB.
+    carillon.v1.Settings.event_retention How long events are kept, unless their type has its own rule. The default is 7 days.
+    carillon.v1.Settings.events_must_be_declared If true, only events that have an event type can be published.
+    carillon.v1.Settings.flow_depth The maximum number of levels of children in a flow. The default is 8.
+    carillon.v1.Settings.flow_width The maximum number of children, steps or hosts of one parent. The default is 10,000.
+    carillon.v1.Settings.follow_system_zones Scheduled times would depend on which node is the leader. Call UpdateZones instead.
     carillon.v1.Settings.history_age Use `retention`.
     carillon.v1.Settings.history_count Use `retention`.
-    carillon.v1.Settings.redaction_rules Regular expressions for what workers mask in the logs of all jobs.
-    carillon.v1.Settings.follow_system_zones Due times would depend on which node leads. Call UpdateZones.
-    carillon.v1.Settings.warnings About the request that this answers.
-    carillon.v1.Settings.no_default_masking Workers mask the default patterns only for jobs that set `masking.defaults`.
-    carillon.v1.Settings.confine_roles Keeps narrowed roles from the events and queues of others.
-    carillon.v1.ListSettingsHistoryResponse.settings Newest first.
+    carillon.v1.Settings.idempotency_age The maximum time for which an idempotency key is stored, from 2 minutes to 24 hours. The default is 24 hours.
+    carillon.v1.Settings.idempotency_keys The maximum number of idempotency keys that are stored. The default is 8,000,000.
+    carillon.v1.Settings.jobs The maximum number of jobs. The default is 100,000.
+    carillon.v1.Settings.kill_grace The time between SIGTERM and SIGKILL for jobs that do not set their own, at most 10 minutes. The default is 5 seconds.
+    carillon.v1.Settings.label_value_bytes A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
+    carillon.v1.Settings.labels A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
+    carillon.v1.Settings.lateness The `lateness` of new schedules that do not set their own. The default is 60 seconds.
+    carillon.v1.Settings.listeners_per_event An event can always start up to 16 listeners. Use consumers if you need more.
+    carillon.v1.Settings.live_executions Use `queue_depth`, or set `depth_limit` on a queue.
+    carillon.v1.Settings.log_budget_bytes_per_second Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.
+    carillon.v1.Settings.log_budget_percent Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.
+    carillon.v1.Settings.log_bytes_per_attempt The maximum size of an attempt's log in bytes, from 1 KiB to 1 GiB. The default is 16 MiB.
+    carillon.v1.Settings.lost_limit This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.
+    carillon.v1.Settings.no_default_masking If true, workers mask common secrets only for jobs that set `masking.defaults`.
+    carillon.v1.Settings.payload_bytes The maximum size of an execution's payload in bytes, at most 3 MiB. The default is 1 MiB.
+    carillon.v1.Settings.queue_depth The maximum number of waiting executions in a queue that has no `depth_limit`. The default is 10,000,000.
+    carillon.v1.Settings.redaction_rules At most 32 regular expressions for text that workers mask in the logs of all jobs.
+    carillon.v1.Settings.result_bytes The maximum size of an execution's result in bytes, at most 3 MiB. The default is 1 MiB.
+    carillon.v1.Settings.retention How long finished executions are kept. The limits on count and size apply to all jobs together. By default, completed executions are kept for 7 days, and others for 30 days.
+    carillon.v1.Settings.schedules The maximum number of schedules. The default is 1,000,000.
+    carillon.v1.Settings.session_ttl How long a worker may run its attempts without a confirmed renewal of its session, from 1 second to 10 minutes. The default is 10 seconds.
+    carillon.v1.Settings.sessions The maximum number of worker sessions. The default is 10,000.
+    carillon.v1.Settings.update_time Output only. When the settings were last changed.
+    carillon.v1.Settings.version Output only. The version of the settings, which increases with each change.
+    carillon.v1.Settings.warnings Output only. Human-readable warnings about the request.
+    carillon.v1.SettingsService Reads and changes the cluster's settings.
+    carillon.v1.SettingsService.GetSettings Returns the current settings.
+    carillon.v1.SettingsService.ListSettingsHistory Lists the current settings and up to 100 earlier versions.
+    carillon.v1.SettingsService.UpdateSettings Updates the settings.
+    carillon.v1.SignInRequest.secret_hash The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
+    carillon.v1.SignInRequest.ticket If true, the call creates a ticket for a sign-in link instead. A ticket is valid for two minutes and for only one SignIn.
+    carillon.v1.Skip A range of consecutive scheduled runs that were skipped or missed for the same reason.
+    carillon.v1.Skip.count The number of runs. It is not set for the reason PAUSED.
+    carillon.v1.Skip.id The ID of the range, which BackfillSchedule accepts.
+    carillon.v1.Skip.made_up_by The ID of the execution that replaced the runs, or of the backfill that ran them.
+    carillon.v1.Skip.on The execution, freeze or calendar that prevented the runs.
+    carillon.v1.Skip.range The period that contains the scheduled times.
+    carillon.v1.Skip.reason The reason why the runs did not start.
+    carillon.v1.Skip.record_time When the range was recorded.
+    carillon.v1.Skip.schedule The schedule that the runs belong to.
+    carillon.v1.SkipDueTimesRequest.count The number of upcoming runs to skip, at most 1,000. It replaces an earlier count.
+    carillon.v1.SkipDueTimesRequest.due_times Specific scheduled times to skip, at most 1,000. Use this field instead of `count`.
+    carillon.v1.SkipDueTimesRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.SkipDueTimesRequest.undo If true, the call withdraws the skips of `due_times`, or reduces the count by `count`. If neither is set, it withdraws all skips.
+    carillon.v1.SubscribeRequest.filter The events to send.
+    carillon.v1.SubscribeRequest.history_only If true, the stream ends with the event that was the newest when the call arrived.
+    carillon.v1.SubscribeRequest.offset The offset of the first event to send. 0 means the oldest stored event. If neither this field nor `start_time` is set, only new events are sent.
+    carillon.v1.SubscribeRequest.progress_marks If true, the stream sends a mark after about every thousand offsets without a match, so that a client can resume from there.
+    carillon.v1.SubscribeRequest.start_time Starts with the first event that was published at or after this time.
+    carillon.v1.SubscribeResponse.Gap A range of offsets that cannot be read, because retention deleted the events or a restore skipped the offsets.
+    carillon.v1.SubscribeResponse.Gap.count For a consumer, the number of its events that were in the range. For a subscription, the number of missing offsets, if only a part of the range is missing.
+    carillon.v1.SubscribeResponse.Gap.first_offset The first offset of the range.
+    carillon.v1.SubscribeResponse.Gap.last_offset The last offset of the range.
+    carillon.v1.SubscribeResponse.Gap.reason Whether retention or a restore caused the gap.
+    carillon.v1.SubscribeResponse.Mark The position that a stream has reached.
+    carillon.v1.SubscribeResponse.Mark.live Whether the stored events have all been sent, so that only new events follow.
+    carillon.v1.SubscribeResponse.Mark.offset All events up to and including this offset have been examined.
+    carillon.v1.SubscribeResponse.event A matching event.
+    carillon.v1.SubscribeResponse.gap A range of events that can no longer be read.
+    carillon.v1.SubscribeResponse.mark The stream's current position.
+    carillon.v1.SummarizeJobsRequest.filter A filter expression, as for ListJobs.
+    carillon.v1.SummarizeJobsRequest.module Includes only the jobs of the module with this name.
+    carillon.v1.SummarizeJobsRequest.only Includes only the jobs in this category: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION or DISABLED.
+    carillon.v1.SummarizeJobsRequest.order_by The sort order: `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`, `failing_since` or `urgency`. Append ` desc` to reverse it. Jobs without the value come last.
+    carillon.v1.SummarizeJobsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.SummarizeJobsRequest.skip The number of jobs to skip before the start of the page.
+    carillon.v1.SummarizeJobsRequest.words Search words. Each word must occur in the job's name, module, description, handler or command. The case of ASCII letters is ignored.
+    carillon.v1.SummarizeJobsResponse.counts Counts by category, which ignore `only`. Jobs are counted as JOBS, FAILING, OVERDUE, STUCK, STALE, UNHEALTHY (in any of those four states), NEEDS_ATTENTION (unhealthy, or with dead letters) and DISABLED. A job with several problems is counted for each of them. Executions are counted as RUNNING, WAITING and DEAD_LETTERS.
+    carillon.v1.SummarizeJobsResponse.jobs The jobs in this page.
+    carillon.v1.SummarizeJobsResponse.note Set if there were too many jobs to examine. In that case, the counts are lower bounds.
+    carillon.v1.SummarizeJobsResponse.total The number of matching jobs in all pages.
+    carillon.v1.Target Runs a job on several of the matching hosts. With the modes COUNT and ALL, the execution becomes the parent of one execution for each host.
+    carillon.v1.Target.count The number of hosts for the mode `count`.
+    carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
+    carillon.v1.Target.seen_within Include an offline host if it had a worker this recently; 0s includes only online hosts. Default: 24h.
+    carillon.v1.Target.stop_after Start no further wave after this many failures. Default: 0, which means no limit.
+    carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
+    carillon.v1.Target.wave The number of hosts that run at the same time, as one wave. Default: 0, which means all hosts.
+    carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.
+    carillon.v1.TestNoticeRequest.recipient An email address, or the name of a channel. Required.
+    carillon.v1.TestNoticeResponse.message_id The ID of the message that was sent.
+    carillon.v1.TimeRange A time range from `start_time` (inclusive) to `end_time` (exclusive).
+    carillon.v1.TimeRange.end_time The end of the range (exclusive).
+    carillon.v1.TimeRange.start_time The start of the range (inclusive).
+    carillon.v1.Timeouts Time limits for an execution and its attempts.
+    carillon.v1.Timeouts.attempt The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
+    carillon.v1.Timeouts.finish_within Report an execution as late if it has not finished this long after it could first start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
+    carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	That setting is also named `kill_grace`.
+    carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
+    carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
+    carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	It counts from when the execution could first start. The execution then ends as TIMEOUT.
+    carillon.v1.Timeouts.without_contact How much longer an attempt continues while its worker cannot reach the cluster, such as 6h.	This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
+    carillon.v1.Token A credential that authenticates a principal: either a bearer token, or a client certificate with the given `subject`.
+    carillon.v1.Token.create_time Output only. When the token was created.
+    carillon.v1.Token.creator Output only. The principal that created the token.
+    carillon.v1.Token.expire_time Output only. When the token expires. It is absent for a certificate subject without a lifetime, because the certificate has its own expiry.
+    carillon.v1.Token.fixed_expiry If true, the token expires at `expire_time` even if a connected worker uses it.
+    carillon.v1.Token.id Output only. The unique ID of the token.
+    carillon.v1.Token.labels Tokens have no labels. Select them by the name of their principal.
+    carillon.v1.Token.name Tokens have no names. Use `id` and `principal`.
+    carillon.v1.Token.parent Output only. For a token that SignIn created, the ID of the token with which it expires at the latest.
+    carillon.v1.Token.previous_expire_time Output only. When the previous secret expires, after a rotation.
+    carillon.v1.Token.principal The name of the person or program that the token authenticates. Required.
+    carillon.v1.Token.renew_time Output only. When `expire_time` was last extended.
+    carillon.v1.Token.renewable Output only. Whether the cluster extends `expire_time` while a connected worker uses the token. This requires a bearer token without `fixed_expiry`, whose principal has only the worker role. Only ListTokens sets this field.
+    carillon.v1.Token.revoked RevokeToken deletes the token, so a revoked token is never returned.
+    carillon.v1.Token.role Roles belong to principals, not to tokens. Use a binding.
+    carillon.v1.Token.subject The subject of a client certificate, exactly as `clusterctl cert show -o json` prints it.
+    carillon.v1.Token.update_time A token changes only through RotateToken, which sets `expire_time`.
+    carillon.v1.Token.use_time Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.
+    carillon.v1.Token.version A token changes only through RotateToken, which sets `expire_time`.
+    carillon.v1.TraceContext A W3C trace context.
+    carillon.v1.TraceContext.traceparent The value of the `traceparent` header.
+    carillon.v1.TraceContext.tracestate The cluster propagates only `traceparent`.
+    carillon.v1.TraceEventRequest.depth The maximum number of levels to return. 0 means all levels.
+    carillon.v1.TraceEventRequest.id The ID of an event or an execution.
+    carillon.v1.TraceEventRequest.limit The maximum number of nodes to return, at most 1,000. The default is 200.
+    carillon.v1.TraceEventResponse.Node One node in the tree of causes.
+    carillon.v1.TraceEventResponse.Node.depth The level of the node below the root.
+    carillon.v1.TraceEventResponse.Node.event Set if the node is an event.
+    carillon.v1.TraceEventResponse.Node.execution Set if the node is an execution.
+    carillon.v1.TraceEventResponse.Node.id The ID of the event or execution.
+    carillon.v1.TraceEventResponse.Node.parent The ID of the node that caused this one.
+    carillon.v1.TraceEventResponse.Node.stopped Set if the node is a listener that was not started. It names the listener and the reason.
+    carillon.v1.TraceEventResponse.TracedEvent A summary of an event. The fields are those of `Event`.
+    carillon.v1.TraceEventResponse.TracedExecution A summary of an execution.
+    carillon.v1.TraceEventResponse.TracedExecution.due_time The scheduled time.
+    carillon.v1.TraceEventResponse.TracedExecution.duration How long the execution ran.
+    carillon.v1.TraceEventResponse.TracedExecution.error The error of the last attempt.
+    carillon.v1.TraceEventResponse.TracedExecution.job The name of the job.
+    carillon.v1.TraceEventResponse.TracedExecution.lateness How long after the scheduled time the execution was created.
+    carillon.v1.TraceEventResponse.TracedExecution.schedule The name of the schedule that created the execution, if there is one.
+    carillon.v1.TraceEventResponse.TracedExecution.state The name of the execution's state.
+    carillon.v1.TraceEventResponse.more The number of nodes that were omitted because of `limit` or `depth`.
+    carillon.v1.TraceEventResponse.nodes The nodes of the tree. The root comes first, and parents come before their children.
+    carillon.v1.TransferLeadershipRequest.member The voter that should become the leader. The default is the voter with the most complete log.
+    carillon.v1.TransferLeadershipResponse.leader The name of the new leader.
+    carillon.v1.TransferLeadershipResponse.term The new leader's Raft term.
+    carillon.v1.TransferLeadershipResponse.took How long the transfer took.
+    carillon.v1.TriggerScheduleRequest.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.TriggerScheduleRequest.overlap The overlap policy for this run. The default is the schedule's policy.
+    carillon.v1.TriggerScheduleRequest.payload The payload for this run. The default is the schedule's payload.
+    carillon.v1.TriggerScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.TriggerScheduleResponse.execution The ID of the new execution. It is empty if the overlap policy did not start one.
+    carillon.v1.TriggerScheduleResponse.reason The reason why the run was skipped, such as `OVERLAP`.
+    carillon.v1.TriggerScheduleResponse.skipped Whether the run was skipped.
+    carillon.v1.UnfreezeRequest.freeze The ID of the freeze.
+    carillon.v1.UnfreezeRequest.make_up If true, each schedule starts the runs that the freeze skipped, according to its `catch_up` policy. This also works for a freeze that has already ended.
+    carillon.v1.UpdateCalendarRequest.calendar The new definition. Its `name` identifies the calendar.
+    carillon.v1.UpdateCalendarRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateCalendarRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateCalendarRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateConsumerRequest.consumer The new definition. Its `name` identifies the consumer.
+    carillon.v1.UpdateConsumerRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateConsumerRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateConsumerRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateEventTypeRequest.event_type The new definition. Its `name` identifies the event type.
+    carillon.v1.UpdateEventTypeRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateEventTypeRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateJobRequest.job The new definition. Its `name` or `id` identifies the job.
+    carillon.v1.UpdateJobRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateJobRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateNoticeChannelRequest.channel The new definition. Its `name` identifies the channel.
+    carillon.v1.UpdateNoticeChannelRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateNoticeChannelRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateNoticeChannelRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateNoticeSettingsRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateNoticeSettingsRequest.settings The new settings.
+    carillon.v1.UpdateNoticeSettingsRequest.update_mask The fields to update. An empty mask replaces all settings.
+    carillon.v1.UpdateNoticeSettingsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdatePoolRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdatePoolRequest.pool The new definition. Its `name` identifies the pool.
+    carillon.v1.UpdatePoolRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdatePoolRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateQueueRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateQueueRequest.queue The new definition. Its `name` identifies the queue.
+    carillon.v1.UpdateQueueRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateQueueRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateScheduleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateScheduleRequest.schedule The new definition. Its `id`, or its `job` and `name`, identify the schedule.
+    carillon.v1.UpdateScheduleRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateScheduleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateSecretRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateSecretRequest.secret The new fields. Its `name` identifies the secret.
+    carillon.v1.UpdateSecretRequest.update_mask The fields to update. An empty mask updates only the fields that are set, so that setting a new value never makes the secret available to more jobs.
+    carillon.v1.UpdateSecretRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateSettingsRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateSettingsRequest.settings The new settings.
+    carillon.v1.UpdateSettingsRequest.update_mask The settings to update. An empty mask replaces all settings.
+    carillon.v1.UpdateSettingsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateZonesRequest.bundle The encoded time zone data. If it is empty, the leader reads the data from its own system.
+    carillon.v1.UpdateZonesRequest.force If true, data of an older release than the current one is accepted.
+    carillon.v1.UpdateZonesRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateZonesResponse.Move A change of a schedule's next run.
+    carillon.v1.UpdateZonesResponse.Move.after_time The time of the next run with the new data.
+    carillon.v1.UpdateZonesResponse.Move.before_time The time of the next run with the old data.
+    carillon.v1.UpdateZonesResponse.Move.schedule The schedule.
+    carillon.v1.UpdateZonesResponse.moves The schedules whose next run changes.
+    carillon.v1.UpdateZonesResponse.zones The new time zone data.
+    carillon.v1.UploadBundleRequest.crc32c The CRC-32C checksum of `data`.
+    carillon.v1.UploadBundleRequest.data The next chunk of the archive.
+    carillon.v1.UploadBundleRequest.hash The SHA-256 hash of the archive, in lower-case hexadecimal. It is required in the first message.
+    carillon.v1.UploadBundleRequest.offset The offset of `data` within the archive. To resume an upload, start at `Bundle.received`.
+    carillon.v1.UploadBundleRequest.size The size of the whole archive, in bytes. It is required in the first message.
+    carillon.v1.UploadBundleResponse.bundle The status of the bundle after the upload.
+    carillon.v1.ValidateManifestRequest.manifest The manifest, as JSON. Comments and trailing commas are allowed.
+    carillon.v1.ValidateManifestRequest.name The module's name, if the manifest has none.
+    carillon.v1.ValidateManifestResponse.Problem An error or a warning about a manifest.
+    carillon.v1.ValidateManifestResponse.Problem.column The column number in the manifest.
+    carillon.v1.ValidateManifestResponse.Problem.line The line number in the manifest.
+    carillon.v1.ValidateManifestResponse.Problem.message A human-readable description of the problem.
+    carillon.v1.ValidateManifestResponse.Problem.path A JSON pointer to the value that has the problem.
+    carillon.v1.ValidateManifestResponse.Problem.reason A stable, machine-readable reason in upper case.
+    carillon.v1.ValidateManifestResponse.Problem.warning Whether the problem is only a warning.
+    carillon.v1.ValidateManifestResponse.module The module that the manifest would create.
+    carillon.v1.ValidateManifestResponse.problems The errors and warnings that were found.
+    carillon.v1.WaitOperationRequest.operation The ID of the operation.
+    carillon.v1.Waiting The reason why an execution is not running. It is computed when the execution is read.
+    carillon.v1.Waiting.behind The number of executions that are ahead of this one.
+    carillon.v1.Waiting.detail A human-readable explanation, in one sentence.
+    carillon.v1.Waiting.estimate The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.
+    carillon.v1.Waiting.on The executions, pool, queue or freeze that the execution is waiting for.
+    carillon.v1.Waiting.reason The reason for the wait.
+    carillon.v1.Waiting.subject The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT, QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
+    carillon.v1.Waiting.until_time When the wait ends, if that is known.
+    carillon.v1.Warning A machine-readable warning. Match `code` and `subjects`, because the wording of `message` may change in any release. Codes below 40 are about jobs and modules, and the others are about the cluster's status.
+    carillon.v1.Warning.code The kind of warning.
+    carillon.v1.Warning.message The same text as in `warnings`.
+    carillon.v1.Warning.subjects The names that the warning is about. Each code says what they are.
+    carillon.v1.Welcome The cluster's response to a `Hello`.
+    carillon.v1.Welcome.capabilities The capabilities that the cluster has recorded for the session. It is absent during an upgrade, while the cluster does not record capabilities yet.
+    carillon.v1.Welcome.draining Whether the worker is being drained.
+    carillon.v1.Welcome.epoch Always 1.
+    carillon.v1.Welcome.kill_grace The default time between SIGTERM and SIGKILL.
+    carillon.v1.Welcome.last_answered Send all requests that have no result again. None is applied twice.
+    carillon.v1.Welcome.leader The address of the leader.
+    carillon.v1.Welcome.log_budget_bytes Use the results of log chunks to limit the rate of logs.
+    carillon.v1.Welcome.node The number of the node that responded, such as `#2`.
+    carillon.v1.Welcome.session The ID of the session.
+    carillon.v1.Welcome.still_held The leases in `Hello.held` that still belong to the worker.
+    carillon.v1.Welcome.ttl The session's time to live. The worker must stop its attempts if no renewal is confirmed for this long.
+    carillon.v1.Welcome.warnings Human-readable warnings about the `Hello`.
+    carillon.v1.WhoAmIResponse.access_enabled Whether access control is on.
+    carillon.v1.WhoAmIResponse.bindings The principal's bindings.
+    carillon.v1.WhoAmIResponse.expire_time When the caller's credential expires.
+    carillon.v1.WhoAmIResponse.means How the caller was authenticated: `token`, `certificate` or `loopback`. It is empty for the principal `anonymous`.
+    carillon.v1.WhoAmIResponse.principal The caller's principal.
+    carillon.v1.WhoAmIResponse.role The caller's highest role.
+    carillon.v1.WorkRequest A message from the worker on the Work stream.
+    carillon.v1.WorkRequest.Beat A heartbeat, which renews the session.
+    carillon.v1.WorkRequest.Beat.held All leases that the worker holds.
+    carillon.v1.WorkRequest.Credit Tells the cluster how much work the worker can take. Each credit replaces the previous one, so the two sides cannot drift apart.
+    carillon.v1.WorkRequest.Credit.count The number of leases that the worker accepts after `last_grant`.
+    carillon.v1.WorkRequest.Goodbye Closes the session. Its leases return to their queues, and the attempts do not count against the retries.
+    carillon.v1.WorkRequest.Goodbye.reason The reason for closing the session.
+    carillon.v1.WorkRequest.Goodbye.returned The leases that the worker returns. This field has no effect, because all of the session's leases are returned.
+    carillon.v1.WorkRequest.beat Renews the session.
+    carillon.v1.WorkRequest.capabilities Replaces the session's capabilities. This request has no result, but the responses to later heartbeats show the change.
+    carillon.v1.WorkRequest.complete Reports that an attempt succeeded.
+    carillon.v1.WorkRequest.credit Requests work.
+    carillon.v1.WorkRequest.extend Postpones an attempt's deadline.
+    carillon.v1.WorkRequest.fail Reports that an attempt did not succeed.
+    carillon.v1.WorkRequest.goodbye Closes the session.
+    carillon.v1.WorkRequest.hello Opens or resumes the session. It must be the first message.
+    carillon.v1.WorkRequest.last_grant The `grant` number of the last lease that the worker received.
+    carillon.v1.WorkRequest.log Appends lines to an attempt's log.
+    carillon.v1.WorkRequest.progress Reports an attempt's progress.
+    carillon.v1.WorkRequest.sequence The sequence number of a request that changes state. It starts at 1 and increases by one. The matching `WorkResponse.Result` has the same number.
+    carillon.v1.WorkResponse A message from the cluster on the Work stream.
+    carillon.v1.WorkResponse.Beat The response to a heartbeat.
+    carillon.v1.WorkResponse.Beat.capabilities The capabilities that the cluster has recorded for the session, as in `Welcome`.
+    carillon.v1.WorkResponse.Beat.confirmed_sequence The sequence number of the newest renewal that a quorum has confirmed.
+    carillon.v1.WorkResponse.Cancel A request to stop an attempt.
+    carillon.v1.WorkResponse.Cancel.execution The ID of the execution.
+    carillon.v1.WorkResponse.Cancel.grace The time between SIGTERM and SIGKILL.
+    carillon.v1.WorkResponse.Cancel.reason The reason for stopping the attempt.
+    carillon.v1.WorkResponse.Cancel.token The fencing token of the lease.
+    carillon.v1.WorkResponse.Cancel.void If true, the lease no longer belongs to the worker. The worker must kill the attempt immediately and not report on it.
+    carillon.v1.WorkResponse.Drain A request to finish the running attempts and take no new ones.
+    carillon.v1.WorkResponse.Drain.deadline_time When the worker should interrupt the attempts that are still running. It is absent if there is no deadline.
+    carillon.v1.WorkResponse.Drain.note The reason for the drain.
+    carillon.v1.WorkResponse.Redirect Unused. The cluster never redirects a worker.
+    carillon.v1.WorkResponse.Result The result of one request that changes state.
+    carillon.v1.WorkResponse.Result.created The IDs of the events and executions that a `Complete` created.
+    carillon.v1.WorkResponse.Result.error The error. It is absent if the request succeeded.
+    carillon.v1.WorkResponse.Result.index The log index at which the request was applied, like the trailer `carillon-index` of other calls. It is 0 if the request was rejected before it reached the log.
+    carillon.v1.WorkResponse.Result.sequence The sequence number of the request.
+    carillon.v1.WorkResponse.Results The results of several requests.
+    carillon.v1.WorkResponse.beat Confirms a renewal of the session.
+    carillon.v1.WorkResponse.cancel Asks the worker to stop an attempt.
+    carillon.v1.WorkResponse.drain Tells the worker that it is being drained.
+    carillon.v1.WorkResponse.lease An attempt to run.
+    carillon.v1.WorkResponse.redirect Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.
+    carillon.v1.WorkResponse.results The results of earlier requests.
+    carillon.v1.WorkResponse.welcome The response to `Hello`.
+    carillon.v1.Worker A worker that has a session with the cluster.
+    carillon.v1.Worker.busy The number of attempts that the worker is running.
+    carillon.v1.Worker.capabilities The runtimes, features and users that the worker's host supports.
+    carillon.v1.Worker.capacity The maximum number of attempts that the worker runs at the same time.
+    carillon.v1.Worker.completed Sessions keep no counts. Filter ListExecutions by `worker` instead.
+    carillon.v1.Worker.create_time When the session was opened.
+    carillon.v1.Worker.creator The principal that opened the session.
+    carillon.v1.Worker.drain The deadline and note of the drain, if the worker is being drained.
+    carillon.v1.Worker.failed Sessions keep no counts. Filter ListExecutions by `worker` instead.
+    carillon.v1.Worker.handlers The handlers that the worker can run.
+    carillon.v1.Worker.host The name of the worker's host.
+    carillon.v1.Worker.id The ID of the worker's session.
+    carillon.v1.Worker.isolation The isolation features that the worker's host enforces.
+    carillon.v1.Worker.labels The worker's labels, which placements select by.
+    carillon.v1.Worker.leases The leases that the worker holds.
+    carillon.v1.Worker.name The name of the worker. Several sessions may have the same name.
+    carillon.v1.Worker.node A session does not belong to any node.
+    carillon.v1.Worker.process The process ID of the worker.
+    carillon.v1.Worker.queues The queues from which the worker takes executions.
+    carillon.v1.Worker.seen_time If the worker has free capacity but is not requesting work, the time when it stopped requesting. Only ListWorkers sets this field.
+    carillon.v1.Worker.software_version The version of the worker's software.
+    carillon.v1.Worker.state Whether the worker accepts new work.
+    carillon.v1.Worker.ttl The session's time to live.
+    carillon.v1.Worker.update_time Use `create_time` and the `worker.*` events.
+    carillon.v1.Worker.version The version of this record.
+    carillon.v1.WorkerService Gives work to workers and receives their reports. A worker uses either the Work stream or the equivalent unary methods. The service also lets operators inspect and drain workers.
+    carillon.v1.WorkerService.AppendLogs Appends a chunk of lines to an attempt's log.
+    carillon.v1.WorkerService.CloseSession Closes a session, and returns all its leases to the cluster.
+    carillon.v1.WorkerService.CompleteExecution Reports that an attempt succeeded.
+    carillon.v1.WorkerService.DrainWorker Drains a worker, so that it finishes its running attempts and receives no new ones. It can also undo a drain.
+    carillon.v1.WorkerService.ExtendLease Postpones the deadline of a running attempt.
+    carillon.v1.WorkerService.FailExecution Reports that an attempt did not succeed.
+    carillon.v1.WorkerService.GetWorker Returns a worker.
+    carillon.v1.WorkerService.KeepAlive Renews a session, and returns pending cancellations. Call it at least every third of the session's `ttl`.
+    carillon.v1.WorkerService.LeaseExecutions Waits for work. This long poll returns as soon as there is a lease, or without one when the wait is over.
+    carillon.v1.WorkerService.ListChildResults Lists the results of children and steps that did not fit into a lease. Only the holder of the lease may call it.
+    carillon.v1.WorkerService.ListWorkers Lists the workers that have a session.
+    carillon.v1.WorkerService.OpenSession Opens a session for a worker, or resumes an existing one.
+    carillon.v1.WorkerService.ReportProgress Reports the progress of a running attempt.
+    carillon.v1.WorkerService.Work Runs a worker's session over one bidirectional stream. The first request is a `Hello`, and the cluster sends each lease as soon as it grants it.
+    carillon.v1.ZoneData Information about the cluster's time zone data.
+    carillon.v1.ZoneData.apply_time Use the time of the event `zones.updated`.
+    carillon.v1.ZoneData.hash The hash of the data.
+    carillon.v1.ZoneData.names The names of the time zones.
+    carillon.v1.ZoneData.release The IANA release, such as `2026a`.
+    carillon.v1.ZoneData.zones The number of time zones.
     """##
 }

@@ -4,40 +4,49 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// What proves a principal: a bearer token, or a client's certificate with `subject`.
+/// A credential that authenticates a principal: either a bearer token, or a client certificate with the
+/// given `subject`.
 public struct Token: WireMessage {
-  /// A token is known by its `id` and its `principal`.
+  /// Tokens have no names. Use `id` and `principal`.
   public var name: String = ""
+  /// Output only. The unique ID of the token.
   public var id: String = ""
-  /// A token changes only by RotateToken, which sets `expire_time`.
+  /// A token changes only through RotateToken, which sets `expire_time`.
   public var version: UInt64 = 0
+  /// The name of the person or program that the token authenticates. Required.
   public var principal: String = ""
-  /// Roles belong to principals: use a binding.
+  /// Roles belong to principals, not to tokens. Use a binding.
   public var role: Access.Role = .unspecified
-  /// Absent for a subject without a lifetime: its certificate has an end.
+  /// Output only. When the token expires. It is absent for a certificate subject without a lifetime,
+  /// because the certificate has its own expiry.
   public var expireTime: Instant?
-  /// It would make a write of every read. ListAudit has the changes that a principal made.
+  /// Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a
+  /// principal made.
   public var useTime: Instant?
-  /// RevokeToken deletes a token.
+  /// RevokeToken deletes the token, so a revoked token is never returned.
   public var revoked: Bool = false
-  /// As `clusterctl cert show -o json` prints it.
+  /// The subject of a client certificate, exactly as `clusterctl cert show -o json` prints it.
   public var subject: String = ""
-  /// After a rotation: until when the secret before it serves.
+  /// Output only. When the previous secret expires, after a rotation.
   public var previousExpireTime: Instant?
-  /// Of a token that SignIn made: the id of the token that it ends with.
+  /// Output only. For a token that SignIn created, the ID of the token with which it expires at the
+  /// latest.
   public var parent: String = ""
-  /// The token expires at `expire_time` even if a connected worker uses it.
+  /// If true, the token expires at `expire_time` even if a connected worker uses it.
   public var fixedExpiry: Bool = false
-  /// Whether the cluster extends `expire_time` while a connected worker uses the token. That requires a bearer
-  /// token without `fixed_expiry`, whose principal has no other role than worker. Only in lists.
+  /// Output only. Whether the cluster extends `expire_time` while a connected worker uses the token.
+  /// This requires a bearer token without `fixed_expiry`, whose principal has only the worker role. Only
+  /// ListTokens sets this field.
   public var renewable: Bool = false
-  /// When `expire_time` was last extended.
+  /// Output only. When `expire_time` was last extended.
   public var renewTime: Instant?
+  /// Output only. When the token was created.
   public var createTime: Instant?
-  /// A token changes only by RotateToken, which sets `expire_time`.
+  /// A token changes only through RotateToken, which sets `expire_time`.
   public var updateTime: Instant?
-  /// Nothing selects it by labels: use the name of its principal.
+  /// Tokens have no labels. Select them by the name of their principal.
   public var labels: [Label] = []
+  /// Output only. The principal that created the token.
   public var creator: String = ""
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
@@ -65,15 +74,16 @@ public struct Token: WireMessage {
 }
 
 public struct CreateTokenRequest: WireMessage {
+  /// The token to create.
   public var token: Token?
-  /// 90 days by default, ten years at most.
+  /// How long the token is valid, at most ten years. The default is 90 days.
   public var lifetime: TimeSpan?
-  /// Only the caller knows a new token's secret: create it, and undo that with RevokeToken.
+  /// Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.
   public var validateOnly: Bool = false
-  /// SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes
-  /// no second token. Empty with `token.subject`.
+  /// The SHA-256 hash of a secret with at least 128 random bits, which the caller generates and keeps.
+  /// Repeating the request does not create a second token. Leave it empty if `token.subject` is set.
   public var secretHash: Bytes = []
-  /// Made in the same step, or neither is.
+  /// A binding to create together with the token. Either both are created, or neither.
   public var binding: Binding?
 
   public init(token: Token? = nil, lifetime: TimeSpan? = nil, validateOnly: Bool = false, secretHash: Bytes = [], binding: Binding? = nil) {
@@ -88,9 +98,11 @@ public struct CreateTokenRequest: WireMessage {
 }
 
 public struct CreateTokenResponse: WireMessage {
+  /// The token.
   public var token: Token?
-  /// Always empty: only the caller knows the secret.
+  /// This field is always empty, because only the caller knows the secret.
   public var secret: String = ""
+  /// The binding that was created with the token, if there is one.
   public var binding: Binding?
 
   public init(token: Token? = nil, secret: String = "", binding: Binding? = nil) {
@@ -103,9 +115,13 @@ public struct CreateTokenResponse: WireMessage {
 }
 
 public struct ListTokensRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -119,7 +135,9 @@ public struct ListTokensRequest: WireMessage {
 }
 
 public struct ListTokensResponse: WireMessage {
+  /// The tokens in this page.
   public var tokens: [Token] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(tokens: [Token] = [], nextPageToken: String = "") {
@@ -131,13 +149,13 @@ public struct ListTokensResponse: WireMessage {
 }
 
 public struct RotateTokenRequest: WireMessage {
-  /// The id of a token, or a principal that has only one.
+  /// The ID of a token, or the name of a principal that has only one token.
   public var token: String = ""
-  /// How long the old one still serves.
+  /// How long the old secret remains valid, at most 30 days. By default, it expires immediately.
   public var overlap: TimeSpan?
-  /// By default the one that the token had.
+  /// How long the new secret is valid. The default is the token's previous lifetime.
   public var lifetime: TimeSpan?
-  /// As in `CreateTokenRequest`.
+  /// The SHA-256 hash of the new secret, as in `CreateTokenRequest`.
   public var secretHash: Bytes = []
 
   public init(token: String = "", overlap: TimeSpan? = nil, lifetime: TimeSpan? = nil, secretHash: Bytes = []) {
@@ -151,9 +169,10 @@ public struct RotateTokenRequest: WireMessage {
 }
 
 public struct RevokeTokenRequest: WireMessage {
-  /// The id of a token.
+  /// The ID of the token to revoke.
   public var token: String = ""
-  /// Instead: all tokens, subjects and bindings of this principal.
+  /// A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead
+  /// of `token`.
   public var principal: String = ""
 
   public init(token: String = "", principal: String = "") {
@@ -164,14 +183,17 @@ public struct RevokeTokenRequest: WireMessage {
   public init() {}
 }
 
-/// Gives a principal a role. A record has to match each list that is not empty.
+/// Grants a role to a principal. The role applies to a record only if the record matches each of
+/// `modules`, `names` and `queues` that is not empty.
 public struct Binding: WireMessage {
-  /// Limits at each node; 0 sets none. Of a principal's bindings the lowest limit counts.
+  /// Limits that each node enforces separately. 0 means no limit. If a principal has several bindings,
+  /// the lowest limit applies.
   public struct Quota: WireMessage {
+    /// The maximum number of calls per second.
     public var callsPerSecond: UInt32 = 0
-    /// Open streams and long polls.
+    /// The maximum number of open streams and long polls.
     public var streams: UInt32 = 0
-    /// Of what the principal sends.
+    /// The maximum number of bytes per second that the principal may send.
     public var bytesPerSecond: UInt64 = 0
 
     public init(callsPerSecond: UInt32 = 0, streams: UInt32 = 0, bytesPerSecond: UInt64 = 0) {
@@ -183,21 +205,32 @@ public struct Binding: WireMessage {
     public init() {}
   }
 
-  /// `PRINCIPAL-ROLE` by default.
+  /// The name of the binding. The default is `PRINCIPAL-ROLE`.
   public var name: String = ""
+  /// Output only. The unique ID of the binding.
   public var id: String = ""
+  /// Output only. The version of the binding, which increases with each change.
   public var version: UInt64 = 0
+  /// The principal that receives the role. Required.
   public var principal: String = ""
+  /// The role. Required.
   public var role: Access.Role = .unspecified
+  /// Limits the role to these modules.
   public var modules: [String] = []
-  /// Patterns over the names of jobs and events; for a worker, of handlers. `*` stands for any text.
+  /// Limits the role to jobs and events whose names match one of these patterns, or to matching handlers
+  /// for a worker. `*` matches any text.
   public var names: [String] = []
+  /// Limits the role to these queues.
   public var queues: [String] = []
+  /// Limits on the principal's use of the API.
   public var quota: Binding.Quota?
+  /// Output only. When the binding was created.
   public var createTime: Instant?
+  /// Output only. When the binding was last changed.
   public var updateTime: Instant?
-  /// Nothing selects it by labels: use the name of its principal.
+  /// Bindings have no labels. Select them by the name of their principal.
   public var labels: [Label] = []
+  /// Output only. The principal that created the binding.
   public var creator: String = ""
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
@@ -220,9 +253,9 @@ public struct Binding: WireMessage {
 }
 
 public struct CreateBindingRequest: WireMessage {
-  /// Replaces the principal's binding of the same name.
+  /// The binding to create. It replaces the principal's binding of the same name, if there is one.
   public var binding: Binding?
-  /// A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.
+  /// A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.
   public var validateOnly: Bool = false
 
   public init(binding: Binding? = nil, validateOnly: Bool = false) {
@@ -234,9 +267,13 @@ public struct CreateBindingRequest: WireMessage {
 }
 
 public struct ListBindingsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -250,7 +287,9 @@ public struct ListBindingsRequest: WireMessage {
 }
 
 public struct ListBindingsResponse: WireMessage {
+  /// The bindings in this page.
   public var bindings: [Binding] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(bindings: [Binding] = [], nextPageToken: String = "") {
@@ -262,7 +301,9 @@ public struct ListBindingsResponse: WireMessage {
 }
 
 public struct DeleteBindingRequest: WireMessage {
+  /// The name of the binding.
   public var binding: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
 
   public init(binding: String = "", expectedVersion: UInt64 = 0) {
@@ -274,9 +315,10 @@ public struct DeleteBindingRequest: WireMessage {
 }
 
 public struct SignInRequest: WireMessage {
-  /// As in `CreateTokenRequest`.
+  /// The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
   public var secretHash: Bytes = []
-  /// Makes a token for a link instead: it serves for two minutes, and for one SignIn only.
+  /// If true, the call creates a ticket for a sign-in link instead. A ticket is valid for two minutes
+  /// and for only one SignIn.
   public var ticket: Bool = false
 
   public init(secretHash: Bytes = [], ticket: Bool = false) {
@@ -298,12 +340,18 @@ public struct WhoAmIRequest: WireMessage {
 }
 
 public struct WhoAmIResponse: WireMessage {
+  /// The caller's principal.
   public var principal: String = ""
-  /// By what: `token`, `certificate`, `loopback`; empty for `anonymous`.
+  /// How the caller was authenticated: `token`, `certificate` or `loopback`. It is empty for the
+  /// principal `anonymous`.
   public var means: String = ""
+  /// The caller's highest role.
   public var role: Access.Role = .unspecified
+  /// The principal's bindings.
   public var bindings: [Binding] = []
+  /// When the caller's credential expires.
   public var expireTime: Instant?
+  /// Whether access control is on.
   public var accessEnabled: Bool = false
 
   public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil, accessEnabled: Bool = false) {
@@ -319,10 +367,11 @@ public struct WhoAmIResponse: WireMessage {
 }
 
 public struct EnableAccessRequest: WireMessage {
-  /// Becomes an admin; `admin` by default.
+  /// The principal that becomes an admin. The default is `admin`.
   public var principal: String = ""
-  /// Of that admin's token, as in `CreateTokenRequest`.
+  /// The SHA-256 hash of the secret of that admin's token, as in `CreateTokenRequest`.
   public var secretHash: Bytes = []
+  /// How long the admin's token is valid.
   public var lifetime: TimeSpan?
 
   public init(principal: String = "", secretHash: Bytes = [], lifetime: TimeSpan? = nil) {
@@ -339,9 +388,11 @@ public struct DisableAccessRequest: WireMessage {
   public init() {}
 }
 
+/// Whether access control is on.
 public struct AccessStatus: WireMessage {
+  /// Whether access control is on.
   public var enabled: Bool = false
-  /// What `EnableAccess` made.
+  /// The admin's token that EnableAccess created.
   public var token: Token?
 
   public init(enabled: Bool = false, token: Token? = nil) {
@@ -353,12 +404,13 @@ public struct AccessStatus: WireMessage {
 }
 
 public struct CheckAccessRequest: WireMessage {
-  /// `ExecuteJob`, or `JobService.ExecuteJob`.
+  /// The name of the method, such as `ExecuteJob` or `JobService.ExecuteJob`. Required.
   public var method: String = ""
-  /// By the method's service: a job (also for schedules and executions), a queue (also for workers), a
-  /// module, or the name of an event. Empty asks whether there is any for which the call is permitted.
+  /// The name of the resource. Depending on the method's service, it is a job (also for schedules and
+  /// executions), a queue (also for workers), a module or an event. If it is empty, the call checks
+  /// whether the method is permitted for any resource.
   public var resource: String = ""
-  /// Only admins may ask for others.
+  /// The principal to check. The default is the caller, and only admins may check other principals.
   public var principal: String = ""
 
   public init(method: String = "", resource: String = "", principal: String = "") {
@@ -371,11 +423,13 @@ public struct CheckAccessRequest: WireMessage {
 }
 
 public struct CheckAccessResponse: WireMessage {
+  /// Whether the call is permitted.
   public var allowed: Bool = false
-  /// The binding that permits it.
+  /// The binding that permits the call.
   public var binding: String = ""
-  /// Why it is not permitted.
+  /// The reason why the call is not permitted.
   public var reason: String = ""
+  /// Whether access control is on.
   public var accessEnabled: Bool = false
 
   public init(allowed: Bool = false, binding: String = "", reason: String = "", accessEnabled: Bool = false) {
@@ -393,14 +447,19 @@ public struct GetAccessReportRequest: WireMessage {
   public init() {}
 }
 
+/// The callers and workers that access control would reject.
 public struct AccessReport: WireMessage {
-  /// Calls of the last hour.
+  /// A summary of one caller's calls in the last hour.
   public struct Caller: WireMessage {
-    /// `anonymous` without valid credentials.
+    /// The caller's principal, or `anonymous` if it had no valid credential.
     public var principal: String = ""
+    /// The caller's network address.
     public var peer: String = ""
+    /// The methods that were called.
     public var methods: [String] = []
+    /// The number of calls.
     public var calls: UInt64 = 0
+    /// The number of streams that are still open.
     public var openStreams: UInt32 = 0
 
     public init(principal: String = "", peer: String = "", methods: [String] = [], calls: UInt64 = 0, openStreams: UInt32 = 0) {
@@ -414,9 +473,13 @@ public struct AccessReport: WireMessage {
     public init() {}
   }
 
+  /// A worker's session.
   public struct Session: WireMessage {
+    /// The name of the worker.
     public var worker: String = ""
+    /// The principal that opened the session.
     public var principal: String = ""
+    /// The worker's host.
     public var host: String = ""
 
     public init(worker: String = "", principal: String = "", host: String = "") {
@@ -428,12 +491,15 @@ public struct AccessReport: WireMessage {
     public init() {}
   }
 
+  /// Whether access control is on.
   public var enabled: Bool = false
+  /// The callers of the last hour that had no valid credential or lacked a role.
   public var callers: [AccessReport.Caller] = []
+  /// The workers that lack the worker role.
   public var workers: [AccessReport.Session] = []
-  /// Nodes whose callers are missing.
+  /// The nodes that did not respond, and whose callers are therefore missing from the report.
   public var silentNodes: [String] = []
-  /// Why access control cannot be switched on.
+  /// The reasons why access control cannot be turned on.
   public var obstacles: [String] = []
 
   public init(enabled: Bool = false, callers: [AccessReport.Caller] = [], workers: [AccessReport.Session] = [], silentNodes: [String] = [], obstacles: [String] = []) {
@@ -447,18 +513,27 @@ public struct AccessReport: WireMessage {
   public init() {}
 }
 
+/// A record of a change, or of rejected calls.
 public struct AuditEvent: WireMessage {
+  /// The unique ID of the audit event.
   public var id: String = ""
+  /// When the audit event was recorded.
   public var time: Instant?
+  /// The principal that made the call.
   public var principal: String = ""
+  /// The method that was called.
   public var method: String = ""
+  /// The resource that the call was about.
   public var subject: String = ""
-  /// gRPC's code.
+  /// The gRPC status code of the call.
   public var code: UInt32 = 0
+  /// The machine-readable reason, if the call failed.
   public var reason: String = ""
+  /// The caller's network address.
   public var peer: String = ""
+  /// The note or reason that the caller gave, or further details.
   public var note: String = ""
-  /// How many calls it stands for.
+  /// The number of equal calls that this audit event covers.
   public var count: UInt64 = 0
 
   public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "", count: UInt64 = 0) {
@@ -478,9 +553,13 @@ public struct AuditEvent: WireMessage {
 }
 
 public struct ListAuditEventsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -494,8 +573,11 @@ public struct ListAuditEventsRequest: WireMessage {
 }
 
 public struct ListAuditEventsResponse: WireMessage {
+  /// The audit events in this page.
   public var events: [AuditEvent] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(events: [AuditEvent] = [], nextPageToken: String = "", note: ListNote? = nil) {

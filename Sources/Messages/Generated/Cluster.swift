@@ -4,20 +4,26 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// A node that belongs to the cluster.
 public struct ClusterMember: WireMessage {
+  /// A member's role in the consensus protocol.
   public enum Role: WireEnum {
     case unspecified
+    /// The node leads the cluster.
     case leader
+    /// The node is a voter that follows the leader.
     case follower
+    /// The node is trying to become the leader.
     case candidate
+    /// The node receives the log but does not vote.
     case learner
-    /// A node outside the configuration is not listed.
+    /// A node that is not a member is not listed.
     case outside
-    /// A voter on its way out, while the change is under way.
+    /// The node is a voter that is being removed.
     case leaving
-    /// Expected under this name, and has not asked to be let in yet.
+    /// The node has been announced, but has not asked to join yet.
     case announced
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -65,14 +71,16 @@ public struct ClusterMember: WireMessage {
     public static let allCases: [Self] = [.unspecified, .leader, .follower, .candidate, .learner, .outside, .leaving, .announced]
   }
 
+  /// How full a node's disk is.
   public enum DiskLevel: WireEnum {
     case unspecified
+    /// There is enough free space.
     case normal
-    /// What makes the state grow is refused.
+    /// Space is low, so requests that grow the state are rejected.
     case low
-    /// Only votes go on, and what frees space.
+    /// Space is almost exhausted, so only votes and changes that free space are processed.
     case critical
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -108,15 +116,17 @@ public struct ClusterMember: WireMessage {
     public static let allCases: [Self] = [.unspecified, .normal, .low, .critical]
   }
 
-  /// What a node accepts from clients and from other nodes.
+  /// The kinds of connection that a node accepts from clients and other nodes.
   public enum Transport: WireEnum {
-    /// Of a node that does not answer, and of all nodes while none of them has certificates.
+    /// The node does not respond, or no node has certificates.
     case unspecified
+    /// The node accepts only plaintext connections.
     case plaintext
-    /// Both, while the cluster moves to TLS.
+    /// The node accepts both plaintext and TLS, while the cluster migrates to TLS.
     case mixed
+    /// The node accepts only TLS connections.
     case tls
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -152,37 +162,55 @@ public struct ClusterMember: WireMessage {
     public static let allCases: [Self] = [.unspecified, .plaintext, .mixed, .tls]
   }
 
-  /// `n1`.
+  /// The name of the node, such as `n1`.
   public var name: String = ""
+  /// The node's number within the cluster, which is never reused.
   public var id: UInt64 = 0
+  /// The node's current role.
   public var role: ClusterMember.Role = .unspecified
+  /// Whether the node votes in elections and counts towards the quorum.
   public var voter: Bool = false
+  /// The node's address, as `HOST:PORT`.
   public var address: String = ""
-  /// Clients use `address` too.
+  /// Use `address`, which also serves clients.
   public var clientAddress: String = ""
+  /// Whether the node is reachable.
   public var up: Bool = false
+  /// When the leader last heard from the node.
   public var seenTime: Instant?
+  /// The index of the last log entry that the node has applied.
   public var applied: UInt64 = 0
+  /// The index of the last log entry that the node knows to be committed.
   public var committed: UInt64 = 0
+  /// The index of the last log entry on the node's disk.
   public var persisted: UInt64 = 0
-  /// Entries behind the leader's last.
+  /// The number of entries by which the node is behind the leader's log.
   public var lag: UInt64 = 0
+  /// The size of the node's log, in bytes.
   public var logBytes: UInt64 = 0
+  /// The size of the node's stored state, in bytes.
   public var stateBytes: UInt64 = 0
+  /// The version of the node's software.
   public var version: String = ""
+  /// The number of slots of the node's built-in worker.
   public var workers: UInt32 = 0
+  /// The number of those slots that are in use.
   public var workersBusy: UInt32 = 0
+  /// The time since the node started.
   public var uptime: TimeSpan?
+  /// A random number that is chosen when the node's data directory is created.
   public var incarnation: UInt64 = 0
-  /// Under way: a snapshot to it, by percent.
+  /// The progress of a snapshot that is being sent to the node, in percent.
   public var snapshotPercent: UInt32 = 0
+  /// Whether the learner is promoted automatically when it has caught up.
   public var promotes: Bool = false
-  /// The voter that it shall replace.
+  /// The ID of the voter that this node will replace.
   public var replaces: UInt64 = 0
-  /// Use `log_bytes` for the length of the log.
+  /// Use `log_bytes` for the size of the log.
   public var snapshotIndex: UInt64 = 0
-  /// Diagnose compares the clocks.
+  /// Use Diagnose, which compares the clocks.
   public var clockOffset: TimeSpan?
+  /// The network round-trip time between the leader and the node.
   public var roundTrip: TimeSpan?
   /// Use the node's metrics.
   public var syncP99: TimeSpan?
@@ -190,28 +218,33 @@ public struct ClusterMember: WireMessage {
   public var memoryBytes: UInt64 = 0
   /// Use the node's metrics.
   public var connections: UInt32 = 0
-  /// Use `log_bytes` for the length of the log.
+  /// Use `log_bytes` for the size of the log.
   public var firstIndex: UInt64 = 0
+  /// The node's current Raft term.
   public var term: UInt64 = 0
+  /// Whether the node is shutting down.
   public var draining: Bool = false
-  /// As the leader knows it: every entry up to here is on its disk.
+  /// The highest log index that the leader knows to be on the node's disk.
   public var match: UInt64 = 0
-  /// The newest index at which its state was compared and found to equal a majority's.
+  /// The newest log index at which the node's state was verified to equal that of a majority.
   public var agreedIndex: UInt64 = 0
-  /// Since when it is known to the cluster.
+  /// When the node was added to the cluster.
   public var sinceTime: Instant?
-  /// On the file system of its data directory.
+  /// The free space on the file system of the node's data directory, in bytes.
   public var freeBytes: UInt64 = 0
+  /// How full the node's disk is.
   public var disk: ClusterMember.DiskLevel = .unspecified
-  /// Turns of its event loop that took over 10 ms, since its start, by the method or command that took
-  /// most of each.
+  /// The number of event loop iterations since the node started that took more than 10 ms, grouped by
+  /// the method or command that took the most time.
   public var slowTurns: [Count] = []
-  /// When the node's certificate ends.
+  /// When the node's certificate expires.
   public var certificateEndTime: Instant?
+  /// The kinds of connection that the node accepts.
   public var transport: ClusterMember.Transport = .unspecified
-  /// Where a browser finds its console, as `https://HOST:PORT`; empty if it serves none, or does not answer.
+  /// The URL of the node's console, such as `https://HOST:PORT`. It is empty if the node serves no
+  /// console or does not respond.
   public var consoleUrl: String = ""
-  /// The certificates that it serves or trusts, the one that ends first at the front.
+  /// The certificates that the node presents or trusts, ordered by expiry.
   public var certificates: [CertificateTerm] = []
 
   public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = []) {
@@ -261,17 +294,22 @@ public struct ClusterMember: WireMessage {
   public init() {}
 }
 
-/// When a certificate is valid.
+/// The validity period of a certificate.
 public struct CertificateTerm: WireMessage {
+  /// What a certificate is used for.
   public enum Use: WireEnum {
     case unspecified
+    /// The node's own certificate.
     case node
-    /// Between the node's certificate and the authority.
+    /// An intermediate certificate between the node's certificate and the certificate authority.
     case intermediate
+    /// The certificate of a trusted certificate authority.
     case authority
+    /// The console's own certificate.
     case console
+    /// An intermediate certificate in the console's chain.
     case consoleIntermediate
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -313,9 +351,13 @@ public struct CertificateTerm: WireMessage {
     public static let allCases: [Self] = [.unspecified, .node, .intermediate, .authority, .console, .consoleIntermediate]
   }
 
+  /// What the certificate is used for.
   public var use: CertificateTerm.Use = .unspecified
+  /// The certificate's subject.
   public var subject: String = ""
+  /// When the certificate becomes valid.
   public var startTime: Instant?
+  /// When the certificate expires.
   public var endTime: Instant?
 
   public init(use: CertificateTerm.Use = .unspecified, subject: String = "", startTime: Instant? = nil, endTime: Instant? = nil) {
@@ -329,11 +371,13 @@ public struct CertificateTerm: WireMessage {
 }
 
 public struct GetStatusRequest: WireMessage {
-  /// Only what this node knows, without asking the others.
+  /// If true, the node reports only what it knows itself, without contacting the other nodes.
   public var local: Bool = false
-  /// Also fill `alerts` and `alert_counts`, from the state of the node that answers.
+  /// If true, the response includes `alerts` and `alert_counts`, based on the state of the node that
+  /// responds.
   public var alerts: Bool = false
-  /// With `alerts`: leave out jobs, which saves a pass over all of them.
+  /// If true, alerts about jobs are omitted, which saves a scan of all jobs. It applies only with
+  /// `alerts`.
   public var omitJobs: Bool = false
 
   public init(local: Bool = false, alerts: Bool = false, omitJobs: Bool = false) {
@@ -345,21 +389,24 @@ public struct GetStatusRequest: WireMessage {
   public init() {}
 }
 
-/// Something that needs a person. A caller gets only the alerts about records that it may see.
+/// A problem that needs an operator's attention. A caller receives only the alerts about records that it
+/// may see.
 public struct Alert: WireMessage {
+  /// The kinds of alert.
   public enum Kind: WireEnum {
     case unspecified
-    /// `subject` is a job, and `health` has the details.
+    /// The job in `subject` is unhealthy, and `health` has the details.
     case unhealthyJob
-    /// `subject` is a host whose workers are gone.
+    /// The host in `subject` has lost all its workers.
     case absentHost
-    /// `subject` is a recipient whose notifications fail or cannot be sent.
+    /// Notifications to the recipient in `subject` fail or cannot be sent.
     case unreachableRecipient
-    /// `subject` is a consumer: see `Consumer.lagging`.
+    /// The consumer in `subject` is lagging. See `Consumer.lagging`.
     case laggingConsumer
-    /// `subject` is a principal whose token expires soon, or has just expired. Only admins get these.
+    /// A token of the principal in `subject` expires soon, or has just expired. Only admins see these
+    /// alerts.
     case expiringToken
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -401,14 +448,17 @@ public struct Alert: WireMessage {
     public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken]
   }
 
+  /// The kind of problem.
   public var kind: Alert.Kind = .unspecified
+  /// The name of the job, host, recipient, consumer or principal that has the problem.
   public var subject: String = ""
-  /// What is wrong, as a sentence.
+  /// A human-readable description of the problem.
   public var message: String = ""
-  /// What an operator can do about it, as a sentence.
+  /// A human-readable suggestion for fixing the problem.
   public var nextStep: String = ""
   /// When the problem began, or when the token expires.
   public var time: Instant?
+  /// The job's health, if the kind is UNHEALTHY_JOB.
   public var health: JobHealth?
 
   public init(kind: Alert.Kind = .unspecified, subject: String = "", message: String = "", nextStep: String = "", time: Instant? = nil, health: JobHealth? = nil) {
@@ -423,46 +473,70 @@ public struct Alert: WireMessage {
   public init() {}
 }
 
+/// The status of the cluster.
 public struct ClusterStatus: WireMessage {
+  /// The unique ID of the cluster.
   public var cluster: String = ""
-  /// A cluster is known by its id in `cluster`.
+  /// A cluster has no name. Use its ID in `cluster`.
   public var clusterName: String = ""
-  /// Empty where none is known.
+  /// The name of the leader. It is empty if no leader is known.
   public var leader: String = ""
+  /// The current Raft term.
   public var term: UInt64 = 0
+  /// When the current leader took over.
   public var leaderSinceTime: Instant?
+  /// The cluster's members.
   public var members: [ClusterMember] = []
+  /// The number of voters.
   public var voters: UInt32 = 0
+  /// The number of voters that are reachable.
   public var votersUp: UInt32 = 0
-  /// Voters that may still be lost.
+  /// The number of additional voters that can fail before the cluster loses its quorum.
   public var tolerates: UInt32 = 0
+  /// The cluster's queues.
   public var queues: [Queue] = []
+  /// The number of executions that are dead letters.
   public var deadLetters: UInt64 = 0
-  /// Due to granted.
+  /// The 99th percentile of the delay between the scheduled time of recent runs and the grant of their
+  /// leases.
   public var lateP99: TimeSpan?
+  /// The freezes that are in effect.
   public var freezes: [FreezeRecord] = []
-  /// After a restore, until released.
+  /// Whether the cluster is held after a restore. No work starts until Release is called.
   public var held: Bool = false
-  /// The node that answered.
+  /// The name of the node that responded.
   public var node: String = ""
+  /// The machine version that is in effect. It determines which features the cluster supports, and rises
+  /// when all members have been upgraded.
   public var machineVersion: UInt64 = 0
+  /// The release of the time zone data, such as `2026a`.
   public var zones: String = ""
+  /// The current time on the node that responded.
   public var time: Instant?
+  /// The index of the last committed log entry.
   public var committed: UInt64 = 0
+  /// The number of executions in each state.
   public var executions: [Count] = []
+  /// Human-readable warnings about the cluster.
   public var warnings: [String] = []
+  /// Whether a membership change is in progress.
   public var changeInProgress: Bool = false
+  /// The number of schedules.
   public var schedules: UInt32 = 0
+  /// The number of jobs.
   public var jobs: UInt32 = 0
+  /// The number of worker sessions.
   public var workers: UInt32 = 0
+  /// The number of events that have been published.
   public var events: UInt64 = 0
-  /// How many idempotency keys are remembered, and how many may be.
+  /// The number of idempotency keys that are stored.
   public var idempotencyKeys: UInt64 = 0
+  /// The maximum number of idempotency keys that can be stored.
   public var maxIdempotencyKeys: UInt64 = 0
-  /// At most ten of each kind, if the request asks for them.
+  /// At most ten alerts of each kind, if the request asks for alerts.
   public var alerts: [Alert] = []
-  /// The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if
-  /// the request does not ask for alerts, or if the node's release is older than 0.4.0.
+  /// The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is
+  /// empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
   public var alertCounts: [Count] = []
   /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
   public var warningDetails: [Warning] = []
@@ -510,8 +584,12 @@ public struct ListMembersRequest: WireMessage {
 }
 
 public struct ListMembersResponse: WireMessage {
+  /// The cluster's members.
   public var members: [ClusterMember] = []
+  /// The log index of the current membership configuration.
   public var configurationIndex: UInt64 = 0
+  /// Whether the cluster is in a joint configuration, in which both the old and the new voters must
+  /// agree.
   public var joint: Bool = false
 
   public init(members: [ClusterMember] = [], configurationIndex: UInt64 = 0, joint: Bool = false) {
@@ -524,12 +602,15 @@ public struct ListMembersResponse: WireMessage {
 }
 
 public struct AddMemberRequest: WireMessage {
+  /// The address of the new node, as `HOST:PORT`. Required.
   public var address: String = ""
+  /// The name of the new node.
   public var name: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
-  /// It stays without a vote until it is promoted by hand.
+  /// If true, the node remains a learner until PromoteMember is called.
   public var learner: Bool = false
-  /// Refused where another configuration is in force; zero asks for none.
+  /// If set, the call fails unless the current membership configuration has this log index.
   public var expectedConfigurationIndex: UInt64 = 0
 
   public init(address: String = "", name: String = "", validateOnly: Bool = false, learner: Bool = false, expectedConfigurationIndex: UInt64 = 0) {
@@ -544,9 +625,11 @@ public struct AddMemberRequest: WireMessage {
 }
 
 public struct PromoteMemberRequest: WireMessage {
-  /// By name, or `#4`.
+  /// The name of the member, or its number, such as `#4`.
   public var member: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// If set, the call fails unless the current membership configuration has this log index.
   public var expectedConfigurationIndex: UInt64 = 0
 
   public init(member: String = "", validateOnly: Bool = false, expectedConfigurationIndex: UInt64 = 0) {
@@ -559,8 +642,11 @@ public struct PromoteMemberRequest: WireMessage {
 }
 
 public struct RemoveMemberRequest: WireMessage {
+  /// The name of the member, or its number, such as `#4`.
   public var member: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// If set, the call fails unless the current membership configuration has this log index.
   public var expectedConfigurationIndex: UInt64 = 0
 
   public init(member: String = "", validateOnly: Bool = false, expectedConfigurationIndex: UInt64 = 0) {
@@ -573,13 +659,16 @@ public struct RemoveMemberRequest: WireMessage {
 }
 
 public struct ReplaceMemberRequest: WireMessage {
-  /// Who leaves.
+  /// The voter to replace, given by name or by number, such as `#4`.
   public var member: String = ""
-  /// Of the newcomer, where it has not joined yet.
+  /// The address of the new node, if it has not joined yet.
   public var address: String = ""
-  /// The newcomer's; a wiped node may come back under the name of the one that it replaces.
+  /// The name of the new node. A node whose data was wiped may return under the name of the voter that
+  /// it replaces.
   public var name: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// If set, the call fails unless the current membership configuration has this log index.
   public var expectedConfigurationIndex: UInt64 = 0
 
   public init(member: String = "", address: String = "", name: String = "", validateOnly: Bool = false, expectedConfigurationIndex: UInt64 = 0) {
@@ -594,15 +683,16 @@ public struct ReplaceMemberRequest: WireMessage {
 }
 
 public struct ReplaceMemberResponse: WireMessage {
+  /// The progress of a replacement.
   public enum Step: WireEnum {
     case unspecified
-    /// The newcomer has not asked to be let in yet.
+    /// The new node has not asked to join yet.
     case expected
-    /// It is a learner and catches up.
+    /// The new node is a learner and is catching up.
     case catchingUp
-    /// It is a voter, and the old one is no member any more.
+    /// The new node is a voter, and the old one has been removed.
     case done
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -638,9 +728,11 @@ public struct ReplaceMemberResponse: WireMessage {
     public static let allCases: [Self] = [.unspecified, .expected, .catchingUp, .done]
   }
 
+  /// The progress of the replacement.
   public var step: ReplaceMemberResponse.Step = .unspecified
-  /// The newcomer.
+  /// The new node.
   public var member: ClusterMember?
+  /// The log index of the current membership configuration.
   public var configurationIndex: UInt64 = 0
 
   public init(step: ReplaceMemberResponse.Step = .unspecified, member: ClusterMember? = nil, configurationIndex: UInt64 = 0) {
@@ -653,7 +745,7 @@ public struct ReplaceMemberResponse: WireMessage {
 }
 
 public struct TransferLeadershipRequest: WireMessage {
-  /// Empty is the voter that is furthest.
+  /// The voter that should become the leader. The default is the voter with the most complete log.
   public var member: String = ""
 
   public init(member: String = "") {
@@ -664,8 +756,11 @@ public struct TransferLeadershipRequest: WireMessage {
 }
 
 public struct TransferLeadershipResponse: WireMessage {
+  /// The name of the new leader.
   public var leader: String = ""
+  /// The new leader's Raft term.
   public var term: UInt64 = 0
+  /// How long the transfer took.
   public var took: TimeSpan?
 
   public init(leader: String = "", term: UInt64 = 0, took: TimeSpan? = nil) {
@@ -678,7 +773,7 @@ public struct TransferLeadershipResponse: WireMessage {
 }
 
 public struct CheckConsistencyRequest: WireMessage {
-  /// Compare what the stores hold too, not only the running digests.
+  /// If true, the full contents of the stores are compared, in addition to the running digests.
   public var full: Bool = false
 
   public init(full: Bool = false) {
@@ -689,14 +784,17 @@ public struct CheckConsistencyRequest: WireMessage {
 }
 
 public struct CheckConsistencyResponse: WireMessage {
+  /// The result for one node.
   public struct NodeDigest: WireMessage {
+    /// The name of the node.
     public var node: String = ""
+    /// The running digest of the node's state.
     public var digest: Bytes = []
-    /// To a majority of the voters'.
+    /// Whether the digest equals that of a majority of the voters.
     public var equal: Bool = false
-    /// Why there is no digest.
+    /// The reason why there is no digest.
     public var note: String = ""
-    /// Of everything that the store holds, where `full` was asked.
+    /// The digest of the full contents of the node's store, if the request has `full`.
     public var contents: Bytes = []
 
     public init(node: String = "", digest: Bytes = [], equal: Bool = false, note: String = "", contents: Bytes = []) {
@@ -710,8 +808,11 @@ public struct CheckConsistencyResponse: WireMessage {
     public init() {}
   }
 
+  /// The log index at which the states were compared.
   public var index: UInt64 = 0
+  /// Whether the states are equal.
   public var consistent: Bool = false
+  /// The result for each node.
   public var digests: [CheckConsistencyResponse.NodeDigest] = []
 
   public init(index: UInt64 = 0, consistent: Bool = false, digests: [CheckConsistencyResponse.NodeDigest] = []) {
@@ -724,12 +825,16 @@ public struct CheckConsistencyResponse: WireMessage {
 }
 
 public struct ReleaseRequest: WireMessage {
+  /// What happens to the scheduled runs that were missed since the backup.
   public enum MakeUp: WireEnum {
     case unspecified
+    /// Start none of the missed runs.
     case nothing
+    /// Start one run for each schedule, in place of all its missed runs.
     case latest
+    /// Start each missed run.
     case each
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -765,12 +870,13 @@ public struct ReleaseRequest: WireMessage {
     public static let allCases: [Self] = [.unspecified, .nothing, .latest, .each]
   }
 
-  /// Only list what would happen.
+  /// If true, the response describes what would happen, but the cluster stays held.
   public var validateOnly: Bool = false
-  /// For the due times since the backup, instead of each schedule's `catch_up`.
+  /// Which of the scheduled runs since the backup are started. By default, each schedule's `catch_up`
+  /// policy decides.
   public var makeUp: ReleaseRequest.MakeUp = .unspecified
-  /// Must be true: what ran at the time of the backup becomes LOST and is retried by the rules of its
-  /// job.
+  /// Must be true, except in a dry run. It confirms that the attempts that were running at the time of
+  /// the backup end as LOST, and are retried according to their jobs' policies.
   public var rerunRunning: Bool = false
 
   public init(validateOnly: Bool = false, makeUp: ReleaseRequest.MakeUp = .unspecified, rerunRunning: Bool = false) {
@@ -783,13 +889,15 @@ public struct ReleaseRequest: WireMessage {
 }
 
 public struct ReleaseResponse: WireMessage {
+  /// Whether the cluster is still held.
   public var held: Bool = false
+  /// When the backup was taken.
   public var snapshotTime: Instant?
-  /// The first 1,000 executions that ran at the time of the backup.
+  /// The IDs of the first 1,000 executions that were running at the time of the backup.
   public var running: [String] = []
-  /// How many due times wait for a decision, without those that are excluded.
+  /// The number of scheduled runs that have not been processed yet, apart from excluded ones.
   public var dueTimes: UInt64 = 0
-  /// From the backup until this call.
+  /// The period from the backup until this call.
   public var range: TimeRange?
 
   public init(held: Bool = false, snapshotTime: Instant? = nil, running: [String] = [], dueTimes: UInt64 = 0, range: TimeRange? = nil) {
@@ -804,9 +912,11 @@ public struct ReleaseResponse: WireMessage {
 }
 
 public struct UpdateZonesRequest: WireMessage {
-  /// A bundle; empty is the leader's system's.
+  /// The encoded time zone data. If it is empty, the leader reads the data from its own system.
   public var bundle: Bytes = []
+  /// If true, data of an older release than the current one is accepted.
   public var force: Bool = false
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(bundle: Bytes = [], force: Bool = false, validateOnly: Bool = false) {
@@ -819,9 +929,13 @@ public struct UpdateZonesRequest: WireMessage {
 }
 
 public struct UpdateZonesResponse: WireMessage {
+  /// A change of a schedule's next run.
   public struct Move: WireMessage {
+    /// The schedule.
     public var schedule: String = ""
+    /// The time of the next run with the old data.
     public var beforeTime: Instant?
+    /// The time of the next run with the new data.
     public var afterTime: Instant?
 
     public init(schedule: String = "", beforeTime: Instant? = nil, afterTime: Instant? = nil) {
@@ -833,7 +947,9 @@ public struct UpdateZonesResponse: WireMessage {
     public init() {}
   }
 
+  /// The new time zone data.
   public var zones: ZoneData?
+  /// The schedules whose next run changes.
   public var moves: [UpdateZonesResponse.Move] = []
 
   public init(zones: ZoneData? = nil, moves: [UpdateZonesResponse.Move] = []) {
@@ -849,13 +965,17 @@ public struct GetZonesRequest: WireMessage {
   public init() {}
 }
 
+/// Information about the cluster's time zone data.
 public struct ZoneData: WireMessage {
+  /// The hash of the data.
   public var hash: String = ""
-  /// `2026a`.
+  /// The IANA release, such as `2026a`.
   public var release: String = ""
+  /// The number of time zones.
   public var zones: UInt32 = 0
-  /// The event `zones.updated` has the time.
+  /// Use the time of the event `zones.updated`.
   public var applyTime: Instant?
+  /// The names of the time zones.
   public var names: [String] = []
 
   public init(hash: String = "", release: String = "", zones: UInt32 = 0, applyTime: Instant? = nil, names: [String] = []) {

@@ -4,15 +4,20 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// A named position in the event log. It delivers each matching event until the event is acknowledged or
+/// becomes a dead letter.
 public struct Consumer: WireMessage {
+  /// The ordering guarantee of a consumer.
   public enum Mode: WireEnum {
     case unspecified
-    /// One in flight; a failing event holds all behind it.
+    /// Events are delivered one at a time, in order. A failing event blocks all later events.
     case strict
-    /// Order per key; a failing event holds its key. Events without a key have no order. The default.
+    /// Events with the same key are delivered in order, and a failing event blocks only its key. Events
+    /// without a key are unordered. This is the default.
     case keyed
+    /// Events are delivered in any order, and a failing event blocks no others.
     case free
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -49,64 +54,91 @@ public struct Consumer: WireMessage {
   }
 
   public enum Start: Hashable, Sendable {
-    /// 0 is from now, 1 from the oldest event that is stored.
+    /// The offset at which a new consumer starts. 0 means the next event that is published, and 1 means
+    /// the oldest stored event.
     case startOffset(UInt64)
+    /// The time at which a new consumer starts.
     case startTime(Instant)
   }
 
+  /// The name of the consumer. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the consumer.
   public var id: String = ""
+  /// Output only. The version of the consumer, which increases with each change.
   public var version: UInt64 = 0
+  /// The order in which events are delivered. The default is KEYED.
   public var mode: Consumer.Mode = .unspecified
+  /// The events that the consumer receives.
   public var filter: EventFilter?
-  /// In flight at once; 0 is 1,000.
+  /// The maximum number of unacknowledged deliveries, at most 10,000. The default is 1,000.
   public var maxInFlight: UInt32 = 0
-  /// Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
+  /// The number of delivery attempts before an event becomes a dead letter. The default is 10, or 1 for
+  /// a consumer with a job, because the job has its own retries.
   public var maxDeliveries: UInt32 = 0
-  /// To acknowledge in; 30 s where it is absent, and at least 100 ms.
+  /// How long a client has to acknowledge a delivery, from 100 milliseconds to 24 hours. The default is
+  /// 30 seconds.
   public var acknowledgeTimeout: TimeSpan?
-  /// After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
+  /// The delay before a rejected event is delivered again. By default, it starts at 1 second and doubles
+  /// each time, up to 5 minutes.
   public var backoff: RetryPolicy?
+  /// A description of the consumer.
   public var description: String = ""
+  /// Output only. Who paused the consumer, when and why. It is absent unless the consumer is paused.
   public var pause: Pause?
-  /// Enqueue this job for each event, instead of waiting for `Fetch`. A completed execution acknowledges its event.
+  /// A job to enqueue for each event, instead of waiting for a client to fetch it. A completed execution
+  /// acknowledges its event.
   public var job: String = ""
-  /// Of the events of a key that wait for their first delivery, only the newest is delivered. KEYED only.
+  /// If true, only the newest of a key's undelivered events is delivered. It requires the mode KEYED.
   public var coalesce: Bool = false
-  /// With a job: how often the same chain may come by here again.
+  /// How many times the consumer's job may run again within one chain of causes.
   public var reenter: UInt32 = 0
   /// The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes.
   public var laggingAfter: TimeSpan?
+  /// Output only. When the consumer was created.
   public var createTime: Instant?
+  /// Output only. When the consumer was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the consumer in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the consumer.
   public var creator: String = ""
-  /// Where a new one begins.
+  /// Where a new consumer starts. By default, it starts with the next event that is published.
   public var start: Start?
-  /// Output only. Nothing up to this offset is pending, apart from what was replayed or requeued.
+  /// Output only. No event up to this offset is pending, except for events that were replayed or
+  /// requeued.
   public var acknowledgedOffset: UInt64 = 0
+  /// Output only. The highest offset that has been delivered.
   public var deliveredOffset: UInt64 = 0
-  /// Its events that are neither acknowledged nor dead letters.
+  /// Output only. The number of the consumer's events that are neither acknowledged nor dead letters.
   public var lag: UInt64 = 0
+  /// Output only. The number of deliveries that have not been acknowledged yet.
   public var inFlight: UInt32 = 0
+  /// Output only. The number of dead letters.
   public var deadLetters: UInt64 = 0
+  /// Output only. When the oldest pending event was published.
   public var oldestPendingTime: Instant?
-  /// When retention will cut what it has not seen.
+  /// Output only. When retention will delete the oldest pending event because of its age.
   public var cutTime: Instant?
+  /// Output only. The number of deliveries that repeated an earlier delivery.
   public var redeliveries: UInt64 = 0
-  /// Its events that retention removed before they were acknowledged.
+  /// Output only. The number of events that retention deleted before they were acknowledged.
   public var lost: UInt64 = 0
-  /// `lag` is not counted up to the newest event yet, and may be higher.
+  /// Output only. Whether `lag` has not been counted up to the newest event yet, so that the real lag
+  /// may be higher.
   public var counting: Bool = false
+  /// Output only. The number of events that have been acknowledged.
   public var acknowledged: UInt64 = 0
-  /// Events that a newer one of their key has replaced.
+  /// Output only. The number of events that were replaced by a newer event with the same key.
   public var coalesced: UInt64 = 0
-  /// Why it does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+  /// Output only. The reason why the consumer does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL,
+  /// DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
   public var waiting: String = ""
-  /// When a client last fetched an event, or its job was last enqueued. A fetch that finds nothing does not count.
+  /// Output only. When a client last fetched an event, or the consumer's job was last enqueued. An empty
+  /// fetch does not count.
   public var lastDeliveryTime: Instant?
-  /// It is not paused, and its oldest pending event is older than `lagging_after`. Set by GetConsumer and
-  /// ListConsumers.
+  /// Output only. Whether the consumer is not paused and its oldest pending event is older than
+  /// `lagging_after`. Only GetConsumer and ListConsumers set this field.
   public var lagging: Bool = false
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: TimeSpan? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: TimeSpan? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false) {
@@ -151,7 +183,9 @@ public struct Consumer: WireMessage {
 }
 
 public struct CreateConsumerRequest: WireMessage {
+  /// The consumer to create.
   public var consumer: Consumer?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(consumer: Consumer? = nil, validateOnly: Bool = false) {
@@ -163,6 +197,7 @@ public struct CreateConsumerRequest: WireMessage {
 }
 
 public struct GetConsumerRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
 
   public init(consumer: String = "") {
@@ -173,9 +208,13 @@ public struct GetConsumerRequest: WireMessage {
 }
 
 public struct ListConsumersRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -189,7 +228,9 @@ public struct ListConsumersRequest: WireMessage {
 }
 
 public struct ListConsumersResponse: WireMessage {
+  /// The consumers in this page.
   public var consumers: [Consumer] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(consumers: [Consumer] = [], nextPageToken: String = "") {
@@ -201,9 +242,13 @@ public struct ListConsumersResponse: WireMessage {
 }
 
 public struct UpdateConsumerRequest: WireMessage {
+  /// The new definition. Its `name` identifies the consumer.
   public var consumer: Consumer?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(consumer: Consumer? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -217,8 +262,11 @@ public struct UpdateConsumerRequest: WireMessage {
 }
 
 public struct DeleteConsumerRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(consumer: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -231,8 +279,11 @@ public struct DeleteConsumerRequest: WireMessage {
 }
 
 public struct PauseConsumerRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
+  /// The reason for the pause.
   public var note: String = ""
+  /// When the consumer resumes automatically. If it is absent, the pause lasts until ResumeConsumer.
   public var untilTime: Instant?
 
   public init(consumer: String = "", note: String = "", untilTime: Instant? = nil) {
@@ -245,6 +296,7 @@ public struct PauseConsumerRequest: WireMessage {
 }
 
 public struct ResumeConsumerRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
 
   public init(consumer: String = "") {
@@ -256,13 +308,17 @@ public struct ResumeConsumerRequest: WireMessage {
 
 public struct SeekConsumerRequest: WireMessage {
   public enum To: Hashable, Sendable {
-    /// The next to be delivered; 0 and 1 are the oldest that is stored.
+    /// The offset of the next event to deliver. Both 0 and 1 mean the oldest stored event.
     case offset(UInt64)
+    /// Continues with the first event that was published at or after this time.
     case time(Instant)
   }
 
+  /// The name of the consumer.
   public var consumer: String = ""
+  /// The new position.
   public var to: To?
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
 
   public init(consumer: String = "", to: To? = nil, expectedVersion: UInt64 = 0) {
@@ -274,13 +330,15 @@ public struct SeekConsumerRequest: WireMessage {
   public init() {}
 }
 
-/// An event on its way to a consumer.
+/// One delivery of an event to a consumer.
 public struct Delivery: WireMessage {
+  /// The event.
   public var event: Event?
-  /// Names this delivery; grows.
+  /// Identifies this delivery. Tokens increase with each delivery.
   public var token: UInt64 = 0
-  /// 1 for the first.
+  /// The number of times that the event has been delivered, counting from 1.
   public var count: UInt32 = 0
+  /// The event is delivered again unless it is acknowledged by this time.
   public var deadlineTime: Instant?
 
   public init(event: Event? = nil, token: UInt64 = 0, count: UInt32 = 0, deadlineTime: Instant? = nil) {
@@ -294,10 +352,11 @@ public struct Delivery: WireMessage {
 }
 
 public struct FetchRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
-  /// At most 1,000; 0 is 100.
+  /// The maximum number of deliveries to return, at most 1,000. The default is 100.
   public var count: UInt32 = 0
-  /// At most 5 min. Without it the call answers with what there is.
+  /// How long to wait for the first delivery, at most 5 minutes. By default, the call does not wait.
   public var wait: TimeSpan?
 
   public init(consumer: String = "", count: UInt32 = 0, wait: TimeSpan? = nil) {
@@ -310,8 +369,9 @@ public struct FetchRequest: WireMessage {
 }
 
 public struct FetchResponse: WireMessage {
+  /// The deliveries. Each must be acknowledged or rejected before its deadline.
   public var deliveries: [Delivery] = []
-  /// Offsets that the consumer lost to retention.
+  /// The offsets that the consumer lost because retention deleted the events.
   public var gap: SubscribeResponse.Gap?
 
   public init(deliveries: [Delivery] = [], gap: SubscribeResponse.Gap? = nil) {
@@ -322,8 +382,11 @@ public struct FetchResponse: WireMessage {
   public init() {}
 }
 
+/// Identifies a delivery in an acknowledgement or a rejection.
 public struct DeliveryMark: WireMessage {
+  /// The offset of the event.
   public var offset: UInt64 = 0
+  /// The token of the delivery.
   public var token: UInt64 = 0
 
   public init(offset: UInt64 = 0, token: UInt64 = 0) {
@@ -334,15 +397,22 @@ public struct DeliveryMark: WireMessage {
   public init() {}
 }
 
+/// A message from the client on the Consume stream.
 public struct ConsumeRequest: WireMessage {
   public enum Message: Hashable, Sendable {
+    /// Selects the consumer. It must be the first message.
     case open(ConsumeRequest.Open)
+    /// Allows more deliveries.
     case credit(ConsumeRequest.Credit)
+    /// Acknowledges deliveries.
     case acknowledge(ConsumeRequest.Marks)
+    /// Rejects deliveries.
     case reject(ConsumeRequest.Rejection)
   }
 
+  /// Selects the consumer to read from.
   public struct Open: WireMessage {
+    /// The name of the consumer.
     public var consumer: String = ""
 
     public init(consumer: String = "") {
@@ -352,7 +422,9 @@ public struct ConsumeRequest: WireMessage {
     public init() {}
   }
 
+  /// Allows the cluster to send more deliveries.
   public struct Credit: WireMessage {
+    /// The number of deliveries that is added to the stream's credit.
     public var count: UInt32 = 0
 
     public init(count: UInt32 = 0) {
@@ -362,6 +434,7 @@ public struct ConsumeRequest: WireMessage {
     public init() {}
   }
 
+  /// A list of deliveries.
   public struct Marks: WireMessage {
     public var marks: [DeliveryMark] = []
 
@@ -372,11 +445,15 @@ public struct ConsumeRequest: WireMessage {
     public init() {}
   }
 
+  /// Reports that events could not be processed.
   public struct Rejection: WireMessage {
+    /// The deliveries to reject.
     public var marks: [DeliveryMark] = []
+    /// The delay before the events are delivered again. The default is the consumer's backoff.
     public var delay: TimeSpan?
+    /// The reason for the rejection, which is stored with a dead letter.
     public var reason: String = ""
-    /// To the dead letters at once.
+    /// If true, the events become dead letters immediately.
     public var final: Bool = false
 
     public init(marks: [DeliveryMark] = [], delay: TimeSpan? = nil, reason: String = "", final: Bool = false) {
@@ -389,7 +466,8 @@ public struct ConsumeRequest: WireMessage {
     public init() {}
   }
 
-  /// Comes back in a result. A message without it gets a result only if something is wrong.
+  /// An optional number that the matching result repeats. A request without it gets a result only if
+  /// there is a problem.
   public var sequence: UInt64 = 0
   public var message: Message?
 
@@ -401,19 +479,26 @@ public struct ConsumeRequest: WireMessage {
   public init() {}
 }
 
+/// A message from the cluster on the Consume stream.
 public struct ConsumeResponse: WireMessage {
   public enum Message: Hashable, Sendable {
+    /// An event to process.
     indirect case delivery(Delivery)
+    /// The result of an earlier request.
     case result(ConsumeResponse.Result)
+    /// The offsets that the consumer lost because retention deleted the events.
     case gap(SubscribeResponse.Gap)
+    /// Sent once, when the consumer has caught up with the newest event.
     case mark(SubscribeResponse.Mark)
   }
 
+  /// The result of one request.
   public struct Result: WireMessage {
+    /// The `sequence` of the request.
     public var sequence: UInt64 = 0
-    /// Absent is success.
+    /// The error. It is absent if the request succeeded.
     public var error: ItemError?
-    /// Marks that are not outstanding any more. The others have counted.
+    /// The deliveries that were no longer outstanding, and were ignored. All other marks took effect.
     public var unknown: [DeliveryMark] = []
 
     public init(sequence: UInt64 = 0, error: ItemError? = nil, unknown: [DeliveryMark] = []) {
@@ -435,9 +520,11 @@ public struct ConsumeResponse: WireMessage {
 }
 
 public struct AcknowledgeRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
+  /// The deliveries to acknowledge, at most 1,000.
   public var marks: [DeliveryMark] = []
-  /// All up to and including this offset; STRICT only.
+  /// Acknowledges all events up to and including this offset. It requires the mode STRICT.
   public var upToOffset: UInt64 = 0
 
   public init(consumer: String = "", marks: [DeliveryMark] = [], upToOffset: UInt64 = 0) {
@@ -450,8 +537,9 @@ public struct AcknowledgeRequest: WireMessage {
 }
 
 public struct AcknowledgeResponse: WireMessage {
+  /// The consumer's `acknowledged_offset` after the call.
   public var acknowledgedOffset: UInt64 = 0
-  /// Marks that are not outstanding any more.
+  /// The deliveries that were no longer outstanding, and were ignored.
   public var unknown: [DeliveryMark] = []
 
   public init(acknowledgedOffset: UInt64 = 0, unknown: [DeliveryMark] = []) {
@@ -463,10 +551,17 @@ public struct AcknowledgeResponse: WireMessage {
 }
 
 public struct RejectRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
+  /// The deliveries to reject, at most 1,000.
   public var marks: [DeliveryMark] = []
+  /// The delay before the events are delivered again, at most 24 hours. The default is the consumer's
+  /// backoff.
   public var delay: TimeSpan?
+  /// The reason for the rejection, which is stored with a dead letter. Text beyond 512 bytes is
+  /// truncated.
   public var reason: String = ""
+  /// If true, the events become dead letters immediately.
   public var final: Bool = false
 
   public init(consumer: String = "", marks: [DeliveryMark] = [], delay: TimeSpan? = nil, reason: String = "", final: Bool = false) {
@@ -481,6 +576,7 @@ public struct RejectRequest: WireMessage {
 }
 
 public struct RejectResponse: WireMessage {
+  /// The deliveries that were no longer outstanding, and were ignored.
   public var unknown: [DeliveryMark] = []
 
   public init(unknown: [DeliveryMark] = []) {
@@ -490,10 +586,15 @@ public struct RejectResponse: WireMessage {
   public init() {}
 }
 
+/// An event that a consumer failed to process. It is not delivered again unless it is requeued.
 public struct DeadLetter: WireMessage {
+  /// The event.
   public var event: Event?
+  /// The number of times that the event was delivered.
   public var deliveries: UInt32 = 0
+  /// The reason why the last delivery failed.
   public var reason: String = ""
+  /// When the event became a dead letter.
   public var time: Instant?
 
   public init(event: Event? = nil, deliveries: UInt32 = 0, reason: String = "", time: Instant? = nil) {
@@ -507,10 +608,15 @@ public struct DeadLetter: WireMessage {
 }
 
 public struct ListDeadLettersRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
+  /// The name of the consumer.
   public var consumer: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", consumer: String = "") {
@@ -525,7 +631,9 @@ public struct ListDeadLettersRequest: WireMessage {
 }
 
 public struct ListDeadLettersResponse: WireMessage {
+  /// The dead letters in this page.
   public var deadLetters: [DeadLetter] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(deadLetters: [DeadLetter] = [], nextPageToken: String = "") {
@@ -537,9 +645,11 @@ public struct ListDeadLettersResponse: WireMessage {
 }
 
 public struct RequeueDeadLettersRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
-  /// Its ids are those of events, or their offsets.
+  /// The dead letters to deliver again. `ids` may hold event IDs or offsets.
   public var selection: Selection?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(consumer: String = "", selection: Selection? = nil, validateOnly: Bool = false) {
@@ -552,9 +662,11 @@ public struct RequeueDeadLettersRequest: WireMessage {
 }
 
 public struct DiscardDeadLettersRequest: WireMessage {
+  /// The name of the consumer.
   public var consumer: String = ""
-  /// Its ids are those of events, or their offsets.
+  /// The dead letters to discard. `ids` may hold event IDs or offsets.
   public var selection: Selection?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(consumer: String = "", selection: Selection? = nil, validateOnly: Bool = false) {

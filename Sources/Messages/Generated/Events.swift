@@ -4,31 +4,47 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// A named record that a client, a handler or Carillon itself has published.
 public struct Event: WireMessage {
+  /// The unique ID of the event. Order events by `offset`, not by ID.
   public var id: String = ""
-  /// Consecutive over all events of the cluster, from 1. A restore leaves one gap.
+  /// The event's position in the cluster's event log. Offsets are consecutive and start at 1, except
+  /// that a restore leaves one gap.
   public var offset: UInt64 = 0
+  /// The name of the event, such as `vm.created`.
   public var name: String = ""
+  /// The event's data.
   public var payload: Bytes = []
+  /// The media type of `payload`. If it is empty, the payload is JSON.
   public var contentType: String = ""
+  /// The system that the event comes from. System events have the source `carillon`.
   public var source: String = ""
+  /// The entity that the event is about. Ordering and coalescing use this key.
   public var key: String = ""
+  /// When the event was published.
   public var time: Instant?
+  /// The ID of the event or execution that caused this event.
   public var causation: String = ""
+  /// The ID of the event or execution at the root of the chain of causes.
   public var correlation: String = ""
-  /// The runtime's own.
+  /// Whether this is a system event, which Carillon itself has published.
   public var system: Bool = false
-  /// In a delivery that a replay has asked for.
+  /// Whether this delivery is part of a replay.
   public var replayed: Bool = false
+  /// The principal that published the event.
   public var creator: String = ""
+  /// Additional metadata, which filters can match.
   public var headers: [Label] = []
-  /// Executions that listeners made of it.
+  /// The IDs of the executions that listeners created for the event.
   public var executions: [String] = []
+  /// The trace that the event belongs to.
   public var trace: TraceContext?
-  /// Each stop is an event `listener.stopped`.
+  /// Use the event `listener.stopped`, which is published for each listener that was not started.
   public var stoppedListeners: [String] = []
+  /// Currently always empty.
   public var redacted: [String] = []
-  /// Of a delayed event. While it waits, `offset` is 0 and `time` is when it was accepted.
+  /// The time at which a delayed event is published. Until then, `offset` is 0 and `time` is when the
+  /// event was accepted.
   public var notBeforeTime: Instant?
 
   public init(id: String = "", offset: UInt64 = 0, name: String = "", payload: Bytes = [], contentType: String = "", source: String = "", key: String = "", time: Instant? = nil, causation: String = "", correlation: String = "", system: Bool = false, replayed: Bool = false, creator: String = "", headers: [Label] = [], executions: [String] = [], trace: TraceContext? = nil, stoppedListeners: [String] = [], redacted: [String] = [], notBeforeTime: Instant? = nil) {
@@ -57,7 +73,9 @@ public struct Event: WireMessage {
 }
 
 public struct PublishEventsRequest: WireMessage {
+  /// The events to publish, from 1 to 1,000.
   public var events: [EventDraft] = []
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(events: [EventDraft] = [], validateOnly: Bool = false) {
@@ -69,12 +87,16 @@ public struct PublishEventsRequest: WireMessage {
 }
 
 public struct PublishEventsResponse: WireMessage {
+  /// The result for one event.
   public struct Item: WireMessage {
+    /// The ID of the event.
     public var id: String = ""
-    /// 0 where it is not visible yet.
+    /// The offset of the event. It is 0 for a delayed event that has not been published yet.
     public var offset: UInt64 = 0
+    /// The IDs of the executions that listeners created for the event.
     public var executions: [String] = []
-    /// The route took the call for a repeat, and this is the event of the first.
+    /// Whether the hook recognized the call as a duplicate. The item then describes the event of the
+    /// first call.
     public var duplicate: Bool = false
 
     public init(id: String = "", offset: UInt64 = 0, executions: [String] = [], duplicate: Bool = false) {
@@ -87,6 +109,7 @@ public struct PublishEventsResponse: WireMessage {
     public init() {}
   }
 
+  /// The result for each event, in the same order.
   public var items: [PublishEventsResponse.Item] = []
 
   public init(items: [PublishEventsResponse.Item] = []) {
@@ -97,7 +120,7 @@ public struct PublishEventsResponse: WireMessage {
 }
 
 public struct GetEventRequest: WireMessage {
-  /// Id, or `#` and the offset.
+  /// The ID of the event, or `#` followed by its offset.
   public var event: String = ""
 
   public init(event: String = "") {
@@ -108,7 +131,7 @@ public struct GetEventRequest: WireMessage {
 }
 
 public struct CancelEventRequest: WireMessage {
-  /// Id.
+  /// The ID of the delayed event.
   public var event: String = ""
 
   public init(event: String = "") {
@@ -118,14 +141,18 @@ public struct CancelEventRequest: WireMessage {
   public init() {}
 }
 
+/// Selects events. An event must match every field that is set.
 public struct EventFilter: WireMessage {
-  /// `vm.*`, `vm.**`; empty is all. Any of them.
+  /// Event names or patterns, of which any one must match. In a pattern, `*` matches one part of a name
+  /// (`vm.*`), and a final `**` matches one or more parts (`vm.**`). An empty list matches all names.
   public var names: [String] = []
+  /// Matches only events from this source.
   public var source: String = ""
+  /// Matches only events with this key.
   public var key: String = ""
-  /// Over the payload: `payload.size > 10`.
+  /// A filter expression over the event and its payload, such as `payload.size > 10`.
   public var predicate: String = ""
-  /// The runtime's own too.
+  /// If true, system events are included.
   public var includeSystem: Bool = false
 
   public init(names: [String] = [], source: String = "", key: String = "", predicate: String = "", includeSystem: Bool = false) {
@@ -140,16 +167,22 @@ public struct EventFilter: WireMessage {
 }
 
 public struct ListEventsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
-  /// An event's name, or a pattern.
+  /// Lists only the events that match this name or pattern.
   public var name: String = ""
+  /// If true, the response omits the payloads.
   public var omitPayloads: Bool = false
-  /// Only the events of this source.
+  /// Lists only the events from this source.
   public var source: String = ""
-  /// The delayed events that still wait, instead of the published ones.
+  /// If true, the call lists the delayed events that have not been published yet, instead of the
+  /// published events.
   public var delayed: Bool = false
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", name: String = "", omitPayloads: Bool = false, source: String = "", delayed: Bool = false) {
@@ -167,13 +200,19 @@ public struct ListEventsRequest: WireMessage {
 }
 
 public struct ListEventsResponse: WireMessage {
+  /// The events in this page.
   public var events: [Event] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// Currently always empty.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
+  /// The offset of the oldest event that is still stored.
   public var firstOffset: UInt64 = 0
+  /// The offset of the newest event.
   public var lastOffset: UInt64 = 0
-  /// How many delayed events wait in the cluster.
+  /// The number of delayed events in the cluster that have not been published yet.
   public var delayedCount: UInt64 = 0
 
   public init(events: [Event] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil, firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, delayedCount: UInt64 = 0) {
@@ -191,16 +230,21 @@ public struct ListEventsResponse: WireMessage {
 
 public struct SubscribeRequest: WireMessage {
   public enum Start: Hashable, Sendable {
-    /// The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
+    /// The offset of the first event to send. 0 means the oldest stored event. If neither this field nor
+    /// `start_time` is set, only new events are sent.
     case offset(UInt64)
+    /// Starts with the first event that was published at or after this time.
     case startTime(Instant)
   }
 
+  /// Where the stream starts. By default, only new events are sent.
   public var start: Start?
+  /// The events to send.
   public var filter: EventFilter?
-  /// Ends at the newest event that was there when the call came.
+  /// If true, the stream ends with the event that was the newest when the call arrived.
   public var historyOnly: Bool = false
-  /// Sends a mark for about every thousand offsets without a match, from which a client can resume.
+  /// If true, the stream sends a mark after about every thousand offsets without a match, so that a
+  /// client can resume from there.
   public var progressMarks: Bool = false
 
   public init(start: Start? = nil, filter: EventFilter? = nil, historyOnly: Bool = false, progressMarks: Bool = false) {
@@ -215,18 +259,25 @@ public struct SubscribeRequest: WireMessage {
 
 public struct SubscribeResponse: WireMessage {
   public enum Item: Hashable, Sendable {
+    /// A matching event.
     indirect case event(Event)
+    /// A range of events that can no longer be read.
     case gap(SubscribeResponse.Gap)
+    /// The stream's current position.
     case mark(SubscribeResponse.Mark)
   }
 
-  /// Offsets that are gone: trimmed, or cut by a restore.
+  /// A range of offsets that cannot be read, because retention deleted the events or a restore skipped
+  /// the offsets.
   public struct Gap: WireMessage {
+    /// The first offset of the range.
     public var firstOffset: UInt64 = 0
+    /// The last offset of the range.
     public var lastOffset: UInt64 = 0
+    /// Whether retention or a restore caused the gap.
     public var reason: String = ""
-    /// Of a consumer: how many of its events were among them. Of a subscription: how many of them are
-    /// gone, if not all are.
+    /// For a consumer, the number of its events that were in the range. For a subscription, the number
+    /// of missing offsets, if only a part of the range is missing.
     public var count: UInt64 = 0
 
     public init(firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, reason: String = "", count: UInt64 = 0) {
@@ -239,10 +290,11 @@ public struct SubscribeResponse: WireMessage {
     public init() {}
   }
 
-  /// Everything up to here was looked at.
+  /// The position that a stream has reached.
   public struct Mark: WireMessage {
+    /// All events up to and including this offset have been examined.
     public var offset: UInt64 = 0
-    /// From here on it is live.
+    /// Whether the stored events have all been sent, so that only new events follow.
     public var live: Bool = false
 
     public init(offset: UInt64 = 0, live: Bool = false) {
@@ -263,9 +315,11 @@ public struct SubscribeResponse: WireMessage {
 }
 
 public struct TraceEventRequest: WireMessage {
-  /// An event's or an execution's id.
+  /// The ID of an event or an execution.
   public var id: String = ""
+  /// The maximum number of levels to return. 0 means all levels.
   public var depth: UInt32 = 0
+  /// The maximum number of nodes to return, at most 1,000. The default is 200.
   public var limit: UInt32 = 0
 
   public init(id: String = "", depth: UInt32 = 0, limit: UInt32 = 0) {
@@ -278,16 +332,22 @@ public struct TraceEventRequest: WireMessage {
 }
 
 public struct TraceEventResponse: WireMessage {
+  /// One node in the tree of causes.
   public struct Node: WireMessage {
     public enum Kind: Hashable, Sendable {
+      /// Set if the node is an event.
       case event(TraceEventResponse.TracedEvent)
+      /// Set if the node is an execution.
       case execution(TraceEventResponse.TracedExecution)
-      /// A listener that was stopped, and why.
+      /// Set if the node is a listener that was not started. It names the listener and the reason.
       case stopped(String)
     }
 
+    /// The ID of the event or execution.
     public var id: String = ""
+    /// The ID of the node that caused this one.
     public var parent: String = ""
+    /// The level of the node below the root.
     public var depth: UInt32 = 0
     public var kind: Kind?
 
@@ -301,6 +361,7 @@ public struct TraceEventResponse: WireMessage {
     public init() {}
   }
 
+  /// A summary of an event. The fields are those of `Event`.
   public struct TracedEvent: WireMessage {
     public var name: String = ""
     public var offset: UInt64 = 0
@@ -317,13 +378,21 @@ public struct TraceEventResponse: WireMessage {
     public init() {}
   }
 
+  /// A summary of an execution.
   public struct TracedExecution: WireMessage {
+    /// The name of the job.
     public var job: String = ""
+    /// The name of the execution's state.
     public var state: String = ""
+    /// How long the execution ran.
     public var duration: TimeSpan?
+    /// The name of the schedule that created the execution, if there is one.
     public var schedule: String = ""
+    /// The scheduled time.
     public var dueTime: Instant?
+    /// How long after the scheduled time the execution was created.
     public var lateness: TimeSpan?
+    /// The error of the last attempt.
     public var error: String = ""
 
     public init(job: String = "", state: String = "", duration: TimeSpan? = nil, schedule: String = "", dueTime: Instant? = nil, lateness: TimeSpan? = nil, error: String = "") {
@@ -339,9 +408,9 @@ public struct TraceEventResponse: WireMessage {
     public init() {}
   }
 
-  /// Parents before children, the root first.
+  /// The nodes of the tree. The root comes first, and parents come before their children.
   public var nodes: [TraceEventResponse.Node] = []
-  /// Left out beyond `limit`.
+  /// The number of nodes that were omitted because of `limit` or `depth`.
   public var more: UInt64 = 0
 
   public init(nodes: [TraceEventResponse.Node] = [], more: UInt64 = 0) {
@@ -354,18 +423,27 @@ public struct TraceEventResponse: WireMessage {
 
 public struct ReplayEventsRequest: WireMessage {
   public enum Into: Hashable, Sendable {
+    /// The consumer that receives the events.
     case consumer(String)
+    /// The job that runs for each event.
     case job(String)
   }
 
-  /// Offsets or `range`, not both. A start is required; without an end, up to the newest event.
+  /// The offset of the first event to replay. Give either offsets or `range`. A start is required.
   public var firstOffset: UInt64 = 0
+  /// The offset of the last event to replay. The default is the newest event.
   public var lastOffset: UInt64 = 0
+  /// The period whose events are replayed, instead of offsets. Without an end, the replay continues to
+  /// the newest event.
   public var range: TimeRange?
-  /// Narrows what the consumer or the listener selects. A job that is no listener needs `names`.
+  /// Narrows the events that the consumer or listener selects. For a job that is not a listener,
+  /// `filter.names` is required.
   public var filter: EventFilter?
+  /// The recipient of the events.
   public var into: Into?
+  /// The maximum rate at which events are replayed.
   public var rate: RateLimit?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, range: TimeRange? = nil, filter: EventFilter? = nil, into: Into? = nil, rate: RateLimit? = nil, validateOnly: Bool = false) {
@@ -381,37 +459,52 @@ public struct ReplayEventsRequest: WireMessage {
   public init() {}
 }
 
+/// The schema, owner and retention of the events that match a name or a pattern.
 public struct EventType: WireMessage {
-  /// A name or a pattern.
+  /// An event name or a pattern, such as `vm.*`. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the event type.
   public var id: String = ""
+  /// Output only. The version of the event type, which increases with each change.
   public var version: UInt64 = 0
+  /// A description of the events.
   public var description: String = ""
+  /// A JSON Schema that the payload of each new event must satisfy.
   public var schema: Bytes = []
+  /// How long the events are kept. The default age is that of the setting `event_retention`.
   public var retention: Retention.Rule?
-  /// Consumers win over retention, up to this cap; then publishing is refused.
+  /// The maximum total size of the events that `consumers_win` keeps, in bytes. At this size, publishing
+  /// is rejected. The default is 1 GiB.
   public var hardCapBytes: UInt64 = 0
+  /// If true, retention keeps an event until every consumer has acknowledged it, up to `hard_cap_bytes`.
   public var consumersWin: Bool = false
-  /// The module whose manifest declares it.
+  /// Output only. The module whose manifest declares the type.
   public var module: String = ""
-  /// Whom to ask about it; by default its module or its creator.
+  /// The person or team to contact about these events. The default is the type's module or creator.
   public var owner: String = ""
+  /// Output only. When the event type was created.
   public var createTime: Instant?
+  /// Output only. When the event type was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the event type in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the event type.
   public var creator: String = ""
-  /// Output only.
+  /// Output only. The offset of the oldest stored event of this type.
   public var firstOffset: UInt64 = 0
+  /// Output only. The number of stored events of this type.
   public var count: UInt64 = 0
+  /// Output only. The total size of the stored events of this type, in bytes.
   public var bytes: UInt64 = 0
-  /// One of the runtime's own; its schema describes the payload.
+  /// Output only. Whether the type describes a system event. Its schema documents the payload.
   public var system: Bool = false
-  /// Modules that declare it, and routes as `module/route`.
+  /// Output only. The modules that declare the event, and the hooks that publish it as `module/route`.
   public var emitters: [String] = []
-  /// The jobs of listeners.
+  /// Output only. The jobs that listen to the event.
   public var listeners: [String] = []
+  /// Output only. The consumers that select the event.
   public var consumers: [String] = []
-  /// About the request that this answers.
+  /// Output only. Human-readable warnings about the request.
   public var warnings: [String] = []
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", schema: Bytes = [], retention: Retention.Rule? = nil, hardCapBytes: UInt64 = 0, consumersWin: Bool = false, module: String = "", owner: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", firstOffset: UInt64 = 0, count: UInt64 = 0, bytes: UInt64 = 0, system: Bool = false, emitters: [String] = [], listeners: [String] = [], consumers: [String] = [], warnings: [String] = []) {
@@ -443,7 +536,9 @@ public struct EventType: WireMessage {
 }
 
 public struct CreateEventTypeRequest: WireMessage {
+  /// The event type to create.
   public var eventType: EventType?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(eventType: EventType? = nil, validateOnly: Bool = false) {
@@ -455,6 +550,7 @@ public struct CreateEventTypeRequest: WireMessage {
 }
 
 public struct GetEventTypeRequest: WireMessage {
+  /// The name of the event type.
   public var eventType: String = ""
 
   public init(eventType: String = "") {
@@ -465,9 +561,13 @@ public struct GetEventTypeRequest: WireMessage {
 }
 
 public struct ListEventTypesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -481,7 +581,9 @@ public struct ListEventTypesRequest: WireMessage {
 }
 
 public struct ListEventTypesResponse: WireMessage {
+  /// The event types in this page.
   public var eventTypes: [EventType] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(eventTypes: [EventType] = [], nextPageToken: String = "") {
@@ -493,9 +595,13 @@ public struct ListEventTypesResponse: WireMessage {
 }
 
 public struct UpdateEventTypeRequest: WireMessage {
+  /// The new definition. Its `name` identifies the event type.
   public var eventType: EventType?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(eventType: EventType? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -509,8 +615,11 @@ public struct UpdateEventTypeRequest: WireMessage {
 }
 
 public struct DeleteEventTypeRequest: WireMessage {
+  /// The name of the event type.
   public var eventType: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(eventType: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {

@@ -4,22 +4,32 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// One run of a job, with one payload and all its attempts.
 public struct Execution: WireMessage {
+  /// The state of an execution. PENDING, RUNNING, DELAYED and BLOCKED are the live states, and the
+  /// others are final.
   public enum State: WireEnum {
     case unspecified
+    /// The execution is ready to start, and waits for a worker or because of a limit or pause.
     case pending
+    /// An attempt is running on a worker.
     case running
+    /// The execution succeeded.
     case completed
+    /// The execution failed and is not retried.
     case failed
+    /// The execution exceeded a time limit and is not retried.
     case timeout
+    /// The execution was cancelled.
     case cancelled
-    /// Not before a time.
+    /// The execution waits until a later time, because of a requested delay or the backoff before a
+    /// retry.
     case delayed
-    /// Waits for children or for approval.
+    /// The execution waits for approval, or for other executions such as its children.
     case blocked
-    /// Not started in time.
+    /// The execution did not start in time.
     case expired
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -73,16 +83,18 @@ public struct Execution: WireMessage {
     public static let allCases: [Self] = [.unspecified, .pending, .running, .completed, .failed, .timeout, .cancelled, .delayed, .blocked, .expired]
   }
 
-  /// What a parent does when a child does not complete.
+  /// What happens to a parent when one of its children does not complete.
   public enum ChildPolicy: WireEnum {
     case unspecified
-    /// Fails too, and cancels the siblings; the default, except for a target.
+    /// The parent fails, and its other children are cancelled. This is the default, except for a job
+    /// with a target.
     case failParent
-    /// The others go on. A handler then sees the outcomes; steps and targets end FAILED.
+    /// The other children continue. A parent with a handler then runs and sees their outcomes, whereas a
+    /// parent with steps or a target ends as FAILED.
     case `continue`
-    /// The failure does not count: steps that need it run, and the parent can complete.
+    /// The failure is ignored. Steps that need the failed step still run, and the parent can complete.
     case ignore
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -118,22 +130,31 @@ public struct Execution: WireMessage {
     public static let allCases: [Self] = [.unspecified, .failParent, .`continue`, .ignore]
   }
 
-  /// What brought it about.
+  /// What created an execution.
   public enum Origin: WireEnum {
     case unspecified
+    /// A call of Enqueue or EnqueueBatch.
     case call
+    /// A call of ExecuteJob or TriggerSchedule.
     case manual
+    /// A scheduled run.
     case schedule
+    /// An event that the job listens to.
     case event
+    /// The execution is a child, a step or the run on one host of another execution.
     case parent
+    /// A requeue of an earlier execution.
     case requeue
+    /// A backfill of a schedule.
     case backfill
-    /// A replayed event has the origin EVENT, and `replayed` in its payload.
+    /// The execution for a replayed event has the origin EVENT, and its payload has the member
+    /// `replayed`.
     case replay
+    /// A follow-up that another execution enqueued when it completed.
     case handler
-    /// `Job.at_boot`.
+    /// The boot of a host, for a job with `at_boot`.
     case boot
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -190,110 +211,168 @@ public struct Execution: WireMessage {
     public static let allCases: [Self] = [.unspecified, .call, .manual, .schedule, .event, .parent, .requeue, .backfill, .replay, .handler, .boot]
   }
 
+  /// The unique ID of the execution, which stays the same across retries.
   public var id: String = ""
+  /// The current state.
   public var state: Execution.State = .unspecified
+  /// The name of the job.
   public var job: String = ""
+  /// The version of the job that the execution runs.
   public var jobVersion: UInt64 = 0
+  /// The name of the execution's queue.
   public var queue: String = ""
+  /// The priority, from 1 (highest) to 9 (lowest).
   public var priority: UInt32 = 0
-  /// Attempts begun.
+  /// The number of attempts that have started.
   public var attempt: UInt32 = 0
+  /// The maximum number of attempts: the first attempt plus the retries.
   public var maxAttempts: UInt32 = 0
+  /// The input of the execution.
   public var payload: Bytes = []
+  /// The media type of `payload`. If it is empty, the payload is JSON.
   public var contentType: String = ""
+  /// The output that the handler returned.
   public var result: Bytes = []
+  /// The media type of `result`. If it is empty, the result is JSON.
   public var resultContentType: String = ""
+  /// The error of the last attempt.
   public var error: String = ""
+  /// The reason why the execution is not running yet.
   public var waiting: Waiting?
-  /// RUNNING, and asked to stop.
+  /// Whether the execution is still RUNNING but has been asked to stop.
   public var cancelling: Bool = false
+  /// When the execution was created.
   public var createTime: Instant?
-  /// Use `start_time`, `end_time` and the times of `attempts`.
+  /// Use `start_time`, `end_time` and the times in `attempts`.
   public var updateTime: Instant?
+  /// Labels for finding the execution in lists.
   public var labels: [Label] = []
+  /// The principal that requested the execution.
   public var creator: String = ""
-  /// Executions have no versions: FollowExecution sends each change.
+  /// Executions have no versions. Use FollowExecution to receive each change.
   public var version: UInt64 = 0
+  /// When the execution was first eligible to start.
   public var dueTime: Instant?
+  /// When the current or last attempt started.
   public var startTime: Instant?
+  /// When the execution ended.
   public var endTime: Instant?
+  /// The duration of the last attempt, once the execution has ended.
   public var duration: TimeSpan?
+  /// The execution's attempts.
   public var attempts: [Attempt] = []
+  /// The name of the worker that runs or ran the last attempt.
   public var worker: String = ""
-  /// Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
+  /// A machine-readable reason why the execution ended, such as `POISONED` or `RESULT_TOO_LARGE`. It
+  /// supplements `error`.
   public var endReason: String = ""
+  /// Whether the execution has failed permanently and has been neither requeued nor discarded.
   public var deadLetter: Bool = false
+  /// The deduplication key.
   public var dedupKey: String = ""
+  /// The key to which the job's `concurrency.limit_per_key` applies.
   public var concurrencyKey: String = ""
+  /// The key by which the job's starts are shared fairly.
   public var fairnessKey: String = ""
+  /// The hash of the bundle that contains the handler.
   public var bundle: String = ""
+  /// The handler that the execution runs.
   public var handler: String = ""
+  /// The name of the job's module, if it has one.
   public var module: String = ""
+  /// What created the execution.
   public var origin: Execution.Origin = .unspecified
+  /// The scheduled run that the execution belongs to, if it comes from a schedule.
   public var due: DueTime? {
     get { dueBox?.value }
     set { dueBox = newValue.map { Box($0) } }
   }
   private var dueBox: Box<DueTime>?
+  /// The ID of the parent execution, if this one is a child, a step or the run on one host.
   public var parent: String = ""
+  /// What happens when one of the execution's children does not complete.
   public var childPolicy: Execution.ChildPolicy = .unspecified
+  /// The number of the execution's children, steps or hosts.
   public var children: UInt32 = 0
+  /// The number of children, steps or hosts that have not ended.
   public var childrenOpen: UInt32 = 0
+  /// The ID of the execution that this one repeats.
   public var requeuedFrom: String = ""
+  /// The ID of the execution that repeats this one.
   public var requeuedAs: String = ""
-  /// The event that a listener answered, or that caused it.
+  /// The ID of the event or execution that caused this execution, such as the event that started a
+  /// listener.
   public var causation: String = ""
+  /// The ID of the event or execution at the root of the chain of causes.
   public var correlation: String = ""
+  /// The trace that the execution belongs to.
   public var trace: TraceContext?
+  /// The progress that the handler last reported.
   public var progress: ExecutionProgress?
+  /// The execution expires if it has not started by this time.
   public var startByTime: Instant?
+  /// The execution is reported as late if it has not ended by this time.
   public var finishByTime: Instant?
+  /// The time until which the execution is delayed.
   public var notBeforeTime: Instant?
+  /// The size of the last attempt's log, in bytes.
   public var logBytes: UInt64 = 0
+  /// The number of bytes that were dropped from the last attempt's log.
   public var logDroppedBytes: UInt64 = 0
+  /// The state of the approval, if the job requires one.
   public var approval: ApprovalState? {
     get { approvalBox?.value }
     set { approvalBox = newValue.map { Box($0) } }
   }
   private var approvalBox: Box<ApprovalState>?
+  /// The pool units that the execution claims.
   public var pools: [PoolClaim] = []
-  /// As its request had it.
+  /// The placement that the request specified.
   public var placement: Placement?
+  /// On how many hosts the execution runs.
   public var target: Target? {
     get { targetBox?.value }
     set { targetBox = newValue.map { Box($0) } }
   }
   private var targetBox: Box<Target>?
+  /// The number of levels between the execution and the top of its flow.
   public var flowDepth: UInt32 = 0
-  /// Masking leaves a marker in the text itself.
+  /// Masking leaves a marker in the text itself, so no list is needed.
   public var redacted: [String] = []
+  /// The size of the payload, in bytes.
   public var payloadBytes: UInt64 = 0
+  /// The size of the result, in bytes.
   public var resultBytes: UInt64 = 0
+  /// Human-readable warnings about the request.
   public var warnings: [String] = []
-  /// As its request had it.
+  /// The retry policy that the request specified.
   public var retry: RetryPolicy? {
     get { retryBox?.value }
     set { retryBox = newValue.map { Box($0) } }
   }
   private var retryBox: Box<RetryPolicy>?
-  /// As its request had it.
+  /// The timeouts that the request specified.
   public var timeouts: Timeouts? {
     get { timeoutsBox?.value }
     set { timeoutsBox = newValue.map { Box($0) } }
   }
   private var timeoutsBox: Box<Timeouts>?
-  /// With `include_logs`: the newest attempt's log as one text, of a long one the end.
+  /// The log of the newest attempt as one string, or the last 256 KiB of a longer log. It is set only if
+  /// the request has `include_logs`.
   public var logs: String = ""
-  /// The reason that the request to cancel it gave.
+  /// The reason that was given when the execution was cancelled.
   public var cancelReason: String = ""
-  /// The step of its parent that it is, or the host of its parent's target that it is for.
+  /// The name of the step, if the execution is a step of its parent.
   public var step: String = ""
+  /// The name of the host, if the execution is the run on one host of its parent's target.
   public var host: String = ""
-  /// Only in the answer of ExecuteJob, if the deduplication of the job has acted.
+  /// What the job's deduplication rule did with the request. Only ExecuteJob sets this field, and only
+  /// if the rule took effect.
   public var disposition: EnqueueResponse.Disposition = .unspecified
-  /// The host of `worker`, if the attempt records one: see `Attempt.host`.
+  /// The host of `worker`, if the attempt records one. See `Attempt.host`.
   public var workerHost: String = ""
-  /// Set while the execution is RUNNING on a worker that has stopped answering: when the cluster noticed that.
+  /// When the cluster noticed that the worker had stopped responding. It is set only while the execution
+  /// is RUNNING on such a worker.
   public var workerLostTime: Instant?
 
   public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil) {
@@ -371,32 +450,48 @@ public struct Execution: WireMessage {
   public init() {}
 }
 
-/// Why it waits: computed on read, one reason from a closed list.
+/// The reason why an execution is not running. It is computed when the execution is read.
 public struct Waiting: WireMessage {
+  /// The possible reasons for a wait.
   public enum Reason: WireEnum {
     case unspecified
+    /// The execution is delayed until `until_time`.
     case notBefore
-    /// Its flow has not begun.
+    /// The execution's flow has not started.
     case parents
+    /// The execution needs approval.
     case approval
+    /// The queue is paused.
     case queuePaused
+    /// The job or its module is disabled.
     case jobDisabled
+    /// The job is at its concurrency limit.
     case jobLimit
+    /// The execution's concurrency key or fairness key is at its concurrency limit.
     case keyLimit
+    /// A pool has too few free units.
     case pool
+    /// A rate limit has been reached.
     case rate
+    /// The queue is inside one of its exclusion windows.
     case window
+    /// A handler has set a hold, or the cluster is held after a restore.
     case held
+    /// No connected worker can run the execution.
     case noWorker
+    /// The workers that can run the execution are busy.
     case noCapacity
+    /// Other executions of the job are ahead of this one.
     case behind
+    /// A freeze is in effect.
     case frozen
+    /// The queue is at its concurrency limit.
     case queueLimit
-    /// The running execution with its dedup key.
+    /// A running execution holds the same deduplication key.
     case predecessor
-    /// Its children, steps or hosts.
+    /// The execution waits for its children, steps or hosts.
     case children
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -477,13 +572,18 @@ public struct Waiting: WireMessage {
     public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor, .children]
   }
 
+  /// The kind of resource that causes a wait.
   public enum Subject: WireEnum {
     case unspecified
+    /// The execution's job.
     case job
+    /// The job's module.
     case module
+    /// The execution's queue.
     case queue
+    /// A pool that the execution claims.
     case sharedPool
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -522,15 +622,17 @@ public struct Waiting: WireMessage {
     public static let allCases: [Self] = [.unspecified, .job, .module, .queue, .sharedPool]
   }
 
+  /// The reason for the wait.
   public var reason: Waiting.Reason = .unspecified
-  /// One sentence for people.
+  /// A human-readable explanation, in one sentence.
   public var detail: String = ""
-  /// What it waits for: executions, a pool, a queue, a freeze.
+  /// The executions, pool, queue or freeze that the execution is waiting for.
   public var on: [String] = []
-  /// How many are before it.
+  /// The number of executions that are ahead of this one.
   public var behind: UInt64 = 0
+  /// When the wait ends, if that is known.
   public var untilTime: Instant?
-  /// It would be a guess: use `behind` and `until_time`.
+  /// The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.
   public var estimate: TimeSpan?
   /// The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT,
   /// QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
@@ -549,22 +651,28 @@ public struct Waiting: WireMessage {
   public init() {}
 }
 
+/// One try of an execution on a worker.
 public struct Attempt: WireMessage {
+  /// How an attempt ended.
   public enum Outcome: WireEnum {
     case unspecified
+    /// The attempt succeeded.
     case completed
+    /// The attempt failed.
     case failed
+    /// The attempt exceeded a time limit.
     case timeout
+    /// The attempt was cancelled.
     case cancelled
-    /// The session is gone.
+    /// The worker's session ended before the worker reported a result.
     case lost
-    /// Killed by its memory limit.
+    /// The attempt was killed because it exceeded its memory limit.
     case memory
-    /// Drain or hand-back: never counts.
+    /// The worker was drained or returned the lease. The attempt does not count against the retries.
     case interrupted
-    /// The handler asked to be run later: never counts.
+    /// The handler asked to run again later. The attempt does not count against the retries.
     case snoozed
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -615,37 +723,52 @@ public struct Attempt: WireMessage {
     public static let allCases: [Self] = [.unspecified, .completed, .failed, .timeout, .cancelled, .lost, .memory, .interrupted, .snoozed]
   }
 
+  /// The number of the attempt, counting from 1.
   public var number: UInt32 = 0
+  /// The name of the worker.
   public var worker: String = ""
+  /// The ID of the worker's session.
   public var session: String = ""
-  /// The fencing token of its lease.
+  /// The fencing token of the attempt's lease.
   public var token: UInt64 = 0
+  /// When the attempt started.
   public var startTime: Instant?
+  /// When the attempt ended.
   public var endTime: Instant?
+  /// The time from `start_time` to `end_time`.
   public var duration: TimeSpan?
+  /// How the attempt ended.
   public var outcome: Attempt.Outcome = .unspecified
+  /// The error message, if the attempt did not complete.
   public var error: String = ""
   public var exitCode: Int32?
+  /// The number of the signal that ended the process, or 0.
   public var signal: UInt32 = 0
-  /// The log of each attempt begins at 0.
+  /// The log of every attempt begins at offset 0.
   public var logStart: UInt64 = 0
+  /// The offset at which the attempt's log ends, in bytes.
   public var logEnd: UInt64 = 0
-  /// The wait before the next attempt, after one that failed or timed out.
+  /// The delay before the next attempt, if this attempt failed or timed out.
   public var retryDelay: TimeSpan?
-  /// As its worker named it in `Hello`.
+  /// The version of the handler, as the worker reported it in `Hello`.
   public var handlerVersion: String = ""
+  /// The peak memory use of the attempt, in bytes.
   public var peakMemoryBytes: UInt64 = 0
+  /// The CPU time that the attempt used.
   public var cpuTime: TimeSpan?
-  /// What the host could not enforce.
+  /// The limits that the host could not enforce.
   public var unenforced: [String] = []
-  /// Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
+  /// The worker's reason for the end of the attempt: the `reason` in `Fail`, or the reason for closing
+  /// the session.
   public var reason: String = ""
-  /// How long the handler ran by its worker's clock, without the ways to and from the cluster.
+  /// How long the handler ran, measured by the worker. It excludes communication with the cluster.
   public var handlerDuration: TimeSpan?
-  /// The log's size and what it lacks, as the worker counted them.
+  /// The size of the log in bytes, as the worker counted it.
   public var logBytes: UInt64 = 0
+  /// The number of bytes that were dropped from the log, as the worker counted them.
   public var logDroppedBytes: UInt64 = 0
-  /// The label `host` of its worker. For a library worker it is set only if the execution has a placement.
+  /// The `host` label of the worker. For a worker that uses a client library, it is set only if the
+  /// execution has a placement.
   public var host: String = ""
 
   public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: TimeSpan? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: TimeSpan? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
@@ -677,23 +800,30 @@ public struct Attempt: WireMessage {
   public init() {}
 }
 
-/// The due time of a schedule that an execution stands for.
+/// The scheduled run that an execution belongs to.
 public struct DueTime: WireMessage {
+  /// The name of the schedule.
   public var schedule: String = ""
-  /// Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.
+  /// Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version
+  /// number.
   public var scheduleVersion: UInt64 = 0
+  /// The scheduled time.
   public var dueTime: Instant?
+  /// The scheduled time plus the jitter. It is absent if no jitter was added.
   public var jitteredTime: Instant?
+  /// When the cluster created the execution.
   public var fireTime: Instant?
+  /// When the cluster granted the lease. It is set only in a lease.
   public var grantTime: Instant?
-  /// How many missed due times it stands for, and which.
+  /// The number of missed scheduled runs that this execution replaces.
   public var standsFor: UInt64 = 0
-  /// ListSkips has the range, with this execution in `made_up_by`.
+  /// Use ListSkips, which returns the range with this execution in `made_up_by`.
   public var range: TimeRange?
-  /// It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
+  /// Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
   public var previousSuccessTime: Instant?
-  /// Every run is a little late. Compare `fire_time` with `due_time`.
+  /// Every run is slightly late. Compare `fire_time` with `due_time` instead.
   public var late: Bool = false
+  /// The ID of the backfill operation that created the execution, if there is one.
   public var backfill: String = ""
 
   public init(schedule: String = "", scheduleVersion: UInt64 = 0, dueTime: Instant? = nil, jitteredTime: Instant? = nil, fireTime: Instant? = nil, grantTime: Instant? = nil, standsFor: UInt64 = 0, range: TimeRange? = nil, previousSuccessTime: Instant? = nil, late: Bool = false, backfill: String = "") {
@@ -713,11 +843,13 @@ public struct DueTime: WireMessage {
   public init() {}
 }
 
+/// The progress that a handler has reported.
 public struct ExecutionProgress: WireMessage {
-  /// 0 to 100.
+  /// The percentage of the work that is done, from 0 to 100.
   public var percent: UInt32 = 0
+  /// A description of the current activity.
   public var message: String = ""
-  /// Use `Timeouts.progress` to end an attempt that shows none.
+  /// Use `Timeouts.progress` to stop an attempt that reports no progress.
   public var time: Instant?
 
   public init(percent: UInt32 = 0, message: String = "", time: Instant? = nil) {
@@ -729,14 +861,20 @@ public struct ExecutionProgress: WireMessage {
   public init() {}
 }
 
+/// The state of an execution's approval.
 public struct ApprovalState: WireMessage {
+  /// The decision about an execution that requires approval.
   public enum Decision: WireEnum {
     case unspecified
+    /// No decision has been made yet.
     case waiting
+    /// The execution was approved.
     case approved
+    /// The execution was rejected.
     case refused
+    /// No decision was made in time.
     case expired
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -775,17 +913,24 @@ public struct ApprovalState: WireMessage {
     public static let allCases: [Self] = [.unspecified, .waiting, .approved, .refused, .expired]
   }
 
+  /// The decision, or WAITING if there is none yet.
   public var decision: ApprovalState.Decision = .unspecified
+  /// The principal that made the decision.
   public var by: String = ""
+  /// The note that was given with the decision.
   public var note: String = ""
+  /// When the decision was made.
   public var time: Instant?
+  /// When the execution expires if no decision has been made.
   public var expireTime: Instant?
-  /// As the job had them when the execution was created.
+  /// The role that may decide, as the job specified it when the execution was created.
   public var role: Access.Role = .unspecified
+  /// Whether requesters are barred from approving, as the job specified it when the execution was
+  /// created.
   public var notSelf: Bool = false
-  /// Who asked for the execution, and who last replaced its payload.
+  /// The principals that requested the execution and that last replaced its payload.
   public var requesters: [String] = []
-  /// How often deduplication has replaced the payload.
+  /// The number of times that deduplication has replaced the payload.
   public var revision: UInt64 = 0
 
   public init(decision: ApprovalState.Decision = .unspecified, by: String = "", note: String = "", time: Instant? = nil, expireTime: Instant? = nil, role: Access.Role = .unspecified, notSelf: Bool = false, requesters: [String] = [], revision: UInt64 = 0) {
@@ -803,56 +948,78 @@ public struct ApprovalState: WireMessage {
   public init() {}
 }
 
+/// A request to create one execution.
 public struct EnqueueRequest: WireMessage {
-  /// Name or id.
+  /// The name or ID of the job. Required.
   public var job: String = ""
+  /// The input of the execution, up to the size in the setting `payload_bytes`.
   public var payload: Bytes = []
-  /// Empty is `application/json`.
+  /// The media type of `payload`. The default is `application/json`.
   public var contentType: String = ""
-  /// Empty is the job's.
+  /// The queue in which the execution waits. The default is the job's queue.
   public var queue: String = ""
-  /// 1 to 9; 0 is the job's.
+  /// The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
   public var priority: UInt32 = 0
+  /// The deduplication key. It takes precedence over a key from the payload.
   public var dedupKey: String = ""
+  /// The key to which the job's `concurrency.limit_per_key` applies. It takes precedence over a key from
+  /// the payload.
   public var concurrencyKey: String = ""
+  /// The key by which the job's starts are shared fairly. It takes precedence over a key from the
+  /// payload.
   public var fairnessKey: String = ""
-  /// Not before; at most one of this and `delay`.
+  /// Delays the execution until this time. It cannot be combined with `delay`.
   public var notBeforeTime: Instant?
+  /// Delays the execution by this duration. It cannot be combined with `not_before_time`.
   public var delay: TimeSpan?
+  /// Labels for finding the execution in lists.
   public var labels: [Label] = []
+  /// The execution expires if it has not started by this time.
   public var startByTime: Instant?
-  /// Instead of `timeouts.finish_within`.
+  /// The execution is reported as late if it has not ended by this time. It replaces
+  /// `timeouts.finish_within`.
   public var finishByTime: Instant?
-  /// What it leaves out is the job's.
+  /// Overrides the job's deduplication rule. Fields that are not set keep the job's values.
   public var deduplication: Deduplication?
-  /// What it leaves out is the job's.
+  /// Overrides the job's retry policy. Fields that are not set keep the job's values.
   public var retry: RetryPolicy? {
     get { retryBox?.value }
     set { retryBox = newValue.map { Box($0) } }
   }
   private var retryBox: Box<RetryPolicy>?
-  /// What it leaves out is the job's.
+  /// Overrides the job's timeouts. Fields that are not set keep the job's values.
   public var timeouts: Timeouts? {
     get { timeoutsBox?.value }
     set { timeoutsBox = newValue.map { Box($0) } }
   }
   private var timeoutsBox: Box<Timeouts>?
-  /// `required` applies beside the job's, `preferred` instead of the job's.
+  /// The workers that may run the execution. `required` applies in addition to the job's selector, and
+  /// `preferred` replaces the job's.
   public var placement: Placement?
+  /// Pool units to claim in addition to the job's, in at most 8 claims.
   public var pools: [PoolClaim] = []
-  /// A live execution that gets this one as a child. If it runs, it runs again after its children.
+  /// The ID of a live execution to which this one is added as a child. If the parent is running, it runs
+  /// again after its children have ended.
   public var parent: String = ""
-  /// They run first. All of them are accepted, or none; at most 1,000 with their own children.
+  /// Executions that run before this one. Either all of them are accepted, or none. There may be at most
+  /// 1,000, including nested children.
   public var children: [EnqueueRequest] = []
+  /// What happens when a child does not complete. The default is the job's policy.
   public var childPolicy: Execution.ChildPolicy = .unspecified
+  /// The ID of the event or execution that caused this execution.
   public var causation: String = ""
+  /// The ID of the event or execution at the root of the chain of causes.
   public var correlation: String = ""
+  /// On how many hosts the execution runs. The default is the job's target.
   public var target: Target? {
     get { targetBox?.value }
     set { targetBox = newValue.map { Box($0) } }
   }
   private var targetBox: Box<Target>?
+  /// The share of starts for the fairness key, from 1 to 1,000. It overrides the job's weight, but not a
+  /// weight that the queue sets for the key.
   public var fairnessWeight: UInt32 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(job: String = "", payload: Bytes = [], contentType: String = "", queue: String = "", priority: UInt32 = 0, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", notBeforeTime: Instant? = nil, delay: TimeSpan? = nil, labels: [Label] = [], startByTime: Instant? = nil, finishByTime: Instant? = nil, deduplication: Deduplication? = nil, retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, placement: Placement? = nil, pools: [PoolClaim] = [], parent: String = "", children: [EnqueueRequest] = [], childPolicy: Execution.ChildPolicy = .unspecified, causation: String = "", correlation: String = "", target: Target? = nil, fairnessWeight: UInt32 = 0, validateOnly: Bool = false) {
@@ -887,21 +1054,25 @@ public struct EnqueueRequest: WireMessage {
   public init() {}
 }
 
+/// The result of a request to create one execution.
 public struct EnqueueResponse: WireMessage {
+  /// What happened to a request.
   public enum Disposition: WireEnum {
     case unspecified
+    /// A new execution was created.
     case created
-    /// The dedup key has a live execution: `execution` names it.
+    /// Nothing was created, because the live `execution` holds the deduplication key.
     case kept
-    /// `execution` had not started, and has this payload.
+    /// The existing `execution` had not started, and now has the request's payload.
     case replaced
-    /// `execution` is new, and waits for the end of the one that has the key.
+    /// A new execution was created. It waits until the execution that holds the key has ended.
     case after
-    /// Nothing was created: `execution` began the window, and may have ended.
+    /// Nothing was created, because `execution` opened the current window. That execution may have
+    /// ended.
     case throttled
-    /// Like REPLACED, and its window begins again.
+    /// The existing `execution` now has the request's payload, and its window has restarted.
     case debounced
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -946,11 +1117,15 @@ public struct EnqueueResponse: WireMessage {
     public static let allCases: [Self] = [.unspecified, .created, .kept, .replaced, .after, .throttled, .debounced]
   }
 
+  /// The ID of the new execution, or of the existing execution that holds the deduplication key.
   public var execution: String = ""
+  /// Whether an execution was created, or how the request was deduplicated.
   public var disposition: EnqueueResponse.Disposition = .unspecified
+  /// The state of `execution`.
   public var state: Execution.State = .unspecified
-  /// Of the flow's children, in the order given.
+  /// The results for the request's `children`, in the same order.
   public var children: [EnqueueResponse] = []
+  /// Human-readable warnings about the request.
   public var warnings: [String] = []
 
   public init(execution: String = "", disposition: EnqueueResponse.Disposition = .unspecified, state: Execution.State = .unspecified, children: [EnqueueResponse] = [], warnings: [String] = []) {
@@ -965,6 +1140,7 @@ public struct EnqueueResponse: WireMessage {
 }
 
 public struct EnqueueBatchRequest: WireMessage {
+  /// The executions to create, at most 10,000.
   public var requests: [EnqueueRequest] = []
 
   public init(requests: [EnqueueRequest] = []) {
@@ -975,7 +1151,7 @@ public struct EnqueueBatchRequest: WireMessage {
 }
 
 public struct EnqueueBatchResponse: WireMessage {
-  /// One for each request, in order.
+  /// The result for each request, in the same order.
   public var responses: [EnqueueResponse] = []
 
   public init(responses: [EnqueueResponse] = []) {
@@ -986,9 +1162,11 @@ public struct EnqueueBatchResponse: WireMessage {
 }
 
 public struct GetExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// If true, the response omits the payload.
   public var omitPayload: Bool = false
-  /// Fills `logs`.
+  /// If true, the response includes the log in `logs`.
   public var includeLogs: Bool = false
 
   public init(execution: String = "", omitPayload: Bool = false, includeLogs: Bool = false) {
@@ -1001,15 +1179,25 @@ public struct GetExecutionRequest: WireMessage {
 }
 
 public struct ListExecutionsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
+  /// Lists only the executions of this job, given by name or ID.
   public var job: String = ""
+  /// Lists only the executions in this state.
   public var state: Execution.State = .unspecified
+  /// If true, the response includes the payloads.
   public var includePayloads: Bool = false
+  /// If true, only dead letters are listed.
   public var deadLettersOnly: Bool = false
+  /// Lists only the executions in this queue.
   public var queue: String = ""
+  /// Lists only the executions of this schedule, given by name, `job/name` or ID.
   public var schedule: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", job: String = "", state: Execution.State = .unspecified, includePayloads: Bool = false, deadLettersOnly: Bool = false, queue: String = "", schedule: String = "") {
@@ -1029,9 +1217,14 @@ public struct ListExecutionsRequest: WireMessage {
 }
 
 public struct ListExecutionsResponse: WireMessage {
+  /// The executions in this page.
   public var executions: [Execution] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// The number of executions that are WAITING, that are RUNNING, and that have ended in each final
+  /// state. The counts cover the selected job, or else the whole cluster.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(executions: [Execution] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -1045,6 +1238,7 @@ public struct ListExecutionsResponse: WireMessage {
 }
 
 public struct AwaitExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
 
   public init(execution: String = "") {
@@ -1055,12 +1249,14 @@ public struct AwaitExecutionRequest: WireMessage {
 }
 
 public struct CancelExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The reason for cancelling, which is stored as `Execution.cancel_reason`.
   public var reason: String = ""
-  /// Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten
-  /// it.
+  /// The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A
+  /// later request can only shorten it.
   public var grace: TimeSpan?
-  /// Executions have no versions, and their ids are never used again: leave it out.
+  /// Executions have no versions, and their IDs are never reused. Omit this field.
   public var expectedVersion: UInt64 = 0
 
   public init(execution: String = "", reason: String = "", grace: TimeSpan? = nil, expectedVersion: UInt64 = 0) {
@@ -1074,14 +1270,16 @@ public struct CancelExecutionRequest: WireMessage {
 }
 
 public struct AbandonExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
-  /// It is stored with the attempt and in the audit log.
+  /// The reason for abandoning the attempt, which is stored with the attempt and in the audit log.
   public var reason: String = ""
-  /// The number of the attempt to end. The request is refused if another one is running. 0 is any attempt.
+  /// The number of the attempt to end. The request is rejected if a different attempt is running. 0
+  /// means any attempt.
   public var attempt: UInt32 = 0
-  /// Also cancels the execution, so that it does not run again.
+  /// If true, the execution is also cancelled, so that it does not run again.
   public var cancel: Bool = false
-  /// Ends the attempt even if its worker is in contact with the cluster.
+  /// If true, the attempt is ended even if its worker is in contact with the cluster.
   public var force: Bool = false
 
   public init(execution: String = "", reason: String = "", attempt: UInt32 = 0, cancel: Bool = false, force: Bool = false) {
@@ -1096,8 +1294,9 @@ public struct AbandonExecutionRequest: WireMessage {
 }
 
 public struct DeleteExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
-  /// Executions have no versions, and their ids are never used again: leave it out.
+  /// Executions have no versions, and their IDs are never reused. Omit this field.
   public var expectedVersion: UInt64 = 0
 
   public init(execution: String = "", expectedVersion: UInt64 = 0) {
@@ -1109,13 +1308,19 @@ public struct DeleteExecutionRequest: WireMessage {
 }
 
 public struct RequeueExecutionsRequest: WireMessage {
+  /// The executions to run again. If both IDs and a filter are given, only the IDs that match the filter
+  /// are requeued.
   public var selection: Selection?
-  /// Keeps the definition and bundle that it was created with, instead of the newest.
+  /// If true, each new execution uses the job definition and bundle of the original, instead of the
+  /// newest ones.
   public var keepDefinition: Bool = false
-  /// Only what ended FAILED, TIMEOUT or EXPIRED.
+  /// If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued.
   public var failedOnly: Bool = false
+  /// A payload that replaces the original one.
   public var payload: Bytes = []
+  /// The media type of `payload`. The default is `application/json`.
   public var contentType: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(selection: Selection? = nil, keepDefinition: Bool = false, failedOnly: Bool = false, payload: Bytes = [], contentType: String = "", validateOnly: Bool = false) {
@@ -1131,14 +1336,19 @@ public struct RequeueExecutionsRequest: WireMessage {
 }
 
 public struct RequeueExecutionsResponse: WireMessage {
+  /// The result for one execution.
   public struct Item: WireMessage {
+    /// The ID of the original execution.
     public var execution: String = ""
+    /// The ID of the new execution.
     public var requeuedAs: String = ""
-    /// Why it was left out, with `failed_only`.
+    /// The reason why the execution was skipped, because of `failed_only` or the filter.
     public var error: ItemError?
+    /// The version of the job that the original execution ran.
     public var oldJobVersion: UInt64 = 0
+    /// The version of the job that the new execution runs.
     public var newJobVersion: UInt64 = 0
-    /// As what it had been requeued before, where it had.
+    /// The ID of the execution that an earlier requeue created, if there was one.
     public var requeuedBefore: String = ""
 
     public init(execution: String = "", requeuedAs: String = "", error: ItemError? = nil, oldJobVersion: UInt64 = 0, newJobVersion: UInt64 = 0, requeuedBefore: String = "") {
@@ -1153,12 +1363,13 @@ public struct RequeueExecutionsResponse: WireMessage {
     public init() {}
   }
 
-  /// Where ids were given.
+  /// The result for each execution, if the request selected by ID.
   public var items: [RequeueExecutionsResponse.Item] = []
-  /// Where a filter was given.
+  /// The operation that does the work, if the request selected by filter.
   public var operation: Operation?
-  /// With `validate_only`.
+  /// The number of executions that would be requeued. It is set only with `validate_only`.
   public var wouldTouch: UInt64 = 0
+  /// Human-readable warnings about the request.
   public var warnings: [String] = []
 
   public init(items: [RequeueExecutionsResponse.Item] = [], operation: Operation? = nil, wouldTouch: UInt64 = 0, warnings: [String] = []) {
@@ -1172,7 +1383,9 @@ public struct RequeueExecutionsResponse: WireMessage {
 }
 
 public struct DiscardExecutionsRequest: WireMessage {
+  /// The dead letters to discard.
   public var selection: Selection?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(selection: Selection? = nil, validateOnly: Bool = false) {
@@ -1184,11 +1397,14 @@ public struct DiscardExecutionsRequest: WireMessage {
 }
 
 public struct CancelExecutionsRequest: WireMessage {
+  /// The executions to cancel.
   public var selection: Selection?
+  /// The reason for cancelling, which is stored as `Execution.cancel_reason`.
   public var reason: String = ""
-  /// Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten
-  /// it.
+  /// The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A
+  /// later request can only shorten it.
   public var grace: TimeSpan?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(selection: Selection? = nil, reason: String = "", grace: TimeSpan? = nil, validateOnly: Bool = false) {
@@ -1201,14 +1417,18 @@ public struct CancelExecutionsRequest: WireMessage {
   public init() {}
 }
 
+/// One line of an attempt's log.
 public struct LogLine: WireMessage {
+  /// The source of a log line.
   public enum Stream: WireEnum {
     case unspecified
+    /// Standard output.
     case stdout
+    /// Standard error.
     case stderr
-    /// The runtime's own words.
+    /// A message from Carillon itself.
     case system
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -1244,13 +1464,17 @@ public struct LogLine: WireMessage {
     public static let allCases: [Self] = [.unspecified, .stdout, .stderr, .system]
   }
 
-  /// Of its first byte, within the attempt.
+  /// The offset of the line's first byte within the attempt's log.
   public var offset: UInt64 = 0
+  /// When the line was written.
   public var time: Instant?
+  /// The stream that the line was written to.
   public var stream: LogLine.Stream = .unspecified
+  /// The text of the line.
   public var text: String = ""
+  /// The number of the attempt.
   public var attempt: UInt32 = 0
-  /// Bytes left out right before this line.
+  /// The number of bytes that were dropped immediately before this line.
   public var droppedBytes: UInt64 = 0
 
   public init(offset: UInt64 = 0, time: Instant? = nil, stream: LogLine.Stream = .unspecified, text: String = "", attempt: UInt32 = 0, droppedBytes: UInt64 = 0) {
@@ -1266,13 +1490,18 @@ public struct LogLine: WireMessage {
 }
 
 public struct ListLogsRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
-  /// 0 is the newest.
+  /// The number of the attempt. The default is the newest attempt.
   public var attempt: UInt32 = 0
+  /// Returns only the lines of this stream. The default is all streams.
   public var stream: LogLine.Stream = .unspecified
+  /// The maximum number of log chunks in the page, at most 1,000. The default is 50. A chunk holds the
+  /// lines that the worker sent together.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
-  /// From the end backwards.
+  /// If true, the first page holds the end of the log, and later pages lead backwards.
   public var tail: Bool = false
 
   public init(execution: String = "", attempt: UInt32 = 0, stream: LogLine.Stream = .unspecified, pageSize: UInt32 = 0, pageToken: String = "", tail: Bool = false) {
@@ -1288,15 +1517,20 @@ public struct ListLogsRequest: WireMessage {
 }
 
 public struct ListLogsResponse: WireMessage {
+  /// The lines in this page.
   public var lines: [LogLine] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
-  /// With `tail`, `next_page_token` leads backwards.
+  /// Set `tail` in the request, so that `next_page_token` leads backwards.
   public var previousPageToken: String = ""
+  /// Whether part of the log was dropped.
   public var truncated: Bool = false
+  /// The number of bytes that were dropped from the log.
   public var droppedBytes: UInt64 = 0
-  /// More may come: the attempt is open.
+  /// Whether the attempt is still running, so that more lines may follow.
   public var open: Bool = false
-  /// With `tail`, on the first page: the `position` at which FollowExecution goes on after the last line.
+  /// The `position` from which FollowExecution continues after the last line. It is set only on the
+  /// first page of a request with `tail`.
   public var followPosition: String = ""
 
   public init(lines: [LogLine] = [], nextPageToken: String = "", previousPageToken: String = "", truncated: Bool = false, droppedBytes: UInt64 = 0, open: Bool = false, followPosition: String = "") {
@@ -1313,11 +1547,15 @@ public struct ListLogsResponse: WireMessage {
 }
 
 public struct FollowExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
-  /// Of the last item seen; empty is from the beginning.
+  /// The position of the last item that the client received. If it is empty, the stream starts at the
+  /// beginning.
   public var position: String = ""
+  /// If true, the stream omits log lines.
   public var omitLogs: Bool = false
-  /// Also sends the states of the executions below it. After a `position`, each is sent once more.
+  /// If true, the stream also includes the states of the executions below this one. When the stream
+  /// resumes from a `position`, each of these states is sent again.
   public var children: Bool = false
 
   public init(execution: String = "", position: String = "", omitLogs: Bool = false, children: Bool = false) {
@@ -1332,16 +1570,20 @@ public struct FollowExecutionRequest: WireMessage {
 
 public struct FollowExecutionResponse: WireMessage {
   public enum Item: Hashable, Sendable {
+    /// The execution after a change of its state.
     indirect case state(Execution)
+    /// A progress report.
     case progress(ExecutionProgress)
+    /// A log line.
     case line(LogLine)
   }
 
-  /// Give it back as `position` to go on right after this one.
+  /// The position of this item. Pass it as `position` to resume immediately after the item.
   public var position: String = ""
   public var item: Item?
+  /// The ID of the execution that the item belongs to.
   public var execution: String = ""
-  /// About the request; only in the first message.
+  /// Human-readable warnings about the request. Only the first message has them.
   public var warnings: [String] = []
 
   public init(position: String = "", item: Item? = nil, execution: String = "", warnings: [String] = []) {
@@ -1355,9 +1597,9 @@ public struct FollowExecutionResponse: WireMessage {
 }
 
 public struct ListOutcomesRequest: WireMessage {
-  /// Name or id; empty is the whole cluster.
+  /// The name or ID of a job. If it is empty, the counts cover the whole cluster.
   public var job: String = ""
-  /// Minutes before this one are left out. They are kept for 24 hours.
+  /// Omits the minutes before this time. Counts are kept for 24 hours.
   public var startTime: Instant?
 
   public init(job: String = "", startTime: Instant? = nil) {
@@ -1369,7 +1611,9 @@ public struct ListOutcomesRequest: WireMessage {
 }
 
 public struct ListOutcomesResponse: WireMessage {
+  /// The number of executions that ended in each final state during one minute.
   public struct Minute: WireMessage {
+    /// The start of the minute.
     public var startTime: Instant?
     public var completed: UInt64 = 0
     public var failed: UInt64 = 0
@@ -1389,7 +1633,7 @@ public struct ListOutcomesResponse: WireMessage {
     public init() {}
   }
 
-  /// Oldest first, without those in which nothing ended.
+  /// The counts, oldest first. Minutes in which no execution ended are omitted.
   public var minutes: [ListOutcomesResponse.Minute] = []
 
   public init(minutes: [ListOutcomesResponse.Minute] = []) {
@@ -1400,10 +1644,13 @@ public struct ListOutcomesResponse: WireMessage {
 }
 
 public struct GetFlowRequest: WireMessage {
+  /// The ID of the execution at the top of the tree.
   public var execution: String = ""
-  /// Levels below the execution; 0 is all.
+  /// The number of levels below the execution to return. 0 means all levels.
   public var depth: UInt32 = 0
+  /// The maximum number of nodes in the page, at most 1,000. The default is 1,000.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
 
   public init(execution: String = "", depth: UInt32 = 0, pageSize: UInt32 = 0, pageToken: String = "") {
@@ -1416,22 +1663,30 @@ public struct GetFlowRequest: WireMessage {
   public init() {}
 }
 
+/// One execution, step or host in the tree of a flow.
 public struct FlowNode: WireMessage {
-  /// Without payload, result and attempts. A step or host that has not begun has no id, and is BLOCKED.
+  /// The execution, without its payload, result and attempts. A step or host that has not started has no
+  /// ID and is BLOCKED.
   public var execution: Execution?
+  /// The ID of the parent execution.
   public var parent: String = ""
+  /// The level of the node below the requested execution.
   public var depth: UInt32 = 0
+  /// Whether the node has children that the response omits.
   public var moreChildren: Bool = false
+  /// The name of the step, if the node is one.
   public var step: String = ""
+  /// The names of the steps that this step needs.
   public var needs: [String] = []
+  /// The name of the host, if the node is the run on one host.
   public var host: String = ""
-  /// From 1; 0 for a host that is kept.
+  /// The number of the host's wave, counting from 1. It is 0 if `kept` is set.
   public var wave: UInt32 = 0
-  /// The host has no worker that could run it.
+  /// Whether the host has no worker that could run the execution.
   public var away: Bool = false
-  /// It completed before the flow was requeued.
+  /// Whether the node completed before the flow was requeued, and so does not run again.
   public var kept: Bool = false
-  /// It was not reached: it has no id, and is CANCELLED.
+  /// Whether the flow ended without reaching the node. Its execution then has no ID and is CANCELLED.
   public var skipped: Bool = false
 
   public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false) {
@@ -1452,8 +1707,9 @@ public struct FlowNode: WireMessage {
 }
 
 public struct GetFlowResponse: WireMessage {
-  /// Parents before children.
+  /// The nodes in this page. Parents come before their children.
   public var nodes: [FlowNode] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(nodes: [FlowNode] = [], nextPageToken: String = "") {
@@ -1465,9 +1721,12 @@ public struct GetFlowResponse: WireMessage {
 }
 
 public struct ApproveExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// A note that is stored with the decision.
   public var note: String = ""
-  /// `approval.revision` as the approver saw it. Another one is refused.
+  /// The `approval.revision` that the approver saw. The call fails if the execution has a different
+  /// revision.
   public var revision: UInt64 = 0
 
   public init(execution: String = "", note: String = "", revision: UInt64 = 0) {
@@ -1480,7 +1739,9 @@ public struct ApproveExecutionRequest: WireMessage {
 }
 
 public struct RefuseExecutionRequest: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// A note that is stored with the decision.
   public var note: String = ""
 
   public init(execution: String = "", note: String = "") {

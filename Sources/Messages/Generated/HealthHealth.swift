@@ -23,7 +23,7 @@ extension Health {
       case notServing
       /// Only `Watch` answers it.
       case serviceUnknown
-      /// A value that this version does not know; it survives as it is.
+      /// A value that this build does not know. It is preserved when encoding.
       case unrecognized(Int32)
 
       public init(rawValue: Int32) {

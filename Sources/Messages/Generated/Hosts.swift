@@ -4,14 +4,16 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// All workers with the same label `host`.
+/// A machine, identified by the `host` label of its workers.
 public struct Host: WireMessage {
+  /// Whether a host is online.
   public enum State: WireEnum {
     case unspecified
-    /// At least one of its workers is in contact with the cluster.
+    /// At least one of the host's workers is in contact with the cluster.
     case online
+    /// None of the host's workers is in contact with the cluster.
     case away
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -44,15 +46,17 @@ public struct Host: WireMessage {
     public static let allCases: [Self] = [.unspecified, .online, .away]
   }
 
+  /// The reason why a host is away.
   public enum AwayReason: WireEnum {
     case unspecified
-    /// Its last worker closed its session, for example because it was stopped.
+    /// The host's last worker closed its session, for example because it was stopped.
     case disconnected
-    /// Its last worker stopped answering, and the session has ended.
+    /// The host's last worker stopped responding, and its session has ended.
     case lost
-    /// Its last worker stopped answering, but the session is kept for attempts with `without_contact`.
+    /// The host's last worker stopped responding, but its session is kept for attempts with
+    /// `without_contact`.
     case silent
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -88,27 +92,32 @@ public struct Host: WireMessage {
     public static let allCases: [Self] = [.unspecified, .disconnected, .lost, .silent]
   }
 
+  /// The name of the host.
   public var name: String = ""
+  /// Whether the host is online.
   public var state: Host.State = .unspecified
   /// When the host went away. It is absent while the host is online.
   public var awayTime: Instant?
+  /// The reason why the host is away.
   public var awayReason: Host.AwayReason = .unspecified
-  /// The names of its workers, at most 100. For a host that is away, these are its last workers.
+  /// The names of the host's workers, at most 100. For a host that is away, these are its last workers.
   public var workers: [String] = []
-  /// How many attempts its workers can run at once.
+  /// The number of attempts that the host's workers can run at the same time.
   public var capacity: UInt32 = 0
-  /// How many attempts the cluster counts as running there.
+  /// The number of attempts that the cluster considers to be running on the host.
   public var running: UInt32 = 0
-  /// The version of its newest worker.
+  /// The software version of the host's newest worker.
   public var softwareVersion: String = ""
+  /// When the host last booted.
   public var bootTime: Instant?
-  /// When a host that is away leaves the list by itself. It is absent if the host stays until it is forgotten.
+  /// When a host that is away is removed from the list automatically. It is absent if the host stays
+  /// until ForgetHost is called.
   public var expireTime: Instant?
-  /// The jobs whose placement names this host, at most 100. Only GetHost sets it.
+  /// The jobs whose placement names this host, at most 100. Only GetHost sets this field.
   public var jobs: [String] = []
-  /// When the host joined the list.
+  /// When the host was added to the list.
   public var createTime: Instant?
-  /// The labels of its newest worker.
+  /// The labels of the host's newest worker.
   public var labels: [Label] = []
 
   public init(name: String = "", state: Host.State = .unspecified, awayTime: Instant? = nil, awayReason: Host.AwayReason = .unspecified, workers: [String] = [], capacity: UInt32 = 0, running: UInt32 = 0, softwareVersion: String = "", bootTime: Instant? = nil, expireTime: Instant? = nil, jobs: [String] = [], createTime: Instant? = nil, labels: [Label] = []) {
@@ -131,9 +140,11 @@ public struct Host: WireMessage {
 }
 
 public struct ListHostsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
-  /// Its fields are `name`, `state`, `away_time` and `labels.KEY`, as in `state = AWAY`.
+  /// A filter expression over `name`, `state`, `away_time` and `labels.KEY`, such as `state = AWAY`.
   public var filter: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "") {
@@ -146,10 +157,13 @@ public struct ListHostsRequest: WireMessage {
 }
 
 public struct ListHostsResponse: WireMessage {
+  /// The hosts in this page.
   public var hosts: [Host] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
-  /// All hosts are counted as ONLINE or AWAY, whatever the filter selects.
+  /// The number of hosts that are ONLINE and AWAY, regardless of the filter.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(hosts: [Host] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -163,6 +177,7 @@ public struct ListHostsResponse: WireMessage {
 }
 
 public struct GetHostRequest: WireMessage {
+  /// The name of the host.
   public var host: String = ""
 
   public init(host: String = "") {
@@ -173,6 +188,7 @@ public struct GetHostRequest: WireMessage {
 }
 
 public struct ForgetHostRequest: WireMessage {
+  /// The name of the host.
   public var host: String = ""
 
   public init(host: String = "") {
@@ -183,7 +199,7 @@ public struct ForgetHostRequest: WireMessage {
 }
 
 public struct ForgetHostResponse: WireMessage {
-  /// For example, the jobs that still name the host.
+  /// Human-readable warnings, such as the jobs that still name the host.
   public var warnings: [String] = []
 
   public init(warnings: [String] = []) {

@@ -6,11 +6,12 @@ public import Units
 
 extension Internal {
   public struct ProposeRequest: WireMessage {
-    /// The name of the node.
+    /// The name of the calling node.
     public var node: String = ""
     /// An encoded `AuditCommand`.
     public var audit: Bytes = []
-    /// Instead: the hash of an admin token that the owner of the node's data directory has drawn.
+    /// The hash of an admin token that the owner of the node's data directory has generated. It is set
+    /// instead of `audit`.
     public var adminTokenHash: Bytes = []
 
     public init(node: String = "", audit: Bytes = [], adminTokenHash: Bytes = []) {
@@ -27,6 +28,7 @@ extension Internal {
     public init() {}
   }
 
+  /// Identifies a log entry by its term and index.
   public struct LogPosition: WireMessage {
     public var term: UInt64 = 0
     public var index: UInt64 = 0
@@ -39,6 +41,7 @@ extension Internal {
     public init() {}
   }
 
+  /// The envelope of every message on the Replicate stream.
   public struct PeerMessage: WireMessage {
     public enum Body: Hashable, Sendable {
       case appendRequest(Internal.AppendRequest)
@@ -53,22 +56,29 @@ extension Internal {
       case voteResponse(Internal.VoteResponse)
       case timeoutNow(Internal.TimeoutNow)
       case installSnapshotResponse(Internal.InstallSnapshotResponse)
-      /// Not of the core: the replica's.
+      /// A message of the Replica module, which Raft does not see.
       case digestReport(Internal.DigestReport)
-      /// First on every stream.
+      /// The first message on every stream.
       case hello(Internal.PeerHello)
-      /// Of the replica: bodies of entries that a disk lost, from whoever has them.
+      /// Messages of the Replica module, with which a node recovers damaged entries from any peer that has
+      /// them.
       case entriesWanted(Internal.EntriesWanted)
       case entriesFound(Internal.EntriesFound)
     }
 
+    /// The ID of the Raft group.
     public var group: UInt32 = 0
+    /// The ID of the sending node.
     public var from: UInt64 = 0
+    /// The random number that identifies the sender's data directory.
     public var incarnation: UInt64 = 0
+    /// The ID of the receiving node.
     public var to: UInt64 = 0
+    /// The sender's current term.
     public var term: UInt64 = 0
     public var body: Body?
-    /// Last, always there: CRC-32C of all bytes of the message before this field.
+    /// The CRC-32C checksum of all bytes of the message before this field. It is always present, and
+    /// always last.
     public var crc32c: UInt32 = 0
 
     public init(group: UInt32 = 0, from: UInt64 = 0, incarnation: UInt64 = 0, to: UInt64 = 0, term: UInt64 = 0, body: Body? = nil, crc32c: UInt32 = 0) {
@@ -84,8 +94,10 @@ extension Internal {
     public init() {}
   }
 
-  /// Nothing is acknowledged message by message: only that the stream is taken, and by whom.
+  /// Confirms that the receiver has accepted the stream, and identifies the receiver. Individual messages
+  /// are not acknowledged.
   public struct PeerAcknowledgement: WireMessage {
+    /// The upper and lower 64 bits of the cluster's ID.
     public var clusterHigh: UInt64 = 0
     public var clusterLow: UInt64 = 0
     public var node: UInt64 = 0
@@ -105,14 +117,17 @@ extension Internal {
     public init() {}
   }
 
+  /// Identifies the sender of a stream.
   public struct PeerHello: WireMessage {
+    /// The upper and lower 64 bits of the cluster's ID.
     public var clusterHigh: UInt64 = 0
     public var clusterLow: UInt64 = 0
     public var node: UInt64 = 0
     public var incarnation: UInt64 = 0
     public var address: String = ""
-    /// Of the software, and the newest machine version that it knows.
+    /// The version of the sender's software.
     public var version: String = ""
+    /// The newest machine version that the sender supports.
     public var machineVersion: UInt64 = 0
     public var clientAddress: String = ""
 
@@ -130,12 +145,13 @@ extension Internal {
     public init() {}
   }
 
+  /// A log entry.
   public struct Entry: WireMessage {
     public var term: UInt64 = 0
     public var index: UInt64 = 0
-    /// `EntryKind.rawValue`.
+    /// The raw value of `EntryKind`.
     public var kind: UInt32 = 0
-    /// Its payload; `size` of the header is its count.
+    /// The entry's payload. Its length is the `size` in the entry's header.
     public var payload: Bytes = []
 
     public init(term: UInt64 = 0, index: UInt64 = 0, kind: UInt32 = 0, payload: Bytes = []) {
@@ -148,11 +164,15 @@ extension Internal {
     public init() {}
   }
 
+  /// Raft's AppendEntries request.
   public struct AppendRequest: WireMessage {
+    /// The position of the entry before `entries`.
     public var previous: Internal.LogPosition?
+    /// The leader's commit index.
     public var commit: UInt64 = 0
     public var entries: [Internal.Entry] = []
-    /// Echoed by the answer: what a follower said under an earlier one counts no more.
+    /// A counter that the response repeats. The leader ignores what a follower reported in an earlier
+    /// epoch.
     public var epoch: UInt32 = 0
 
     public init(previous: Internal.LogPosition? = nil, commit: UInt64 = 0, entries: [Internal.Entry] = [], epoch: UInt32 = 0) {
@@ -165,6 +185,7 @@ extension Internal {
     public init() {}
   }
 
+  /// Requests the bodies of entries that are damaged on the sender's disk.
   public struct EntriesWanted: WireMessage {
     public var positions: [Internal.LogPosition] = []
 
@@ -175,7 +196,7 @@ extension Internal {
     public init() {}
   }
 
-  /// Consecutive, those wanted that are at hand; empty where none is.
+  /// The consecutive requested entries that the sender has. It is empty if the sender has none of them.
   public struct EntriesFound: WireMessage {
     public var entries: [Internal.Entry] = []
 
@@ -186,6 +207,7 @@ extension Internal {
     public init() {}
   }
 
+  /// A follower's response to an `AppendRequest`.
   public struct AppendResponse: WireMessage {
     public enum Outcome: Hashable, Sendable {
       case accepted(Internal.AppendResponse.Accepted)
@@ -218,7 +240,7 @@ extension Internal {
 
     public var outcome: Outcome?
     public var epoch: UInt32 = 0
-    /// The first entry whose body is damaged at the sender; zero where none is.
+    /// The index of the first entry whose body is damaged on the sender's disk, or 0 if there is none.
     public var damagedFrom: UInt64 = 0
 
     public init(outcome: Outcome? = nil, epoch: UInt32 = 0, damagedFrom: UInt64 = 0) {
@@ -230,12 +252,16 @@ extension Internal {
     public init() {}
   }
 
+  /// The leader's periodic message to a follower.
   public struct Heartbeat: WireMessage {
     public var commit: UInt64 = 0
+    /// The number of the heartbeat round. A response confirms every round up to this one, for reads.
     public var round: UInt64 = 0
-    /// `Monotonic.nanoseconds` of the leader.
+    /// The leader's monotonic clock when it sent the heartbeat, in nanoseconds.
     public var sentAt: UInt64 = 0
+    /// The receiver's rank in the order of succession, counting from 0.
     public var rank: UInt32 = 0
+    /// The longest smoothed round-trip time from the leader to an active voter.
     public var roundTripMicroseconds: Int64 = 0
     public var epoch: UInt32 = 0
 
@@ -251,16 +277,17 @@ extension Internal {
     public init() {}
   }
 
+  /// A follower's response to a `Heartbeat`.
   public struct HeartbeatResponse: WireMessage {
     public var round: UInt64 = 0
     public var sentAt: UInt64 = 0
     public var persisted: UInt64 = 0
     public var matched: UInt64 = 0
-    /// Wall clock of the sender, microseconds since 1970.
+    /// The sender's wall clock, in microseconds since 1970.
     public var clockMicroseconds: Int64 = 0
     public var epoch: UInt32 = 0
     public var damagedFrom: UInt64 = 0
-    /// How full the sender's disk is: 0 normal, 1 below the first mark, 2 below the second.
+    /// How full the sender's disk is: 0 is normal, 1 is low on space, and 2 is critical.
     public var disk: UInt32 = 0
 
     public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0) {
@@ -277,6 +304,7 @@ extension Internal {
     public init() {}
   }
 
+  /// Asks the leader for the log index that a linearizable read has to wait for.
   public struct ReadIndexRequest: WireMessage {
     public var number: UInt64 = 0
 
@@ -287,6 +315,7 @@ extension Internal {
     public init() {}
   }
 
+  /// The leader's response to a `ReadIndexRequest`.
   public struct ReadIndexResponse: WireMessage {
     public var number: UInt64 = 0
     public var index: UInt64?
@@ -299,6 +328,7 @@ extension Internal {
     public init() {}
   }
 
+  /// Asks whether the receiver would vote for the sender, without increasing any term.
   public struct PreVoteRequest: WireMessage {
     public var candidateTerm: UInt64 = 0
     public var last: Internal.LogPosition?
@@ -323,8 +353,10 @@ extension Internal {
     public init() {}
   }
 
+  /// Raft's RequestVote request.
   public struct VoteRequest: WireMessage {
     public var last: Internal.LogPosition?
+    /// Whether the leader asked for this election in order to transfer its leadership.
     public var isTransfer: Bool = false
 
     public init(last: Internal.LogPosition? = nil, isTransfer: Bool = false) {
@@ -345,11 +377,13 @@ extension Internal {
     public init() {}
   }
 
+  /// Tells the receiver to start an election immediately, in order to transfer the leadership.
   public struct TimeoutNow: WireMessage {
 
     public init() {}
   }
 
+  /// Reports whether a follower has installed a snapshot.
   public struct InstallSnapshotResponse: WireMessage {
     public var persisted: UInt64?
 
@@ -360,13 +394,15 @@ extension Internal {
     public init() {}
   }
 
-  /// The digest of applied state at an index: every 1,024 entries, to every other member.
+  /// The digest of the applied state at a log index. A node sends it to every other member after every
+  /// 1,024 entries.
   public struct DigestReport: WireMessage {
     public var index: UInt64 = 0
     public var digestHigh: UInt64 = 0
     public var digestLow: UInt64 = 0
     public var machineVersion: UInt64 = 0
-    /// Not of the chain: of everything that a checkpoint at the index holds.
+    /// If true, the digest covers the full contents of a checkpoint at the index, instead of being the
+    /// running digest.
     public var contents: Bool = false
 
     public init(index: UInt64 = 0, digestHigh: UInt64 = 0, digestLow: UInt64 = 0, machineVersion: UInt64 = 0, contents: Bool = false) {
@@ -380,6 +416,7 @@ extension Internal {
     public init() {}
   }
 
+  /// One file of a snapshot.
   public struct SnapshotFile: WireMessage {
     public var name: String = ""
     public var size: UInt64 = 0
@@ -394,18 +431,20 @@ extension Internal {
     public init() {}
   }
 
+  /// Describes a snapshot. It is the first message of a transfer.
   public struct SnapshotHeader: WireMessage {
     public var clusterHigh: UInt64 = 0
     public var clusterLow: UInt64 = 0
     public var from: UInt64 = 0
     public var to: UInt64 = 0
-    /// Of the leader that sends.
+    /// The term of the leader that sends the snapshot.
     public var term: UInt64 = 0
+    /// The last log entry that the snapshot includes.
     public var position: Internal.LogPosition?
     public var configurationIndex: UInt64 = 0
-    /// `Configuration.encoded()`.
+    /// The membership configuration, as `Configuration.encoded()` returns it.
     public var configuration: Bytes = []
-    /// Of the state at `position`.
+    /// The upper and lower 64 bits of the digest of the state at `position`.
     public var digestHigh: UInt64 = 0
     public var digestLow: UInt64 = 0
     public var files: [Internal.SnapshotFile] = []
@@ -433,8 +472,9 @@ extension Internal {
     public init() {}
   }
 
+  /// A part of one file of a snapshot.
   public struct SnapshotData: WireMessage {
-    /// Place in the header's list.
+    /// The index of the file in `SnapshotHeader.files`.
     public var file: UInt32 = 0
     public var offset: UInt64 = 0
     public var data: Bytes = []
@@ -450,11 +490,12 @@ extension Internal {
     public init() {}
   }
 
+  /// A message from the leader on the SendSnapshot stream.
   public struct SnapshotChunk: WireMessage {
     public enum Item: Hashable, Sendable {
       case header(Internal.SnapshotHeader)
       case data(Internal.SnapshotData)
-      /// Everything was sent.
+      /// Marks the end of the transfer.
       case end(Internal.SnapshotEnd)
     }
 
@@ -477,13 +518,15 @@ extension Internal {
     public init() {}
   }
 
+  /// A message from the receiver on the SendSnapshot stream.
   public struct SnapshotProgress: WireMessage {
     public var bytes: UInt64 = 0
-    /// Whole, checked and durable.
+    /// Whether the whole snapshot has been received, verified and made durable.
     public var complete: Bool = false
-    /// Refused or failed: why.
+    /// The reason why the snapshot was rejected or the transfer failed.
     public var error: String = ""
-    /// Where to go on: what is here already.
+    /// The file and offset at which the transfer should resume, because the receiver already has
+    /// everything before them.
     public var resumeFile: UInt32 = 0
     public var resumeOffset: UInt64 = 0
 
@@ -498,6 +541,7 @@ extension Internal {
     public init() {}
   }
 
+  /// The identity and address of a member.
   public struct PeerAddress: WireMessage {
     public var node: UInt64 = 0
     public var incarnation: UInt64 = 0
@@ -516,24 +560,25 @@ extension Internal {
     public init() {}
   }
 
+  /// A node's request to join the cluster.
   public struct JoinRequest: WireMessage {
     public var name: String = ""
     public var address: String = ""
     public var incarnation: UInt64 = 0
-    /// Zero where it is not known yet.
+    /// The upper and lower 64 bits of the cluster's ID, or 0 if the node does not know it yet.
     public var clusterHigh: UInt64 = 0
     public var clusterLow: UInt64 = 0
     public var clientAddress: String = ""
     public var version: String = ""
-    /// Its number, where it was a member before.
+    /// The node's ID, if it has been a member before.
     public var node: UInt64 = 0
-    /// As a learner that becomes a voter by itself.
+    /// If true, the node joins as a learner and is promoted to a voter automatically.
     public var promote: Bool = false
     public var machineVersion: UInt64 = 0
-    /// Of the messages between nodes.
+    /// The version of the protocol between nodes.
     public var `protocol`: UInt32 = 0
-    /// Wants to know which cluster the node that is asked belongs to, and nothing else. Answered at
-    /// once, by any node; `node` of the answer is zero where it belongs to none.
+    /// If true, the caller only wants to know which cluster the receiver belongs to. Any node responds
+    /// immediately, and `node` in the response is 0 if the receiver belongs to no cluster.
     public var onlyAsks: Bool = false
 
     public init(name: String = "", address: String = "", incarnation: UInt64 = 0, clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, clientAddress: String = "", version: String = "", node: UInt64 = 0, promote: Bool = false, machineVersion: UInt64 = 0, protocol: UInt32 = 0, onlyAsks: Bool = false) {
@@ -554,6 +599,7 @@ extension Internal {
     public init() {}
   }
 
+  /// The cluster's identity and members, and the ID that the caller has been given.
   public struct JoinResponse: WireMessage {
     public var clusterHigh: UInt64 = 0
     public var clusterLow: UInt64 = 0

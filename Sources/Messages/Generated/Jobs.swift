@@ -4,12 +4,17 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// A definition. An execution keeps the version that it was created with, except that a waiting one follows a
-/// change of the placement. Waiting executions of a module's job follow the newest version.
+/// The definition of a command, handler or flow, with the rules for running it.
+///
+/// An execution keeps the version of the job that it was created with, with two exceptions: waiting
+/// executions follow a change of the placement, and waiting executions of a module's job follow the
+/// newest version.
 public struct Job: WireMessage {
   /// The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the job.
   public var id: String = ""
+  /// Output only. The version of the job, which increases with each change.
   public var version: UInt64 = 0
   /// The module whose files the job runs, by name or ID.
   ///
@@ -45,10 +50,13 @@ public struct Job: WireMessage {
   public var schedule: String = ""
   /// The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
   public var zone: String = ""
+  /// Output only. When the job was created.
   public var createTime: Instant?
+  /// Output only. When the job was last changed.
   public var updateTime: Instant?
   /// Labels for finding the job in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the job.
   public var creator: String = ""
   /// The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
   public var rate: RateLimit? {
@@ -153,40 +161,49 @@ public struct Job: WireMessage {
   /// A job that has this field and was created disabled can be tried out: its scheduled runs are skipped,
   /// but a run that somebody requests starts.
   public var importRecord: String = ""
-  /// Output only.
+  /// Output only. The time of the job's next scheduled run.
   public var nextRunTime: Instant?
+  /// Output only. When the job last ran.
   public var lastRunTime: Instant?
+  /// Output only. The state of the execution that ended most recently.
   public var lastState: Execution.State = .unspecified
+  /// Output only. The ID of the job's last execution.
   public var lastExecution: String = ""
-  /// Of the bundle that the newest executions use.
+  /// Output only. The hash of the bundle that new executions use.
   public var bundle: String = ""
+  /// Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have
+  /// ended in each final state.
   public var counts: [Count] = []
-  /// The median of the last five attempts that completed.
+  /// Output only. The median duration of the last five attempts that completed.
   public var usualDuration: TimeSpan?
-  /// What keeps it from running, such as a disabled module.
+  /// Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
   public var warnings: [String] = []
-  /// Who disabled it, and why: absent where its definition says so.
+  /// Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own
+  /// definition.
   public var disabled: Pause? {
     get { disabledBox?.value }
     set { disabledBox = newValue.map { Box($0) } }
   }
   private var disabledBox: Box<Pause>?
-  /// The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
+  /// Output only. The most recent execution that ended as COMPLETED.
   public var lastSuccess: EndedExecution?
+  /// Output only. The most recent execution that ended as FAILED, TIMEOUT or EXPIRED.
   public var lastFailure: EndedExecution?
-  /// What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
+  /// Output only. The runtime that a worker needs if the handler is a function: `typescript`,
+  /// `javascript` or `python`.
   public var runtime: String = ""
-  /// The due time in `next_run_time` will be left out: SkipDueTimes.
+  /// Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
   public var nextRunSkipped: Bool = false
-  /// The `owner` of the ApplyJobs that made it.
+  /// Output only. The `owner` of the ApplyJobs call that created the job.
   public var owner: String = ""
-  /// Set by GetJob and ListJobs.
+  /// Output only. The job's health. Only GetJob and ListJobs set this field.
   public var health: JobHealth? {
     get { healthBox?.value }
     set { healthBox = newValue.map { Box($0) } }
   }
   private var healthBox: Box<JobHealth>?
-  /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+  /// Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0
+  /// omit this field.
   public var warningDetails: [Warning] = []
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = []) {
@@ -261,13 +278,15 @@ public struct Job: WireMessage {
   public init() {}
 }
 
+/// One step of a flow, which runs another job.
 public struct FlowStep: WireMessage {
+  /// The name of the step, which must be unique within the job.
   public var name: String = ""
-  /// A job's name; empty is `name`.
+  /// The name of the job to run. The default is the name of the step.
   public var job: String = ""
-  /// Names of steps. Their results are in its lease.
+  /// The names of the steps that must complete first. This step receives their results in its lease.
   public var needs: [String] = []
-  /// JSON; empty is the payload of the flow.
+  /// The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
   public var payload: Bytes = []
 
   public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = []) {
@@ -280,10 +299,12 @@ public struct FlowStep: WireMessage {
   public init() {}
 }
 
+/// An execution label that is indexed for fast searches.
 public struct IndexedLabel: WireMessage {
+  /// The label's key.
   public var key: String = ""
-  /// A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's
-  /// value, unless the request has the label itself.
+  /// A JSON pointer (RFC 6901) into the payload. A string, number or boolean at that location becomes
+  /// the label's value, unless the request sets the label itself.
   public var pointer: String = ""
 
   public init(key: String = "", pointer: String = "") {
@@ -294,8 +315,11 @@ public struct IndexedLabel: WireMessage {
   public init() {}
 }
 
+/// A reference to an execution that has ended.
 public struct EndedExecution: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// When the execution ended.
   public var endTime: Instant?
 
   public init(execution: String = "", endTime: Instant? = nil) {
@@ -307,7 +331,9 @@ public struct EndedExecution: WireMessage {
 }
 
 public struct CreateJobRequest: WireMessage {
+  /// The job to create.
   public var job: Job?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(job: Job? = nil, validateOnly: Bool = false) {
@@ -319,7 +345,7 @@ public struct CreateJobRequest: WireMessage {
 }
 
 public struct GetJobRequest: WireMessage {
-  /// Name or id.
+  /// The name or ID of the job.
   public var job: String = ""
 
   public init(job: String = "") {
@@ -330,11 +356,15 @@ public struct GetJobRequest: WireMessage {
 }
 
 public struct ListJobsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
-  /// Only the jobs of this module, by name or id.
+  /// Lists only the jobs of this module, given by name or ID.
   public var module: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", module: String = "") {
@@ -349,9 +379,13 @@ public struct ListJobsRequest: WireMessage {
 }
 
 public struct ListJobsResponse: WireMessage {
+  /// The jobs in this page.
   public var jobs: [Job] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// The total number of jobs. It is omitted if the caller may see only some jobs.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(jobs: [Job] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -365,19 +399,22 @@ public struct ListJobsResponse: WireMessage {
 }
 
 public struct SummarizeJobsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
-  /// So many jobs are left out before the page.
+  /// The number of jobs to skip before the start of the page.
   public var skip: UInt32 = 0
-  /// As for ListJobs.
+  /// A filter expression, as for ListJobs.
   public var filter: String = ""
-  /// `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`, `failing_since` or
-  /// `urgency`, each also with ` desc`. Jobs without the value come last.
+  /// The sort order: `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`,
+  /// `failing_since` or `urgency`. Append ` desc` to reverse it. Jobs without the value come last.
   public var orderBy: String = ""
-  /// By name.
+  /// Includes only the jobs of the module with this name.
   public var module: String = ""
-  /// Each word is in the name, module, description, handler or command, in any case of ASCII letters.
+  /// Search words. Each word must occur in the job's name, module, description, handler or command. The
+  /// case of ASCII letters is ignored.
   public var words: String = ""
-  /// Only the jobs of this count: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION or DISABLED.
+  /// Includes only the jobs in this category: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION
+  /// or DISABLED.
   public var only: String = ""
 
   public init(pageSize: UInt32 = 0, skip: UInt32 = 0, filter: String = "", orderBy: String = "", module: String = "", words: String = "", only: String = "") {
@@ -394,14 +431,16 @@ public struct SummarizeJobsRequest: WireMessage {
 }
 
 public struct SummarizeJobsResponse: WireMessage {
+  /// The jobs in this page.
   public var jobs: [JobSummary] = []
-  /// Of all pages.
+  /// The number of matching jobs in all pages.
   public var total: UInt64 = 0
-  /// These counts ignore `only`. Jobs are counted as JOBS, FAILING, OVERDUE, STUCK, STALE, UNHEALTHY (in any of
-  /// those four), NEEDS_ATTENTION (unhealthy, or with dead letters) and DISABLED. A job with several problems is
-  /// counted for each. Executions are counted as RUNNING, WAITING and DEAD_LETTERS.
+  /// Counts by category, which ignore `only`. Jobs are counted as JOBS, FAILING, OVERDUE, STUCK, STALE,
+  /// UNHEALTHY (in any of those four states), NEEDS_ATTENTION (unhealthy, or with dead letters) and
+  /// DISABLED. A job with several problems is counted for each of them. Executions are counted as
+  /// RUNNING, WAITING and DEAD_LETTERS.
   public var counts: [Count] = []
-  /// Set if there were too many jobs to examine. The counts are lower bounds then.
+  /// Set if there were too many jobs to examine. In that case, the counts are lower bounds.
   public var note: ListNote?
 
   public init(jobs: [JobSummary] = [], total: UInt64 = 0, counts: [Count] = [], note: ListNote? = nil) {
@@ -414,12 +453,17 @@ public struct SummarizeJobsResponse: WireMessage {
   public init() {}
 }
 
+/// A job's health and recent history.
 public struct JobSummary: WireMessage {
+  /// A run that has ended.
   public struct Run: WireMessage {
+    /// The ID of the execution.
     public var execution: String = ""
+    /// The state in which the execution ended.
     public var state: Execution.State = .unspecified
+    /// When the execution ended.
     public var endTime: Instant?
-    /// Of its last attempt; absent if it never started.
+    /// The duration of the last attempt. It is absent if the execution never started.
     public var duration: TimeSpan?
 
     public init(execution: String = "", state: Execution.State = .unspecified, endTime: Instant? = nil, duration: TimeSpan? = nil) {
@@ -432,33 +476,52 @@ public struct JobSummary: WireMessage {
     public init() {}
   }
 
+  /// The name of the job.
   public var name: String = ""
+  /// The name of the job's module, if it has one.
   public var module: String = ""
+  /// The name of the job's queue.
   public var queue: String = ""
+  /// The job's description.
   public var description: String = ""
+  /// Whether the job is disabled.
   public var disabled: Bool = false
-  /// The last twelve that ended, oldest first. Retention may have removed their executions.
+  /// The last twelve runs that ended, oldest first. Retention may already have deleted their executions.
   public var runs: [JobSummary.Run] = []
-  /// The first failure after the last success; absent unless it is failing.
+  /// The time of the first failure after the last success. It is absent unless the job is failing.
   public var failingSince: Instant?
+  /// The number of consecutive runs that have failed.
   public var failuresInARow: UInt64 = 0
+  /// The most recent execution that ended as COMPLETED.
   public var lastSuccess: EndedExecution?
+  /// The most recent execution that ended as FAILED, TIMEOUT or EXPIRED.
   public var lastFailure: EndedExecution?
+  /// The number of the job's dead letters.
   public var deadLetters: UInt64 = 0
+  /// The number of running executions.
   public var running: UInt64 = 0
+  /// The number of waiting executions.
   public var waiting: UInt64 = 0
-  /// Its next execution, if that has no worker, is paused or disabled, or has waited for five minutes.
+  /// The job's next execution, if that execution has no worker, is paused or disabled, or has waited for
+  /// five minutes.
   public var stuck: Execution?
+  /// The median duration of the last five attempts that completed.
   public var usualDuration: TimeSpan?
+  /// When the job last ran.
   public var lastRunTime: Instant?
+  /// The time of the job's next scheduled run.
   public var nextRunTime: Instant?
+  /// Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
   public var nextRunSkipped: Bool = false
-  /// The first three, with name, timing, zone, `enabled` and pause.
+  /// The job's first three schedules. Only their name, timing, `zone`, `enabled` and `pause` are set.
   public var schedules: [Schedule] = []
+  /// The total number of the job's schedules.
   public var scheduleCount: UInt32 = 0
-  /// The patterns of the events for which it is a listener.
+  /// The patterns of the events that the job listens to.
   public var events: [String] = []
+  /// Whether the job runs when a host boots.
   public var atBoot: Bool = false
+  /// The job's health.
   public var health: JobHealth? {
     get { healthBox?.value }
     set { healthBox = newValue.map { Box($0) } }
@@ -495,9 +558,9 @@ public struct JobSummary: WireMessage {
 }
 
 public struct ListJobDaysRequest: WireMessage {
-  /// Name or id; empty is all jobs that the caller sees.
+  /// The name or ID of a job. If it is empty, the totals cover all jobs that the caller may see.
   public var job: String = ""
-  /// Only the jobs of this module, by name.
+  /// Includes only the jobs of the module with this name.
   public var module: String = ""
 
   public init(job: String = "", module: String = "") {
@@ -509,16 +572,21 @@ public struct ListJobDaysRequest: WireMessage {
 }
 
 public struct ListJobDaysResponse: WireMessage {
+  /// The totals for one day.
   public struct Day: WireMessage {
-    /// Midnight in UTC.
+    /// The start of the day, which is midnight in UTC.
     public var startTime: Instant?
+    /// The number of executions that completed.
     public var completed: UInt64 = 0
-    /// With those that timed out or expired.
+    /// The number of executions that failed, timed out or expired.
     public var failed: UInt64 = 0
+    /// The number of executions that were cancelled.
     public var cancelled: UInt64 = 0
-    /// Of the attempts that completed.
+    /// The minimum duration of the attempts that completed.
     public var minDuration: TimeSpan?
+    /// The mean duration of the attempts that completed.
     public var meanDuration: TimeSpan?
+    /// The maximum duration of the attempts that completed.
     public var maxDuration: TimeSpan?
 
     public init(startTime: Instant? = nil, completed: UInt64 = 0, failed: UInt64 = 0, cancelled: UInt64 = 0, minDuration: TimeSpan? = nil, meanDuration: TimeSpan? = nil, maxDuration: TimeSpan? = nil) {
@@ -534,9 +602,9 @@ public struct ListJobDaysResponse: WireMessage {
     public init() {}
   }
 
-  /// Of the last 64, oldest first, without those on which nothing ended.
+  /// The totals for the last 64 days, oldest first. Days on which no execution ended are omitted.
   public var days: [ListJobDaysResponse.Day] = []
-  /// Set if only the first 2,000 jobs are in the sums.
+  /// Set if the totals cover only the first 2,000 jobs.
   public var note: ListNote?
 
   public init(days: [ListJobDaysResponse.Day] = [], note: ListNote? = nil) {
@@ -548,10 +616,13 @@ public struct ListJobDaysResponse: WireMessage {
 }
 
 public struct UpdateJobRequest: WireMessage {
+  /// The new definition. Its `name` or `id` identifies the job.
   public var job: Job?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
-  /// ABORTED `VERSION_MISMATCH` where it is set and differs.
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(job: Job? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -565,13 +636,17 @@ public struct UpdateJobRequest: WireMessage {
 }
 
 public struct DeleteJobRequest: WireMessage {
+  /// What happens to the waiting and running executions of a job that is deleted.
   public enum LiveExecutions: WireEnum {
     case unspecified
-    /// FAILED_PRECONDITION `JOB_HAS_LIVE_EXECUTIONS`; the default.
+    /// Fail the call with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`) if there are any. This is the
+    /// default.
     case refuse
+    /// Cancel the executions.
     case cancel
+    /// Let the executions run to their end.
     case orphan
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -607,9 +682,13 @@ public struct DeleteJobRequest: WireMessage {
     public static let allCases: [Self] = [.unspecified, .refuse, .cancel, .orphan]
   }
 
+  /// The name or ID of the job.
   public var job: String = ""
+  /// What happens to the job's waiting and running executions. The default is REFUSE.
   public var liveExecutions: DeleteJobRequest.LiveExecutions = .unspecified
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(job: String = "", liveExecutions: DeleteJobRequest.LiveExecutions = .unspecified, expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -623,7 +702,9 @@ public struct DeleteJobRequest: WireMessage {
 }
 
 public struct EnableJobRequest: WireMessage {
+  /// The name or ID of the job.
   public var job: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
 
   public init(job: String = "", expectedVersion: UInt64 = 0) {
@@ -635,8 +716,11 @@ public struct EnableJobRequest: WireMessage {
 }
 
 public struct DisableJobRequest: WireMessage {
+  /// The name or ID of the job.
   public var job: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// The reason for disabling the job, which is shown in `Job.disabled`.
   public var note: String = ""
 
   public init(job: String = "", expectedVersion: UInt64 = 0, note: String = "") {
@@ -649,19 +733,29 @@ public struct DisableJobRequest: WireMessage {
 }
 
 public struct ExecuteJobRequest: WireMessage {
+  /// The name or ID of the job.
   public var job: String = ""
+  /// The input of the execution.
   public var payload: Bytes = []
+  /// The media type of `payload`. The default is `application/json`.
   public var contentType: String = ""
-  /// Answer when the execution is terminal, or at the deadline with what it is then.
+  /// If true, the call returns when the execution has ended. At the call's deadline, it returns the
+  /// execution in its current state.
   public var wait: Bool = false
+  /// The queue in which the execution waits. The default is the job's queue.
   public var queue: String = ""
+  /// The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
   public var priority: UInt32 = 0
-  /// `required` applies beside the job's, `preferred` instead of the job's.
+  /// The workers that may run the execution. `required` applies in addition to the job's selector, and
+  /// `preferred` replaces the job's.
   public var placement: Placement?
+  /// On how many hosts the execution runs. The default is the job's target.
   public var target: Target?
+  /// Labels for finding the execution in lists.
   public var labels: [Label] = []
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
-  /// The job's deduplication does not apply. Its limits and its approval do.
+  /// If true, the job's deduplication rule is bypassed. The job's limits and approval rule still apply.
   public var force: Bool = false
 
   public init(job: String = "", payload: Bytes = [], contentType: String = "", wait: Bool = false, queue: String = "", priority: UInt32 = 0, placement: Placement? = nil, target: Target? = nil, labels: [Label] = [], validateOnly: Bool = false, force: Bool = false) {
@@ -682,11 +776,13 @@ public struct ExecuteJobRequest: WireMessage {
 }
 
 public struct ApplyJobsRequest: WireMessage {
+  /// The jobs to create or update.
   public var jobs: [Job] = []
-  /// Jobs of `owner` that are not named are deleted.
+  /// If true, the jobs that belong to `owner` and are not in `jobs` are deleted. This requires `owner`.
   public var prune: Bool = false
-  /// Marks what this set owns: a module, or a name of one's own.
+  /// The owner of this set of jobs: the name of a module, or any name that you choose.
   public var owner: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false) {
@@ -700,14 +796,16 @@ public struct ApplyJobsRequest: WireMessage {
 }
 
 public struct ApplyJobsResponse: WireMessage {
+  /// The result for one job.
   public struct Item: WireMessage {
+    /// What happened to a job.
     public enum Change: WireEnum {
       case unspecified
       case created
       case updated
       case unchanged
       case deleted
-      /// A value that this version does not know; it survives as it is.
+      /// A value that this build does not know. It is preserved when encoding.
       case unrecognized(Int32)
 
       public init(rawValue: Int32) {
@@ -746,10 +844,15 @@ public struct ApplyJobsResponse: WireMessage {
       public static let allCases: [Self] = [.unspecified, .created, .updated, .unchanged, .deleted]
     }
 
+    /// The name of the job.
     public var job: String = ""
+    /// What happened to the job.
     public var change: ApplyJobsResponse.Item.Change = .unspecified
+    /// The paths of the fields that changed.
     public var changedFields: [String] = []
+    /// The job before the change.
     public var before: Job?
+    /// The job after the change.
     public var after: Job?
 
     public init(job: String = "", change: ApplyJobsResponse.Item.Change = .unspecified, changedFields: [String] = [], before: Job? = nil, after: Job? = nil) {
@@ -763,6 +866,7 @@ public struct ApplyJobsResponse: WireMessage {
     public init() {}
   }
 
+  /// The result for each job.
   public var items: [ApplyJobsResponse.Item] = []
 
   public init(items: [ApplyJobsResponse.Item] = []) {

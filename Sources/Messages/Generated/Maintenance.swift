@@ -5,11 +5,12 @@ internal import CProtobufC
 public import Units
 
 public struct SaveSnapshotRequest: WireMessage {
-  /// Bytes a second at most; 0 is no bound.
+  /// The maximum transfer rate in bytes per second. 0 means no limit.
   public var rate: UInt64 = 0
-  /// Of an earlier call's header, at the same node: goes on with that backup from `offset` on. Where
-  /// the node has it no more a new one begins, with a header.
+  /// The token from the header of an earlier call to the same node. The call then resumes that backup at
+  /// `offset`. If the node no longer has the backup, it starts a new one and sends a new header.
   public var token: String = ""
+  /// The offset in the backup file at which to resume.
   public var offset: UInt64 = 0
 
   public init(rate: UInt64 = 0, token: String = "", offset: UInt64 = 0) {
@@ -23,13 +24,19 @@ public struct SaveSnapshotRequest: WireMessage {
 
 public struct SaveSnapshotResponse: WireMessage {
   public enum Item: Hashable, Sendable {
+    /// The description of the backup, which is sent first.
     case header(SaveSnapshotResponse.Header)
+    /// The next part of the backup file.
     case chunk(SaveSnapshotResponse.Chunk)
   }
 
+  /// One file of the node's stored state.
   public struct File: WireMessage {
+    /// The name of the file.
     public var name: String = ""
+    /// The size of the file, in bytes.
     public var size: UInt64 = 0
+    /// The CRC-32C checksum of the file.
     public var crc32c: UInt32 = 0
 
     public init(name: String = "", size: UInt64 = 0, crc32c: UInt32 = 0) {
@@ -41,24 +48,33 @@ public struct SaveSnapshotResponse: WireMessage {
     public init() {}
   }
 
+  /// The description of a backup.
   public struct Header: WireMessage {
+    /// The index of the last log entry that the backup includes.
     public var index: UInt64 = 0
+    /// The Raft term of that entry.
     public var term: UInt64 = 0
+    /// The ID of the cluster.
     public var cluster: String = ""
+    /// The version of the node's software.
     public var version: String = ""
+    /// The time of the backup.
     public var time: Instant?
+    /// The digest of the state at `index`.
     public var digest: Bytes = []
+    /// The files of the state.
     public var files: [SaveSnapshotResponse.File] = []
-    /// `Configuration.encoded()`.
+    /// The cluster's membership configuration, in Carillon's internal encoding.
     public var configuration: Bytes = []
+    /// The log index of that configuration.
     public var configurationIndex: UInt64 = 0
-    /// What the file begins with, as it is.
+    /// The bytes with which the backup file begins. Write them unchanged.
     public var archive: Bytes = []
-    /// Of the whole file.
+    /// The size of the whole backup file, in bytes.
     public var size: UInt64 = 0
-    /// To go on after this call broke.
+    /// The token with which an interrupted transfer can be resumed.
     public var token: String = ""
-    /// The node that has it.
+    /// The name of the node that holds the backup.
     public var node: String = ""
 
     public init(index: UInt64 = 0, term: UInt64 = 0, cluster: String = "", version: String = "", time: Instant? = nil, digest: Bytes = [], files: [SaveSnapshotResponse.File] = [], configuration: Bytes = [], configurationIndex: UInt64 = 0, archive: Bytes = [], size: UInt64 = 0, token: String = "", node: String = "") {
@@ -80,11 +96,13 @@ public struct SaveSnapshotResponse: WireMessage {
     public init() {}
   }
 
+  /// A part of the backup file.
   public struct Chunk: WireMessage {
-    /// In the file, from its beginning.
+    /// The offset of `data` from the start of the backup file.
     public var offset: UInt64 = 0
+    /// The bytes of this part.
     public var data: Bytes = []
-    /// Of `data`.
+    /// The CRC-32C checksum of `data`.
     public var crc32c: UInt32 = 0
 
     public init(offset: UInt64 = 0, data: Bytes = [], crc32c: UInt32 = 0) {
@@ -106,7 +124,7 @@ public struct SaveSnapshotResponse: WireMessage {
 }
 
 public struct DiagnoseRequest: WireMessage {
-  /// Empty is the node that answers.
+  /// The name of the node to check. The default is the node that responds.
   public var node: String = ""
 
   public init(node: String = "") {
@@ -116,13 +134,18 @@ public struct DiagnoseRequest: WireMessage {
   public init() {}
 }
 
+/// The finding of one check.
 public struct DiagnoseResponse: WireMessage {
+  /// The severity of a finding.
   public enum Verdict: WireEnum {
     case unspecified
+    /// The check found no problem.
     case good
+    /// The check found something that may need attention.
     case warning
+    /// The check found a problem that needs to be fixed.
     case bad
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -158,13 +181,17 @@ public struct DiagnoseResponse: WireMessage {
     public static let allCases: [Self] = [.unspecified, .good, .warning, .bad]
   }
 
+  /// The name of the node that was checked.
   public var node: String = ""
-  /// `clock`, `disk`, `files`, `version`, `certificate`, `lag` …
+  /// The name of the check, such as `clock`, `disk`, `files`, `version`, `certificate` or `lag`.
   public var check: String = ""
+  /// The severity of the finding.
   public var verdict: DiagnoseResponse.Verdict = .unspecified
+  /// A human-readable description of the finding.
   public var finding: String = ""
-  /// What to do.
+  /// A human-readable suggestion for fixing the problem.
   public var remedy: String = ""
+  /// The duration that the check measured, such as a clock offset.
   public var measured: TimeSpan?
 
   public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: TimeSpan? = nil) {
@@ -180,9 +207,12 @@ public struct DiagnoseResponse: WireMessage {
 }
 
 public struct SetLogLevelRequest: WireMessage {
+  /// The log level, such as `debug`, `info` or `error`. Required.
   public var level: String = ""
-  /// A part of the daemon; empty is all.
+  /// The part of the daemon whose level changes: `node`, `worker`, `gateway` or `daemon`. The default is
+  /// all parts.
   public var label: String = ""
+  /// How long the change lasts, at most 7 days. The default is one hour.
   public var expiresAfter: TimeSpan?
 
   public init(level: String = "", label: String = "", expiresAfter: TimeSpan? = nil) {
@@ -195,7 +225,7 @@ public struct SetLogLevelRequest: WireMessage {
 }
 
 public struct CompactRequest: WireMessage {
-  /// Empty is the node that answers.
+  /// The name of the node to compact. The default is the node that responds.
   public var node: String = ""
 
   public init(node: String = "") {
@@ -206,8 +236,11 @@ public struct CompactRequest: WireMessage {
 }
 
 public struct CompactResponse: WireMessage {
-  /// Of the state's files. Changes that were only in memory and in the log count only afterwards.
+  /// The size of the state's files before the compaction, in bytes. It excludes changes that were only
+  /// in memory and in the log.
   public var bytesBefore: UInt64 = 0
+  /// The size of the state's files after the compaction, in bytes. It includes those changes, so it can
+  /// be larger.
   public var bytesAfter: UInt64 = 0
 
   public init(bytesBefore: UInt64 = 0, bytesAfter: UInt64 = 0) {

@@ -1,30 +1,32 @@
 // Made by tools/generate from proto/; do not edit.
 // swift-format-ignore-file
 
-/// Every method, by service: `Methods.ExecutionService.enqueue`.
+/// All methods, grouped by service, such as `Methods.ExecutionService.enqueue`.
 public enum Methods {
   /// `carillon.internal.v1.PeerService`
   public enum PeerService {
     public static let name = "carillon.internal.v1.PeerService"
 
-    /// One per direction, for as long as the connection lives.
+    /// Carries messages from one node to another. There is one stream in each direction, which stays open
+    /// as long as the connection.
     public static let replicate = Method(
       path: "/carillon.internal.v1.PeerService/Replicate", role: .unspecified,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.internal.v1.PeerMessage", response: "carillon.internal.v1.PeerAcknowledgement", routes: [],
       since: nil, requestRules: MessageRules(0), responseRules: MessageRules(0))
-    /// Of its own, so that a snapshot never delays a heartbeat.
+    /// Transfers a snapshot. It has its own stream, so that a snapshot never delays a heartbeat.
     public static let sendSnapshot = Method(
       path: "/carillon.internal.v1.PeerService/SendSnapshot", role: .unspecified,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.internal.v1.SnapshotChunk", response: "carillon.internal.v1.SnapshotProgress", routes: [],
       since: nil, requestRules: MessageRules(0), responseRules: MessageRules(0))
+    /// Asks to join the cluster, or asks which cluster a node belongs to.
     public static let join = Method(
       path: "/carillon.internal.v1.PeerService/Join", role: .unspecified,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.internal.v1.JoinRequest", response: "carillon.internal.v1.JoinResponse", routes: [],
       since: nil, requestRules: MessageRules(0), responseRules: MessageRules(0))
-    /// To the leader: what a node has to put into the log by itself.
+    /// Asks the leader to append a command that originates on the calling node.
     public static let propose = Method(
       path: "/carillon.internal.v1.PeerService/Propose", role: .unspecified,
       isClientStreaming: false, isServerStreaming: false,
@@ -38,83 +40,93 @@ public enum Methods {
   public enum AccessService {
     public static let name = "carillon.v1.AccessService"
 
+    /// Creates a token for a principal, or registers the subject of a client certificate.
     public static let createToken = Method(
       path: "/carillon.v1.AccessService/CreateToken", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateTokenRequest", response: "carillon.v1.CreateTokenResponse", routes: [HTTPRoute(.post, "/api/v1/tokens", body: "*")],
       since: 5, requestRules: MessageRules(30), responseRules: MessageRules(31))
+    /// Lists tokens. Their secrets are never returned.
     public static let listTokens = Method(
       path: "/carillon.v1.AccessService/ListTokens", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListTokensRequest", response: "carillon.v1.ListTokensResponse", routes: [HTTPRoute(.get, "/api/v1/tokens", body: "")],
       since: nil, requestRules: MessageRules(32), responseRules: MessageRules(33))
+    /// Replaces a token's secret. The old secret remains valid during an overlap.
     public static let rotateToken = Method(
       path: "/carillon.v1.AccessService/RotateToken", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateTokenRequest", response: "carillon.v1.CreateTokenResponse", routes: [HTTPRoute(.post, "/api/v1/tokens/{token}:rotate", body: "*")],
       since: 5, requestRules: MessageRules(34), responseRules: MessageRules(31))
+    /// Revokes one token, or all credentials and bindings of a principal.
     public static let revokeToken = Method(
       path: "/carillon.v1.AccessService/RevokeToken", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RevokeTokenRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/tokens:revoke", body: "*")],
       since: 5, requestRules: MessageRules(35), responseRules: MessageRules(0))
+    /// Grants a role to a principal.
     public static let createBinding = Method(
       path: "/carillon.v1.AccessService/CreateBinding", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateBindingRequest", response: "carillon.v1.Binding", routes: [HTTPRoute(.post, "/api/v1/bindings", body: "binding")],
       since: 5, requestRules: MessageRules(38), responseRules: MessageRules(36))
+    /// Lists role bindings.
     public static let listBindings = Method(
       path: "/carillon.v1.AccessService/ListBindings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListBindingsRequest", response: "carillon.v1.ListBindingsResponse", routes: [HTTPRoute(.get, "/api/v1/bindings", body: "")],
       since: nil, requestRules: MessageRules(39), responseRules: MessageRules(40))
+    /// Deletes a role binding.
     public static let deleteBinding = Method(
       path: "/carillon.v1.AccessService/DeleteBinding", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteBindingRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/bindings/{binding}", body: "")],
       since: 5, requestRules: MessageRules(41), responseRules: MessageRules(0))
+    /// Returns the caller's principal and roles.
     public static let whoAmI = Method(
       path: "/carillon.v1.AccessService/WhoAmI", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.WhoAmIRequest", response: "carillon.v1.WhoAmIResponse", routes: [HTTPRoute(.get, "/api/v1/access:whoAmI", body: "")],
       since: nil, requestRules: MessageRules(44), responseRules: MessageRules(45))
-    /// Makes a token for the caller's own principal, so that a browser need not keep the caller's. It ends
-    /// after twelve hours, and at the latest with the token that made it.
+    /// Creates a short-lived token for the caller's own principal, so that a browser does not have to
+    /// store the caller's token. The new token expires after twelve hours, and no later than the token
+    /// that created it.
     public static let signIn = Method(
       path: "/carillon.v1.AccessService/SignIn", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SignInRequest", response: "carillon.v1.Token", routes: [HTTPRoute(.post, "/api/v1/access:signIn", body: "*")],
       since: 7, requestRules: MessageRules(42), responseRules: MessageRules(29))
-    /// Revokes the caller's token, which SignIn must have made.
+    /// Revokes the caller's token, which must have been created by SignIn.
     public static let signOut = Method(
       path: "/carillon.v1.AccessService/SignOut", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SignOutRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/access:signOut", body: "*")],
       since: 7, requestRules: MessageRules(43), responseRules: MessageRules(0))
+    /// Lists audit events.
     public static let listAuditEvents = Method(
       path: "/carillon.v1.AccessService/ListAuditEvents", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListAuditEventsRequest", response: "carillon.v1.ListAuditEventsResponse", routes: [HTTPRoute(.get, "/api/v1/auditEvents", body: "")],
       since: nil, requestRules: MessageRules(56), responseRules: MessageRules(57))
-    /// Switches access control on, and makes an admin with a token in the same step.
+    /// Turns access control on, and creates an admin with a token in the same atomic change.
     public static let enableAccess = Method(
       path: "/carillon.v1.AccessService/EnableAccess", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableAccessRequest", response: "carillon.v1.AccessStatus", routes: [HTTPRoute(.post, "/api/v1/access:enable", body: "*")],
       since: 5, requestRules: MessageRules(46), responseRules: MessageRules(48))
-    /// Tokens, bindings and audit events stay.
+    /// Turns access control off. Tokens, bindings and audit events are kept.
     public static let disableAccess = Method(
       path: "/carillon.v1.AccessService/DisableAccess", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableAccessRequest", response: "carillon.v1.AccessStatus", routes: [HTTPRoute(.post, "/api/v1/access:disable", body: "*")],
       since: 5, requestRules: MessageRules(47), responseRules: MessageRules(48))
-    /// Whether a call is permitted under access control, also while that is off.
+    /// Checks whether access control permits a call. It also works while access control is off.
     public static let checkAccess = Method(
       path: "/carillon.v1.AccessService/CheckAccess", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CheckAccessRequest", response: "carillon.v1.CheckAccessResponse", routes: [HTTPRoute(.get, "/api/v1/access:check", body: "")],
       since: nil, requestRules: MessageRules(49), responseRules: MessageRules(50))
-    /// Who would be refused if access control were switched on.
+    /// Lists the callers and workers that would be rejected if access control were turned on.
     public static let getAccessReport = Method(
       path: "/carillon.v1.AccessService/GetAccessReport", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
@@ -128,23 +140,26 @@ public enum Methods {
   public enum OperationService {
     public static let name = "carillon.v1.OperationService"
 
+    /// Returns an operation.
     public static let getOperation = Method(
       path: "/carillon.v1.OperationService/GetOperation", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetOperationRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.get, "/api/v1/operations/{operation}", body: "")],
       since: nil, requestRules: MessageRules(59), responseRules: MessageRules(58))
+    /// Lists the running operations and the last 1,000 that have ended.
     public static let listOperations = Method(
       path: "/carillon.v1.OperationService/ListOperations", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListOperationsRequest", response: "carillon.v1.ListOperationsResponse", routes: [HTTPRoute(.get, "/api/v1/operations", body: "")],
       since: nil, requestRules: MessageRules(60), responseRules: MessageRules(61))
-    /// What is done stays done.
+    /// Stops an operation. The work that it has already done is not undone.
     public static let cancelOperation = Method(
       path: "/carillon.v1.OperationService/CancelOperation", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelOperationRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/operations/{operation}:cancel", body: "*")],
       since: 6, requestRules: MessageRules(62), responseRules: MessageRules(58))
-    /// Answers when it is done, or at the deadline with what it is then.
+    /// Waits until an operation has ended, and returns it. At the call's deadline, it returns the
+    /// operation in its current state.
     public static let waitOperation = Method(
       path: "/carillon.v1.OperationService/WaitOperation", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -158,94 +173,109 @@ public enum Methods {
   public enum ExecutionService {
     public static let name = "carillon.v1.ExecutionService"
 
+    /// Creates an execution of a job.
     public static let enqueue = Method(
       path: "/carillon.v1.ExecutionService/Enqueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnqueueRequest", response: "carillon.v1.EnqueueResponse", routes: [HTTPRoute(.post, "/api/v1/executions", body: "*")],
       since: 1, requestRules: MessageRules(70), responseRules: MessageRules(71))
-    /// All or nothing, up to 10,000.
+    /// Creates up to 10,000 executions. Either all of them are accepted, or none.
     public static let enqueueBatch = Method(
       path: "/carillon.v1.ExecutionService/EnqueueBatch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnqueueBatchRequest", response: "carillon.v1.EnqueueBatchResponse", routes: [HTTPRoute(.post, "/api/v1/executions:batch", body: "*")],
       since: 1, requestRules: MessageRules(72), responseRules: MessageRules(73))
+    /// Returns an execution.
     public static let getExecution = Method(
       path: "/carillon.v1.ExecutionService/GetExecution", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}", body: "")],
       since: nil, requestRules: MessageRules(74), responseRules: MessageRules(64))
+    /// Lists executions.
     public static let listExecutions = Method(
       path: "/carillon.v1.ExecutionService/ListExecutions", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListExecutionsRequest", response: "carillon.v1.ListExecutionsResponse", routes: [HTTPRoute(.get, "/api/v1/executions", body: ""), HTTPRoute(.get, "/api/v1/jobs/{job}/executions", body: "")],
       since: nil, requestRules: MessageRules(75), responseRules: MessageRules(76))
-    /// Answers when it is terminal, or at the deadline with what it is then.
+    /// Waits until an execution has ended, and returns it. At the call's deadline, it returns the
+    /// execution in its current state.
     public static let awaitExecution = Method(
       path: "/carillon.v1.ExecutionService/AwaitExecution", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AwaitExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}:await", body: "")],
       since: nil, requestRules: MessageRules(77), responseRules: MessageRules(64))
+    /// Cancels an execution. A waiting execution ends immediately. A running one receives SIGTERM, and
+    /// SIGKILL after its grace period.
     public static let cancelExecution = Method(
       path: "/carillon.v1.ExecutionService/CancelExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:cancel", body: "*")],
       since: 1, requestRules: MessageRules(78), responseRules: MessageRules(64))
-    /// Ends the running attempt as LOST without waiting for its worker, and fences its lease. The process may
-    /// still be running. The execution then continues as after any lost attempt.
+    /// Ends the running attempt as LOST without waiting for its worker, and invalidates its lease. The
+    /// process may still be running. The execution then continues as it would after any lost attempt.
     public static let abandonExecution = Method(
       path: "/carillon.v1.ExecutionService/AbandonExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AbandonExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:abandon", body: "*")],
       since: 10, requestRules: MessageRules(79), responseRules: MessageRules(64))
+    /// Deletes an execution that has ended.
     public static let deleteExecution = Method(
       path: "/carillon.v1.ExecutionService/DeleteExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteExecutionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/executions/{execution}", body: "")],
       since: 1, requestRules: MessageRules(80), responseRules: MessageRules(0))
+    /// Runs ended executions again, as new executions. With a filter, the work is done by an operation.
     public static let requeueExecutions = Method(
       path: "/carillon.v1.ExecutionService/RequeueExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueExecutionsRequest", response: "carillon.v1.RequeueExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/executions:requeue", body: "*")],
       since: 1, requestRules: MessageRules(81), responseRules: MessageRules(82))
-    /// Takes executions off the list of dead letters.
+    /// Starts an operation that removes executions from the list of dead letters. The executions remain
+    /// until retention deletes them.
     public static let discardExecutions = Method(
       path: "/carillon.v1.ExecutionService/DiscardExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardExecutionsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/executions:discard", body: "*")],
       since: 6, requestRules: MessageRules(84), responseRules: MessageRules(58))
+    /// Starts an operation that cancels the selected executions.
     public static let cancelExecutions = Method(
       path: "/carillon.v1.ExecutionService/CancelExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/executions:cancel", body: "*")],
       since: 6, requestRules: MessageRules(85), responseRules: MessageRules(58))
+    /// Returns the log lines of an attempt.
     public static let listLogs = Method(
       path: "/carillon.v1.ExecutionService/ListLogs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListLogsRequest", response: "carillon.v1.ListLogsResponse", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}/logs", body: "")],
       since: nil, requestRules: MessageRules(87), responseRules: MessageRules(88))
-    /// State changes, progress and log lines from a position, without gap.
+    /// Streams an execution's state changes, progress and log lines. The stream can resume from a position
+    /// without a gap.
     public static let followExecution = Method(
       path: "/carillon.v1.ExecutionService/FollowExecution", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.FollowExecutionRequest", response: "carillon.v1.FollowExecutionResponse", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}:follow", body: "")],
       since: nil, requestRules: MessageRules(89), responseRules: MessageRules(90))
-    /// How many executions ended in each minute of the last day, by outcome.
+    /// Returns the number of executions that ended in each minute of the last 24 hours, by outcome.
     public static let listOutcomes = Method(
       path: "/carillon.v1.ExecutionService/ListOutcomes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListOutcomesRequest", response: "carillon.v1.ListOutcomesResponse", routes: [HTTPRoute(.get, "/api/v1/outcomes", body: "")],
       since: nil, requestRules: MessageRules(91), responseRules: MessageRules(92))
+    /// Returns the tree of steps, hosts and children below an execution.
     public static let getFlow = Method(
       path: "/carillon.v1.ExecutionService/GetFlow", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetFlowRequest", response: "carillon.v1.GetFlowResponse", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}/flow", body: "")],
       since: nil, requestRules: MessageRules(94), responseRules: MessageRules(96))
+    /// Approves an execution that is waiting for approval.
     public static let approveExecution = Method(
       path: "/carillon.v1.ExecutionService/ApproveExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApproveExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:approve", body: "*")],
       since: 9, requestRules: MessageRules(97), responseRules: MessageRules(64))
-    /// Ends an execution that waits for approval: CANCELLED, with the reason REFUSED.
+    /// Rejects an execution that is waiting for approval. The execution ends as CANCELLED, with the reason
+    /// REFUSED.
     public static let refuseExecution = Method(
       path: "/carillon.v1.ExecutionService/RefuseExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -259,93 +289,109 @@ public enum Methods {
   public enum ScheduleService {
     public static let name = "carillon.v1.ScheduleService"
 
+    /// Creates a schedule for a job.
     public static let createSchedule = Method(
       path: "/carillon.v1.ScheduleService/CreateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules", body: "schedule")],
       since: 1, requestRules: MessageRules(102), responseRules: MessageRules(99))
+    /// Returns a schedule.
     public static let getSchedule = Method(
       path: "/carillon.v1.ScheduleService/GetSchedule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.get, "/api/v1/schedules/{schedule=**}", body: "")],
       since: nil, requestRules: MessageRules(103), responseRules: MessageRules(99))
+    /// Lists schedules.
     public static let listSchedules = Method(
       path: "/carillon.v1.ScheduleService/ListSchedules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSchedulesRequest", response: "carillon.v1.ListSchedulesResponse", routes: [HTTPRoute(.get, "/api/v1/schedules", body: "")],
       since: nil, requestRules: MessageRules(104), responseRules: MessageRules(105))
+    /// Updates a schedule. A schedule cannot be renamed or moved to another job.
     public static let updateSchedule = Method(
       path: "/carillon.v1.ScheduleService/UpdateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.put, "/api/v1/schedules/{schedule.name=**}", body: "schedule"), HTTPRoute(.patch, "/api/v1/schedules/{schedule.name=**}", body: "schedule")],
       since: 1, requestRules: MessageRules(106), responseRules: MessageRules(99))
+    /// Deletes a schedule, with its history of skipped runs.
     public static let deleteSchedule = Method(
       path: "/carillon.v1.ScheduleService/DeleteSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteScheduleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/schedules/{schedule=**}", body: "")],
       since: 1, requestRules: MessageRules(107), responseRules: MessageRules(0))
+    /// Pauses a schedule. Its runs are skipped until it resumes.
     public static let pauseSchedule = Method(
       path: "/carillon.v1.ScheduleService/PauseSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:pause", body: "*")],
       since: 1, requestRules: MessageRules(108), responseRules: MessageRules(99))
+    /// Resumes a paused schedule. The runs that were skipped during the pause are not repeated.
     public static let resumeSchedule = Method(
       path: "/carillon.v1.ScheduleService/ResumeSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:resume", body: "*")],
       since: 1, requestRules: MessageRules(109), responseRules: MessageRules(99))
+    /// Runs a schedule's job now, even during a pause. The scheduled times do not change.
     public static let triggerSchedule = Method(
       path: "/carillon.v1.ScheduleService/TriggerSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TriggerScheduleRequest", response: "carillon.v1.TriggerScheduleResponse", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:trigger", body: "*")],
       since: 1, requestRules: MessageRules(110), responseRules: MessageRules(111))
+    /// Skips upcoming scheduled runs, or withdraws such a request.
     public static let skipDueTimes = Method(
       path: "/carillon.v1.ScheduleService/SkipDueTimes", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SkipDueTimesRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:skip", body: "*")],
       since: 6, requestRules: MessageRules(112), responseRules: MessageRules(99))
-    /// What will run when, with usual durations.
+    /// Lists the upcoming runs of all schedules, with the usual duration of each.
     public static let forecast = Method(
       path: "/carillon.v1.ScheduleService/Forecast", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForecastRequest", response: "carillon.v1.ForecastResponse", routes: [HTTPRoute(.get, "/api/v1/schedules:forecast", body: "")],
       since: nil, requestRules: MessageRules(113), responseRules: MessageRules(114))
+    /// Starts an operation that runs the job for each scheduled time in a past range.
     public static let backfillSchedule = Method(
       path: "/carillon.v1.ScheduleService/BackfillSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.BackfillScheduleRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:backfill", body: "*")],
       since: 6, requestRules: MessageRules(116), responseRules: MessageRules(58))
+    /// Describes a schedule in plain words, and lists its next scheduled times.
     public static let previewSchedule = Method(
       path: "/carillon.v1.ScheduleService/PreviewSchedule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PreviewScheduleRequest", response: "carillon.v1.PreviewScheduleResponse", routes: [HTTPRoute(.post, "/api/v1/schedules:preview", body: "*")],
       since: nil, requestRules: MessageRules(117), responseRules: MessageRules(118))
-    /// What was skipped or missed, as ranges, newest first.
+    /// Lists a schedule's skipped and missed runs as time ranges, newest first.
     public static let listSkips = Method(
       path: "/carillon.v1.ScheduleService/ListSkips", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSkipsRequest", response: "carillon.v1.ListSkipsResponse", routes: [HTTPRoute(.get, "/api/v1/skips", body: "")],
       since: nil, requestRules: MessageRules(121), responseRules: MessageRules(122))
+    /// Creates a calendar.
     public static let createCalendar = Method(
       path: "/carillon.v1.ScheduleService/CreateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.post, "/api/v1/calendars", body: "calendar")],
       since: 9, requestRules: MessageRules(124), responseRules: MessageRules(123))
+    /// Returns a calendar.
     public static let getCalendar = Method(
       path: "/carillon.v1.ScheduleService/GetCalendar", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.get, "/api/v1/calendars/{calendar}", body: "")],
       since: nil, requestRules: MessageRules(125), responseRules: MessageRules(123))
+    /// Lists calendars.
     public static let listCalendars = Method(
       path: "/carillon.v1.ScheduleService/ListCalendars", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListCalendarsRequest", response: "carillon.v1.ListCalendarsResponse", routes: [HTTPRoute(.get, "/api/v1/calendars", body: "")],
       since: nil, requestRules: MessageRules(126), responseRules: MessageRules(127))
+    /// Updates a calendar. The change applies immediately to the schedules that use it.
     public static let updateCalendar = Method(
       path: "/carillon.v1.ScheduleService/UpdateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.put, "/api/v1/calendars/{calendar.name}", body: "calendar")],
       since: 9, requestRules: MessageRules(128), responseRules: MessageRules(123))
+    /// Deletes a calendar. The call fails while a schedule uses the calendar.
     public static let deleteCalendar = Method(
       path: "/carillon.v1.ScheduleService/DeleteCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -359,73 +405,90 @@ public enum Methods {
   public enum WorkerService {
     public static let name = "carillon.v1.WorkerService"
 
+    /// Runs a worker's session over one bidirectional stream. The first request is a `Hello`, and the
+    /// cluster sends each lease as soon as it grants it.
     public static let work = Method(
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
       since: 1, requestRules: MessageRules(148), responseRules: MessageRules(152))
+    /// Opens a session for a worker, or resumes an existing one.
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
       since: 1, requestRules: MessageRules(159), responseRules: MessageRules(160))
+    /// Renews a session, and returns pending cancellations. Call it at least every third of the session's
+    /// `ttl`.
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
       since: nil, requestRules: MessageRules(161), responseRules: MessageRules(162))
-    /// Long poll: answers when there is a lease, or at the deadline without one.
+    /// Waits for work. This long poll returns as soon as there is a lease, or without one when the wait is
+    /// over.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
       since: nil, requestRules: MessageRules(163), responseRules: MessageRules(164))
+    /// Postpones the deadline of a running attempt.
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
       since: 1, requestRules: MessageRules(165), responseRules: MessageRules(166))
+    /// Reports that an attempt succeeded.
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
       since: 1, requestRules: MessageRules(167), responseRules: MessageRules(168))
+    /// Reports that an attempt did not succeed.
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
       since: 1, requestRules: MessageRules(169), responseRules: MessageRules(170))
+    /// Appends a chunk of lines to an attempt's log.
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
       since: 1, requestRules: MessageRules(171), responseRules: MessageRules(172))
+    /// Reports the progress of a running attempt.
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
       since: 1, requestRules: MessageRules(173), responseRules: MessageRules(174))
-    /// The results that a lease had no room for. Only its holder gets them.
+    /// Lists the results of children and steps that did not fit into a lease. Only the holder of the lease
+    /// may call it.
     public static let listChildResults = Method(
       path: "/carillon.v1.WorkerService/ListChildResults", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListChildResultsRequest", response: "carillon.v1.ListChildResultsResponse", routes: [HTTPRoute(.get, "/api/v1/sessions/{session}/childResults", body: "")],
       since: nil, requestRules: MessageRules(138), responseRules: MessageRules(139))
+    /// Closes a session, and returns all its leases to the cluster.
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
       since: 1, requestRules: MessageRules(175), responseRules: MessageRules(0))
+    /// Lists the workers that have a session.
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
       since: nil, requestRules: MessageRules(178), responseRules: MessageRules(179))
+    /// Returns a worker.
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
       since: nil, requestRules: MessageRules(180), responseRules: MessageRules(177))
+    /// Drains a worker, so that it finishes its running attempts and receives no new ones. It can also
+    /// undo a drain.
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -439,91 +502,103 @@ public enum Methods {
   public enum QueueService {
     public static let name = "carillon.v1.QueueService"
 
+    /// Returns a queue.
     public static let getQueue = Method(
       path: "/carillon.v1.QueueService/GetQueue", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.get, "/api/v1/queues/{queue}", body: "")],
       since: nil, requestRules: MessageRules(185), responseRules: MessageRules(182))
+    /// Lists queues.
     public static let listQueues = Method(
       path: "/carillon.v1.QueueService/ListQueues", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListQueuesRequest", response: "carillon.v1.ListQueuesResponse", routes: [HTTPRoute(.get, "/api/v1/queues", body: "")],
       since: nil, requestRules: MessageRules(186), responseRules: MessageRules(187))
-    /// Makes it where it is new.
+    /// Updates a queue, or creates it if it does not exist.
     public static let updateQueue = Method(
       path: "/carillon.v1.QueueService/UpdateQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.put, "/api/v1/queues/{queue.name}", body: "queue"), HTTPRoute(.patch, "/api/v1/queues/{queue.name}", body: "queue")],
       since: 1, requestRules: MessageRules(188), responseRules: MessageRules(182))
+    /// Pauses a queue. It still accepts executions, but none of them starts. Running attempts continue.
     public static let pauseQueue = Method(
       path: "/carillon.v1.QueueService/PauseQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:pause", body: "*")],
       since: 1, requestRules: MessageRules(189), responseRules: MessageRules(182))
+    /// Resumes a paused queue.
     public static let resumeQueue = Method(
       path: "/carillon.v1.QueueService/ResumeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:resume", body: "*")],
       since: 1, requestRules: MessageRules(190), responseRules: MessageRules(182))
-    /// Cancels the executions that wait in the queue.
+    /// Starts an operation that cancels the executions that wait in a queue.
     public static let purgeQueue = Method(
       path: "/carillon.v1.QueueService/PurgeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PurgeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:purge", body: "*")],
       since: 6, requestRules: MessageRules(191), responseRules: MessageRules(58))
+    /// Starts an operation that changes the priority of the executions that wait in a queue.
     public static let reprioritizeQueue = Method(
       path: "/carillon.v1.QueueService/ReprioritizeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReprioritizeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:reprioritize", body: "*")],
       since: 6, requestRules: MessageRules(192), responseRules: MessageRules(58))
+    /// Creates a pool.
     public static let createPool = Method(
       path: "/carillon.v1.QueueService/CreatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.post, "/api/v1/pools", body: "pool")],
       since: 9, requestRules: MessageRules(194), responseRules: MessageRules(193))
+    /// Returns a pool.
     public static let getPool = Method(
       path: "/carillon.v1.QueueService/GetPool", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetPoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.get, "/api/v1/pools/{pool}", body: "")],
       since: nil, requestRules: MessageRules(195), responseRules: MessageRules(193))
+    /// Lists pools.
     public static let listPools = Method(
       path: "/carillon.v1.QueueService/ListPools", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListPoolsRequest", response: "carillon.v1.ListPoolsResponse", routes: [HTTPRoute(.get, "/api/v1/pools", body: "")],
       since: nil, requestRules: MessageRules(196), responseRules: MessageRules(197))
+    /// Updates a pool. A pool cannot shrink below the size of a claim on it.
     public static let updatePool = Method(
       path: "/carillon.v1.QueueService/UpdatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.put, "/api/v1/pools/{pool.name}", body: "pool"), HTTPRoute(.patch, "/api/v1/pools/{pool.name}", body: "pool")],
       since: 9, requestRules: MessageRules(198), responseRules: MessageRules(193))
+    /// Deletes a pool. The call fails while a job or a live execution claims the pool.
     public static let deletePool = Method(
       path: "/carillon.v1.QueueService/DeletePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeletePoolRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/pools/{pool}", body: "")],
       since: 9, requestRules: MessageRules(199), responseRules: MessageRules(0))
-    /// What handlers hold back at present.
+    /// Lists the holds that handlers have set and that are still in effect.
     public static let listHolds = Method(
       path: "/carillon.v1.QueueService/ListHolds", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHoldsRequest", response: "carillon.v1.ListHoldsResponse", routes: [HTTPRoute(.get, "/api/v1/holds", body: "")],
       since: nil, requestRules: MessageRules(201), responseRules: MessageRules(202))
-    /// Ends a hold before its time.
+    /// Ends a hold early.
     public static let releaseHold = Method(
       path: "/carillon.v1.QueueService/ReleaseHold", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseHoldRequest", response: "carillon.v1.HoldRecord", routes: [HTTPRoute(.post, "/api/v1/holds/{hold}:release", body: "*")],
       since: 9, requestRules: MessageRules(203), responseRules: MessageRules(200))
-    /// Nothing of its scope starts until it ends; what runs goes on.
+    /// Starts a freeze. Nothing in its scope starts until it ends, but running attempts continue.
     public static let freeze = Method(
       path: "/carillon.v1.QueueService/Freeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes", body: "*")],
       since: 7, requestRules: MessageRules(204), responseRules: MessageRules(205))
+    /// Ends a freeze, and optionally starts the scheduled runs that it skipped.
     public static let unfreeze = Method(
       path: "/carillon.v1.QueueService/Unfreeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UnfreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes/{freeze}:unfreeze", body: "*")],
       since: 7, requestRules: MessageRules(206), responseRules: MessageRules(205))
+    /// Lists the freezes that are in effect, and optionally those that have ended.
     public static let listFreezes = Method(
       path: "/carillon.v1.QueueService/ListFreezes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -537,60 +612,70 @@ public enum Methods {
   public enum ClusterService {
     public static let name = "carillon.v1.ClusterService"
 
+    /// Returns the status of the cluster and its members.
     public static let getStatus = Method(
       path: "/carillon.v1.ClusterService/GetStatus", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetStatusRequest", response: "carillon.v1.ClusterStatus", routes: [HTTPRoute(.get, "/api/v1/cluster", body: "")],
       since: nil, requestRules: MessageRules(211), responseRules: MessageRules(213))
+    /// Lists the cluster's members.
     public static let listMembers = Method(
       path: "/carillon.v1.ClusterService/ListMembers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListMembersRequest", response: "carillon.v1.ListMembersResponse", routes: [HTTPRoute(.get, "/api/v1/members", body: "")],
       since: nil, requestRules: MessageRules(214), responseRules: MessageRules(215))
-    /// Announces a node: its name and its address are kept for it, and it is let in when it asks.
+    /// Announces a new node. Its name and address are reserved, and the node is admitted when it asks to
+    /// join.
     public static let addMember = Method(
       path: "/carillon.v1.ClusterService/AddMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AddMemberRequest", response: "carillon.v1.ClusterMember", routes: [HTTPRoute(.post, "/api/v1/members", body: "*")],
       since: nil, requestRules: MessageRules(216), responseRules: MessageRules(209))
+    /// Promotes a learner to a voter.
     public static let promoteMember = Method(
       path: "/carillon.v1.ClusterService/PromoteMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PromoteMemberRequest", response: "carillon.v1.ClusterMember", routes: [HTTPRoute(.post, "/api/v1/members/{member}:promote", body: "*")],
       since: nil, requestRules: MessageRules(217), responseRules: MessageRules(209))
+    /// Removes a member from the cluster.
     public static let removeMember = Method(
       path: "/carillon.v1.ClusterService/RemoveMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RemoveMemberRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/members/{member}", body: "")],
       since: nil, requestRules: MessageRules(218), responseRules: MessageRules(0))
-    /// Another node for one of the voters: a learner first, then in its place by one joint change. The
-    /// answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
+    /// Replaces a voter with a new node. The new node joins as a learner, and then takes the voter's place
+    /// in one joint configuration change. The call returns as soon as the replacement has started. Repeat
+    /// the call to see its progress.
     public static let replaceMember = Method(
       path: "/carillon.v1.ClusterService/ReplaceMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplaceMemberRequest", response: "carillon.v1.ReplaceMemberResponse", routes: [HTTPRoute(.post, "/api/v1/members/{member}:replace", body: "*")],
       since: nil, requestRules: MessageRules(219), responseRules: MessageRules(220))
+    /// Makes another voter the leader.
     public static let transferLeadership = Method(
       path: "/carillon.v1.ClusterService/TransferLeadership", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TransferLeadershipRequest", response: "carillon.v1.TransferLeadershipResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:transferLeadership", body: "*")],
       since: nil, requestRules: MessageRules(221), responseRules: MessageRules(222))
+    /// Checks that all members have the same state at one log index.
     public static let checkConsistency = Method(
       path: "/carillon.v1.ClusterService/CheckConsistency", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CheckConsistencyRequest", response: "carillon.v1.CheckConsistencyResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:checkConsistency", body: "*")],
       since: nil, requestRules: MessageRules(223), responseRules: MessageRules(224))
-    /// After a restore.
+    /// Releases a cluster that is held after a restore, so that work starts again.
     public static let release = Method(
       path: "/carillon.v1.ClusterService/Release", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseRequest", response: "carillon.v1.ReleaseResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:release", body: "*")],
       since: 1, requestRules: MessageRules(226), responseRules: MessageRules(227))
+    /// Replaces the time zone data that the cluster uses to compute scheduled times.
     public static let updateZones = Method(
       path: "/carillon.v1.ClusterService/UpdateZones", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateZonesRequest", response: "carillon.v1.UpdateZonesResponse", routes: [HTTPRoute(.put, "/api/v1/zones", body: "*")],
       since: 1, requestRules: MessageRules(228), responseRules: MessageRules(229))
+    /// Returns information about the cluster's time zone data.
     public static let getZones = Method(
       path: "/carillon.v1.ClusterService/GetZones", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -604,66 +689,75 @@ public enum Methods {
   public enum EventService {
     public static let name = "carillon.v1.EventService"
 
-    /// 1 to 1,000, all or nothing.
+    /// Publishes 1 to 1,000 events. Either all of them are accepted, or none.
     public static let publishEvents = Method(
       path: "/carillon.v1.EventService/PublishEvents", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PublishEventsRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/events", body: "*")],
       since: 1, requestRules: MessageRules(234), responseRules: MessageRules(235))
+    /// Returns an event.
     public static let getEvent = Method(
       path: "/carillon.v1.EventService/GetEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventRequest", response: "carillon.v1.Event", routes: [HTTPRoute(.get, "/api/v1/events/-/{event}", body: "")],
       since: nil, requestRules: MessageRules(237), responseRules: MessageRules(233))
+    /// Lists stored events.
     public static let listEvents = Method(
       path: "/carillon.v1.EventService/ListEvents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventsRequest", response: "carillon.v1.ListEventsResponse", routes: [HTTPRoute(.get, "/api/v1/events", body: ""), HTTPRoute(.get, "/api/v1/events/{name}", body: "")],
       since: nil, requestRules: MessageRules(240), responseRules: MessageRules(241))
-    /// Removes a delayed event that still waits for its time.
+    /// Deletes a delayed event that has not been published yet.
     public static let cancelEvent = Method(
       path: "/carillon.v1.EventService/CancelEvent", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelEventRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/events/-/{event}:cancel", body: "*")],
       since: 9, requestRules: MessageRules(238), responseRules: MessageRules(0))
-    /// From now, an offset or a time, then the live tail, without a gap between.
+    /// Streams the stored events from an offset or a time, and then new events, with none missing in
+    /// between. Without a starting point, it streams only new events.
     public static let subscribe = Method(
       path: "/carillon.v1.EventService/Subscribe", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SubscribeRequest", response: "carillon.v1.SubscribeResponse", routes: [HTTPRoute(.get, "/api/v1/events:subscribe", body: "")],
       since: nil, requestRules: MessageRules(242), responseRules: MessageRules(243))
-    /// The chain up and down from an event or an execution.
+    /// Returns the chain of causes and effects that an event or an execution belongs to.
     public static let traceEvent = Method(
       path: "/carillon.v1.EventService/TraceEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TraceEventRequest", response: "carillon.v1.TraceEventResponse", routes: [HTTPRoute(.get, "/api/v1/events/-/{id}:trace", body: "")],
       since: nil, requestRules: MessageRules(246), responseRules: MessageRules(247))
-    /// Gives stored events to a consumer or a job again. Nobody else sees them a second time.
+    /// Starts an operation that delivers stored events again to one consumer or job. No other reader
+    /// receives them again.
     public static let replayEvents = Method(
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/events:replay", body: "*")],
       since: 9, requestRules: MessageRules(251), responseRules: MessageRules(58))
+    /// Creates an event type.
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.post, "/api/v1/eventTypes", body: "event_type")],
       since: 9, requestRules: MessageRules(253), responseRules: MessageRules(252))
+    /// Returns an event type.
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.get, "/api/v1/eventTypes/{event_type}", body: "")],
       since: nil, requestRules: MessageRules(254), responseRules: MessageRules(252))
+    /// Lists event types, including those of Carillon's system events.
     public static let listEventTypes = Method(
       path: "/carillon.v1.EventService/ListEventTypes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventTypesRequest", response: "carillon.v1.ListEventTypesResponse", routes: [HTTPRoute(.get, "/api/v1/eventTypes", body: "")],
       since: nil, requestRules: MessageRules(255), responseRules: MessageRules(256))
+    /// Updates an event type.
     public static let updateEventType = Method(
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.put, "/api/v1/eventTypes/{event_type.name}", body: "event_type")],
       since: 9, requestRules: MessageRules(257), responseRules: MessageRules(252))
+    /// Deletes an event type. The call fails while a module declares the type.
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -677,79 +771,93 @@ public enum Methods {
   public enum ConsumerService {
     public static let name = "carillon.v1.ConsumerService"
 
+    /// Creates a consumer.
     public static let createConsumer = Method(
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers", body: "consumer")],
       since: 9, requestRules: MessageRules(260), responseRules: MessageRules(259))
+    /// Returns a consumer.
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}", body: "")],
       since: nil, requestRules: MessageRules(261), responseRules: MessageRules(259))
+    /// Lists consumers.
     public static let listConsumers = Method(
       path: "/carillon.v1.ConsumerService/ListConsumers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListConsumersRequest", response: "carillon.v1.ListConsumersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers", body: "")],
       since: nil, requestRules: MessageRules(262), responseRules: MessageRules(263))
+    /// Updates a consumer. Use SeekConsumer to change its position.
     public static let updateConsumer = Method(
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.put, "/api/v1/consumers/{consumer.name}", body: "consumer")],
       since: 9, requestRules: MessageRules(264), responseRules: MessageRules(259))
+    /// Deletes a consumer.
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/consumers/{consumer}", body: "")],
       since: 9, requestRules: MessageRules(265), responseRules: MessageRules(0))
+    /// Pauses the deliveries of a consumer.
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:pause", body: "*")],
       since: 9, requestRules: MessageRules(266), responseRules: MessageRules(259))
+    /// Resumes the deliveries of a paused consumer.
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:resume", body: "*")],
       since: 9, requestRules: MessageRules(267), responseRules: MessageRules(259))
-    /// Forgets what is pending, and continues at an offset or a time. Dead letters stay.
+    /// Moves a consumer to an offset or a time. Its pending events are dropped, and its dead letters are
+    /// kept.
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:seek", body: "*")],
       since: 9, requestRules: MessageRules(268), responseRules: MessageRules(259))
-    /// Answers as soon as there is something to deliver, or empty after `wait`.
+    /// Returns deliveries as soon as there are any, or an empty response after `wait`.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FetchRequest", response: "carillon.v1.FetchResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:fetch", body: "*")],
       since: nil, requestRules: MessageRules(270), responseRules: MessageRules(271))
-    /// The first message is `open`. Each delivery uses up one credit.
+    /// Receives and acknowledges deliveries over one bidirectional stream. The first request must be
+    /// `open`, and each delivery uses one credit.
     public static let consume = Method(
       path: "/carillon.v1.ConsumerService/Consume", role: .operator,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.ConsumeRequest", response: "carillon.v1.ConsumeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers:consume", body: "*")],
       since: nil, requestRules: MessageRules(273), responseRules: MessageRules(278))
+    /// Confirms that events have been processed, so that they are not delivered again.
     public static let acknowledge = Method(
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:acknowledge", body: "*")],
       since: 9, requestRules: MessageRules(280), responseRules: MessageRules(281))
+    /// Reports that events could not be processed. They are delivered again later, or become dead letters.
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:reject", body: "*")],
       since: 9, requestRules: MessageRules(282), responseRules: MessageRules(283))
+    /// Lists a consumer's dead letters.
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListDeadLettersRequest", response: "carillon.v1.ListDeadLettersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}/deadLetters", body: "")],
       since: nil, requestRules: MessageRules(285), responseRules: MessageRules(286))
+    /// Starts an operation that delivers a consumer's dead letters again.
     public static let requeueDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:requeue", body: "*")],
       since: 9, requestRules: MessageRules(287), responseRules: MessageRules(58))
+    /// Starts an operation that discards a consumer's dead letters.
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -763,18 +871,20 @@ public enum Methods {
   public enum HostService {
     public static let name = "carillon.v1.HostService"
 
-    /// Lists the hosts that have a worker, and those that are away, in the order of their names.
+    /// Lists the hosts that have a worker and those that are away, ordered by name.
     public static let listHosts = Method(
       path: "/carillon.v1.HostService/ListHosts", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHostsRequest", response: "carillon.v1.ListHostsResponse", routes: [HTTPRoute(.get, "/api/v1/hosts", body: "")],
       since: nil, requestRules: MessageRules(290), responseRules: MessageRules(291))
+    /// Returns a host.
     public static let getHost = Method(
       path: "/carillon.v1.HostService/GetHost", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetHostRequest", response: "carillon.v1.Host", routes: [HTTPRoute(.get, "/api/v1/hosts/{host}", body: "")],
       since: nil, requestRules: MessageRules(292), responseRules: MessageRules(289))
-    /// Removes a host that has no worker from the list, and from later fleet runs. It is listed again if it returns.
+    /// Removes a host that has no worker from the list, and from future runs on multiple hosts. The host
+    /// is listed again if it returns.
     public static let forgetHost = Method(
       path: "/carillon.v1.HostService/ForgetHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -788,60 +898,70 @@ public enum Methods {
   public enum JobService {
     public static let name = "carillon.v1.JobService"
 
+    /// Creates a job.
     public static let createJob = Method(
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
       since: 1, requestRules: MessageRules(299), responseRules: MessageRules(295))
+    /// Returns a job.
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}", body: "")],
       since: nil, requestRules: MessageRules(300), responseRules: MessageRules(295))
+    /// Lists jobs.
     public static let listJobs = Method(
       path: "/carillon.v1.JobService/ListJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
       since: nil, requestRules: MessageRules(301), responseRules: MessageRules(302))
-    /// How jobs are doing, sorted and counted: for overviews.
+    /// Returns the health and recent runs of jobs, sorted and counted for an overview.
     public static let summarizeJobs = Method(
       path: "/carillon.v1.JobService/SummarizeJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SummarizeJobsRequest", response: "carillon.v1.SummarizeJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:summarize", body: "")],
       since: nil, requestRules: MessageRules(303), responseRules: MessageRules(304))
-    /// Outcomes and durations by day. They outlast the retention of executions.
+    /// Returns daily totals of outcomes and durations. They remain available after retention has deleted
+    /// the executions.
     public static let listJobDays = Method(
       path: "/carillon.v1.JobService/ListJobDays", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobDaysRequest", response: "carillon.v1.ListJobDaysResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:days", body: "")],
       since: nil, requestRules: MessageRules(307), responseRules: MessageRules(308))
+    /// Updates a job. A job cannot be renamed.
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
       since: 1, requestRules: MessageRules(310), responseRules: MessageRules(295))
+    /// Deletes a job and its schedules. Its finished executions remain until retention deletes them.
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
       since: 1, requestRules: MessageRules(311), responseRules: MessageRules(0))
+    /// Enables a job, so that its executions can start.
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
       since: 1, requestRules: MessageRules(312), responseRules: MessageRules(295))
+    /// Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its
+    /// running attempts continue.
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
       since: 1, requestRules: MessageRules(313), responseRules: MessageRules(295))
-    /// The manual trigger.
+    /// Runs a job now, and optionally waits for the result.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
       since: 1, requestRules: MessageRules(314), responseRules: MessageRules(64))
-    /// Many definitions in one entry; `validate_only` makes it a diff.
+    /// Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the
+    /// differences without applying them.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -855,24 +975,28 @@ public enum Methods {
   public enum MaintenanceService {
     public static let name = "carillon.v1.MaintenanceService"
 
-    /// A backup of the node's state, with all that was acknowledged before the call: the header's
-    /// `archive`, the chunks' data in order, and a trailer (docs/operate/backup-and-recovery.md) make the file.
+    /// Streams a backup of the node's state, which includes every change that was acknowledged before the
+    /// call. The backup file consists of the header's `archive`, the data of the chunks in order, and a
+    /// trailer that docs/operate/backup-and-recovery.md describes.
     public static let saveSnapshot = Method(
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
       since: nil, requestRules: MessageRules(318), responseRules: MessageRules(319))
+    /// Runs health checks on a node, and streams the findings.
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
       since: nil, requestRules: MessageRules(323), responseRules: MessageRules(324))
+    /// Temporarily changes the log level of the node that responds.
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
       since: nil, requestRules: MessageRules(325), responseRules: MessageRules(0))
-    /// Rewrites a node's state, which frees the space of deleted records. It goes on if the call ends first.
+    /// Rewrites a node's stored state to free the space of deleted records. The compaction continues even
+    /// if the call ends first.
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
@@ -886,42 +1010,50 @@ public enum Methods {
   public enum ModuleService {
     public static let name = "carillon.v1.ModuleService"
 
+    /// Uploads a bundle in chunks. An interrupted upload can be resumed.
     public static let uploadBundle = Method(
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
       since: 1, requestRules: MessageRules(329), responseRules: MessageRules(330))
-    /// How much of an upload is here, to go on after.
+    /// Returns the status of a bundle, including the offset from which an interrupted upload can resume.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
       since: nil, requestRules: MessageRules(331), responseRules: MessageRules(328))
+    /// Downloads a bundle in chunks.
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
       since: nil, requestRules: MessageRules(332), responseRules: MessageRules(333))
+    /// Creates or updates a module from a manifest and a bundle, together with its jobs, schedules and
+    /// listeners.
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
       since: 1, requestRules: MessageRules(340), responseRules: MessageRules(342))
+    /// Returns a module.
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
       since: nil, requestRules: MessageRules(344), responseRules: MessageRules(334))
+    /// Lists modules.
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
       since: nil, requestRules: MessageRules(345), responseRules: MessageRules(346))
+    /// Enables a module, so that its jobs can run.
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
       since: 1, requestRules: MessageRules(347), responseRules: MessageRules(334))
+    /// Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -933,17 +1065,19 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
       since: 3, requestRules: MessageRules(349), responseRules: MessageRules(334))
+    /// Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
       since: 1, requestRules: MessageRules(350), responseRules: MessageRules(0))
-    /// Publishes the event of a module's route, with the body as its payload.
+    /// Publishes the event of one of a module's routes, with the request body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
       since: 9, requestRules: MessageRules(354), responseRules: MessageRules(235))
+    /// Checks a manifest and lists its problems, without changing anything.
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -957,45 +1091,52 @@ public enum Methods {
   public enum NoticeService {
     public static let name = "carillon.v1.NoticeService"
 
+    /// Returns the notification settings.
     public static let getNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
       since: nil, requestRules: MessageRules(358), responseRules: MessageRules(355))
-    /// Undelivered notifications, including rejected ones, are tried again at once, even if nothing changes.
+    /// Updates the notification settings. Undelivered notifications, including rejected ones, are retried
+    /// immediately, even if nothing changes.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
       since: 9, requestRules: MessageRules(359), responseRules: MessageRules(355))
+    /// Creates a notification channel.
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
       since: 9, requestRules: MessageRules(360), responseRules: MessageRules(356))
+    /// Returns a notification channel.
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
       since: nil, requestRules: MessageRules(361), responseRules: MessageRules(356))
+    /// Lists notification channels.
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
       since: nil, requestRules: MessageRules(362), responseRules: MessageRules(363))
+    /// Updates a notification channel.
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
       since: 9, requestRules: MessageRules(364), responseRules: MessageRules(356))
-    /// Its undelivered notifications wait for a new channel of that name, or for DiscardNotices. If
-    /// `NoticeSettings.mail_domain` is set, they are mailed to that name instead.
+    /// Deletes a notification channel. Its undelivered notifications wait until a channel of that name is
+    /// created or DiscardNotices is called. If `NoticeSettings.mail_domain` is set, they are emailed to
+    /// that name instead.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
       since: 9, requestRules: MessageRules(365), responseRules: MessageRules(0))
-    /// The undelivered notifications and the last 2,000 others, newest first.
+    /// Lists all undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -1007,8 +1148,9 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
       since: 9, requestRules: MessageRules(368), responseRules: MessageRules(369))
-    /// The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call
-    /// fails with FAILED_PRECONDITION and the reason. Nothing is stored.
+    /// Sends one test notification from the leader, and returns when the receiver has accepted it. If the
+    /// delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or
+    /// retried.
     public static let testNotice = Method(
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
@@ -1022,44 +1164,50 @@ public enum Methods {
   public enum SecretService {
     public static let name = "carillon.v1.SecretService"
 
+    /// Creates a secret.
     public static let createSecret = Method(
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
       since: 9, requestRules: MessageRules(373), responseRules: MessageRules(372))
+    /// Returns a secret, without its value.
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
       since: nil, requestRules: MessageRules(374), responseRules: MessageRules(372))
+    /// Lists secrets, without their values.
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
       since: nil, requestRules: MessageRules(375), responseRules: MessageRules(376))
+    /// Updates a secret's value or its other fields.
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
       since: 9, requestRules: MessageRules(377), responseRules: MessageRules(372))
+    /// Deletes a secret. The response warns if the secret is still in use.
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
       since: 9, requestRules: MessageRules(378), responseRules: MessageRules(379))
-    /// Which keys the secrets need, and which each node finds in its key file.
+    /// Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
       since: nil, requestRules: MessageRules(380), responseRules: MessageRules(381))
-    /// Seals all values with another key of the key file. After an interruption, call it again.
+    /// Re-encrypts all values with another key from the key file. If the call is interrupted, repeat it.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
       since: 9, requestRules: MessageRules(384), responseRules: MessageRules(385))
-    /// The values for a lease that the caller holds. Each call is audited, so it ignores idempotency keys.
+    /// Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency
+    /// keys are ignored.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
@@ -1073,17 +1221,19 @@ public enum Methods {
   public enum SettingsService {
     public static let name = "carillon.v1.SettingsService"
 
+    /// Returns the current settings.
     public static let getSettings = Method(
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
       since: nil, requestRules: MessageRules(390), responseRules: MessageRules(389))
+    /// Updates the settings.
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
       since: 1, requestRules: MessageRules(391), responseRules: MessageRules(389))
-    /// The settings in force, and up to 100 versions before them.
+    /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,

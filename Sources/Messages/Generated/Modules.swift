@@ -4,13 +4,17 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// The files of a module, as a tar or zip archive that is named by its hash.
+/// The files of a module, as a tar or zip archive that is identified by its hash.
 public struct Bundle: WireMessage {
-  /// SHA-256, lower-case hex.
+  /// The SHA-256 hash of the archive, in lower-case hexadecimal.
   public var hash: String = ""
+  /// The size of the archive, in bytes.
   public var size: UInt64 = 0
+  /// The number of bytes that the cluster has stored so far.
   public var received: UInt64 = 0
+  /// Whether the upload is complete.
   public var complete: Bool = false
+  /// When the bundle was uploaded.
   public var createTime: Instant?
 
   public init(hash: String = "", size: UInt64 = 0, received: UInt64 = 0, complete: Bool = false, createTime: Instant? = nil) {
@@ -25,12 +29,15 @@ public struct Bundle: WireMessage {
 }
 
 public struct UploadBundleRequest: WireMessage {
-  /// In the first message.
+  /// The SHA-256 hash of the archive, in lower-case hexadecimal. It is required in the first message.
   public var hash: String = ""
+  /// The size of the whole archive, in bytes. It is required in the first message.
   public var size: UInt64 = 0
-  /// Of `data`; equals what is here already.
+  /// The offset of `data` within the archive. To resume an upload, start at `Bundle.received`.
   public var offset: UInt64 = 0
+  /// The next chunk of the archive.
   public var data: Bytes = []
+  /// The CRC-32C checksum of `data`.
   public var crc32c: UInt32 = 0
 
   public init(hash: String = "", size: UInt64 = 0, offset: UInt64 = 0, data: Bytes = [], crc32c: UInt32 = 0) {
@@ -45,6 +52,7 @@ public struct UploadBundleRequest: WireMessage {
 }
 
 public struct UploadBundleResponse: WireMessage {
+  /// The status of the bundle after the upload.
   public var bundle: Bundle?
 
   public init(bundle: Bundle? = nil) {
@@ -55,6 +63,7 @@ public struct UploadBundleResponse: WireMessage {
 }
 
 public struct GetBundleRequest: WireMessage {
+  /// The SHA-256 hash of the bundle.
   public var hash: String = ""
 
   public init(hash: String = "") {
@@ -65,7 +74,9 @@ public struct GetBundleRequest: WireMessage {
 }
 
 public struct DownloadBundleRequest: WireMessage {
+  /// The SHA-256 hash of the bundle.
   public var hash: String = ""
+  /// The offset in bytes at which the download starts.
   public var offset: UInt64 = 0
 
   public init(hash: String = "", offset: UInt64 = 0) {
@@ -77,9 +88,13 @@ public struct DownloadBundleRequest: WireMessage {
 }
 
 public struct DownloadBundleResponse: WireMessage {
+  /// The size of the whole archive, in bytes.
   public var size: UInt64 = 0
+  /// The offset of `data` within the archive.
   public var offset: UInt64 = 0
+  /// The next chunk of the archive.
   public var data: Bytes = []
+  /// The CRC-32C checksum of `data`.
   public var crc32c: UInt32 = 0
 
   public init(size: UInt64 = 0, offset: UInt64 = 0, data: Bytes = [], crc32c: UInt32 = 0) {
@@ -92,12 +107,14 @@ public struct DownloadBundleResponse: WireMessage {
   public init() {}
 }
 
+/// A set of jobs, schedules, listeners and hooks that is deployed and rolled back as a whole.
 public struct Module: WireMessage {
+  /// Whether a module's jobs may run.
   public enum State: WireEnum {
     case unspecified
     case enabled
     case disabled
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -130,14 +147,20 @@ public struct Module: WireMessage {
     public static let allCases: [Self] = [.unspecified, .enabled, .disabled]
   }
 
+  /// A job that the manifest declares.
   public struct Handler: WireMessage {
+    /// The name in the manifest.
     public var name: String = ""
+    /// The path of the handler within the bundle.
     public var path: String = ""
     /// Use `Job.description`.
     public var description: String = ""
+    /// The job's cron expression, if it has one.
     public var schedule: String = ""
+    /// The maximum duration of an attempt.
     public var timeout: TimeSpan?
     public var retries: UInt32?
+    /// The job that was created for this entry.
     public var job: String = ""
 
     public init(name: String = "", path: String = "", description: String = "", schedule: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, job: String = "") {
@@ -153,15 +176,19 @@ public struct Module: WireMessage {
     public init() {}
   }
 
+  /// A job that runs for each matching event.
   public struct Listener: WireMessage {
+    /// The name or pattern of the events.
     public var event: String = ""
+    /// The handler that runs.
     public var handler: String = ""
-    /// The manifest's `filter`.
+    /// The filter that the events must match, which is `filter` in the manifest.
     public var predicate: String = ""
-    /// At most one live execution for each key of the events.
+    /// If true, there is at most one live execution for each event key.
     public var coalesce: Bool = false
-    /// How often the same chain may come by here again.
+    /// How many times the listener may run again within one chain of causes.
     public var reenter: UInt32 = 0
+    /// The job that was created for this listener.
     public var job: String = ""
 
     public init(event: String = "", handler: String = "", predicate: String = "", coalesce: Bool = false, reenter: UInt32 = 0, job: String = "") {
@@ -176,9 +203,13 @@ public struct Module: WireMessage {
     public init() {}
   }
 
+  /// An event that the module publishes.
   public struct Emitter: WireMessage {
+    /// The name of the event.
     public var event: String = ""
+    /// A description of the event.
     public var description: String = ""
+    /// A JSON Schema that the event's payload must satisfy.
     public var schema: Bytes = []
 
     public init(event: String = "", description: String = "", schema: Bytes = []) {
@@ -190,19 +221,26 @@ public struct Module: WireMessage {
     public init() {}
   }
 
+  /// A hook, which turns an HTTP request into an event.
   public struct Route: WireMessage {
+    /// The name of the route, which is the last segment of the hook's URL.
     public var route: String = ""
+    /// The name of the event that is published.
     public var event: String = ""
-    /// What a caller needs.
+    /// The role that a caller needs.
     public var role: Access.Role = .unspecified
+    /// A description of the hook.
     public var description: String = ""
-    /// Where the payload has the event's key, as a JSON pointer.
+    /// A JSON pointer to the event's key in the payload.
     public var keyPointer: String = ""
-    /// Calls with equal values here publish one event in `dedup_window`. Empty is the whole payload.
+    /// JSON pointers to the values that identify a duplicate. Calls with equal values publish only one
+    /// event within `dedup_window`. If the list is empty, the whole payload is compared.
     public var dedupPointers: [String] = []
+    /// How long after a call an equal call counts as a duplicate.
     public var dedupWindow: TimeSpan?
-    /// The name of the secret with which each call is signed. The signature then stands for `role`.
+    /// The name of the secret with which each call must be signed. The signature then replaces `role`.
     public var secret: String = ""
+    /// The HTTP header that carries the signature. The default is `X-Hub-Signature-256`.
     public var signatureHeader: String = ""
 
     public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: TimeSpan? = nil, secret: String = "", signatureHeader: String = "") {
@@ -220,10 +258,15 @@ public struct Module: WireMessage {
     public init() {}
   }
 
+  /// An earlier version of the module.
   public struct Version: WireMessage {
+    /// The version in the manifest.
     public var version: String = ""
+    /// The hash of the version's bundle.
     public var bundle: String = ""
+    /// When the version was applied.
     public var applyTime: Instant?
+    /// The principal that applied the version.
     public var author: String = ""
 
     public init(version: String = "", bundle: String = "", applyTime: Instant? = nil, author: String = "") {
@@ -236,36 +279,50 @@ public struct Module: WireMessage {
     public init() {}
   }
 
+  /// The name of the module.
   public var name: String = ""
+  /// The unique ID of the module.
   public var id: String = ""
+  /// The version of the module, which increases with each change.
   public var version: UInt64 = 0
+  /// Whether the module's jobs may run.
   public var state: Module.State = .unspecified
-  /// As the manifest says: `1.0.0`.
+  /// The version in the manifest, such as `1.0.0`.
   public var moduleVersion: String = ""
+  /// The hash of the module's bundle.
   public var bundle: String = ""
-  /// JSON, as it was applied.
+  /// The manifest that was applied, as JSON.
   public var manifest: Bytes = []
+  /// A description of the module.
   public var description: String = ""
+  /// The jobs that the manifest declares.
   public var handlers: [Module.Handler] = []
+  /// The listeners that the manifest declares.
   public var listeners: [Module.Listener] = []
+  /// The events that the manifest declares that the module publishes.
   public var emitters: [Module.Emitter] = []
+  /// The hooks that the manifest declares.
   public var routes: [Module.Route] = []
   /// Use `Job.isolation`.
   public var isolation: [String] = []
+  /// When the module was created.
   public var createTime: Instant?
+  /// When the module was last changed.
   public var updateTime: Instant?
   /// Use `Job.labels`.
   public var labels: [Label] = []
+  /// The principal that created the module.
   public var creator: String = ""
-  /// What RollbackModule can go back to, newest first.
+  /// The earlier versions that RollbackModule can restore, newest first.
   public var history: [Module.Version] = []
-  /// Who disabled it, and why.
+  /// Output only. Who disabled the module, when and why.
   public var disabled: Pause? {
     get { disabledBox?.value }
     set { disabledBox = newValue.map { Box($0) } }
   }
   private var disabledBox: Box<Pause>?
-  /// In the answer to a call that changes it: what became of its jobs, schedules and listeners.
+  /// Output only. What happened to the module's jobs, schedules and listeners. It is set only in the
+  /// response to a call that changes the module.
   public var changes: [ApplyModuleResponse.Change] = []
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, state: Module.State = .unspecified, moduleVersion: String = "", bundle: String = "", manifest: Bytes = [], description: String = "", handlers: [Module.Handler] = [], listeners: [Module.Listener] = [], emitters: [Module.Emitter] = [], routes: [Module.Route] = [], isolation: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", history: [Module.Version] = [], disabled: Pause? = nil, changes: [ApplyModuleResponse.Change] = []) {
@@ -295,17 +352,21 @@ public struct Module: WireMessage {
 }
 
 public struct ApplyModuleRequest: WireMessage {
-  /// JSON; comments and last commas are allowed.
+  /// The manifest, as JSON. Comments and trailing commas are allowed.
   public var manifest: Bytes = []
+  /// The hash of a bundle that has been uploaded.
   public var bundle: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
-  /// The answer says what would change; the bundle need not be there yet.
+  /// If true, the response lists what would change, but nothing is changed. The bundle does not have to
+  /// be uploaded yet.
   public var validateOnly: Bool = false
-  /// Enable it in the same entry.
+  /// If true, the module is also enabled, in the same atomic change.
   public var enable: Bool = false
   /// The module's name, if the manifest has none.
   public var name: String = ""
-  /// The leader reads this from the bundle. What a client says counts only in a dry run before the upload.
+  /// The bundle's function handlers. The leader reads them from the bundle, so a client's value is used
+  /// only in a dry run before the upload.
   public var functions: BundleFunctions?
 
   public init(manifest: Bytes = [], bundle: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false, enable: Bool = false, name: String = "", functions: BundleFunctions? = nil) {
@@ -321,9 +382,11 @@ public struct ApplyModuleRequest: WireMessage {
   public init() {}
 }
 
-/// Present if the bundle has `.ts`, `.mts` or `.mjs` files whose default export is called.
+/// Describes a bundle that has `.ts`, `.mts` or `.mjs` files whose default export is called as a
+/// function.
 public struct BundleFunctions: WireMessage {
-  /// The files with these endings that run as scripts instead: they are executable and begin with `#!`.
+  /// The files with those extensions that run as scripts instead, because they are executable and begin
+  /// with `#!`.
   public var scripts: [String] = []
 
   public init(scripts: [String] = []) {
@@ -334,20 +397,23 @@ public struct BundleFunctions: WireMessage {
 }
 
 public struct ApplyModuleResponse: WireMessage {
+  /// What happened to one resource of the module.
   public struct Change: WireMessage {
-    /// `job`, `schedule`, `listener`, `route`, `event_type`.
+    /// The kind of resource: `job`, `schedule`, `listener`, `route` or `event_type`.
     public var kind: String = ""
+    /// The name of the resource.
     public var name: String = ""
-    /// `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.
+    /// The change: `created`, `updated`, `unchanged` or `deleted`, or `registered` for a listener.
     public var change: String = ""
-    /// Which differ from before.
+    /// The fields that changed.
     public var changedFields: [String] = []
-    /// Which stay as somebody set them, although the manifest says otherwise.
+    /// The fields that keep the value that an operator set, although the manifest has a different one.
     public var keptFields: [String] = []
-    /// Who switched it off, where it stays off: a disabled job, a paused schedule.
+    /// Who disabled the job or paused the schedule, if it stays disabled or paused.
     public var disabled: Pause?
-    /// Of a job that is deleted: its executions that wait and run, and go on.
+    /// The number of waiting executions of a deleted job. They are not cancelled.
     public var waiting: UInt64 = 0
+    /// The number of running executions of a deleted job. They are not cancelled.
     public var running: UInt64 = 0
 
     public init(kind: String = "", name: String = "", change: String = "", changedFields: [String] = [], keptFields: [String] = [], disabled: Pause? = nil, waiting: UInt64 = 0, running: UInt64 = 0) {
@@ -364,8 +430,11 @@ public struct ApplyModuleResponse: WireMessage {
     public init() {}
   }
 
+  /// The module after the change.
   public var module: Module?
+  /// What happened to each of the module's resources.
   public var changes: [ApplyModuleResponse.Change] = []
+  /// Human-readable warnings about the module.
   public var warnings: [String] = []
   /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
   public var warningDetails: [Warning] = []
@@ -381,6 +450,7 @@ public struct ApplyModuleResponse: WireMessage {
 }
 
 public struct GetModuleRequest: WireMessage {
+  /// The name or ID of the module.
   public var module: String = ""
 
   public init(module: String = "") {
@@ -391,9 +461,13 @@ public struct GetModuleRequest: WireMessage {
 }
 
 public struct ListModulesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -407,8 +481,11 @@ public struct ListModulesRequest: WireMessage {
 }
 
 public struct ListModulesResponse: WireMessage {
+  /// The modules in this page.
   public var modules: [Module] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// Currently always empty.
   public var counts: [Count] = []
 
   public init(modules: [Module] = [], nextPageToken: String = "", counts: [Count] = []) {
@@ -421,7 +498,9 @@ public struct ListModulesResponse: WireMessage {
 }
 
 public struct EnableModuleRequest: WireMessage {
+  /// The name or ID of the module.
   public var module: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
 
   public init(module: String = "", expectedVersion: UInt64 = 0) {
@@ -433,8 +512,11 @@ public struct EnableModuleRequest: WireMessage {
 }
 
 public struct DisableModuleRequest: WireMessage {
+  /// The name or ID of the module.
   public var module: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// The reason for disabling the module, which is shown in `Module.disabled`.
   public var note: String = ""
 
   public init(module: String = "", expectedVersion: UInt64 = 0, note: String = "") {
@@ -447,10 +529,13 @@ public struct DisableModuleRequest: WireMessage {
 }
 
 public struct RollbackModuleRequest: WireMessage {
+  /// The name or ID of the module.
   public var module: String = ""
-  /// Empty is the one before.
+  /// The version to restore. The default is the previous version.
   public var moduleVersion: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(module: String = "", moduleVersion: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -464,8 +549,11 @@ public struct RollbackModuleRequest: WireMessage {
 }
 
 public struct DeleteModuleRequest: WireMessage {
+  /// The name or ID of the module.
   public var module: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(module: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -478,6 +566,7 @@ public struct DeleteModuleRequest: WireMessage {
 }
 
 public struct ValidateManifestRequest: WireMessage {
+  /// The manifest, as JSON. Comments and trailing commas are allowed.
   public var manifest: Bytes = []
   /// The module's name, if the manifest has none.
   public var name: String = ""
@@ -491,13 +580,19 @@ public struct ValidateManifestRequest: WireMessage {
 }
 
 public struct ValidateManifestResponse: WireMessage {
+  /// An error or a warning about a manifest.
   public struct Problem: WireMessage {
-    /// JSON pointer.
+    /// A JSON pointer to the value that has the problem.
     public var path: String = ""
+    /// The line number in the manifest.
     public var line: UInt32 = 0
+    /// The column number in the manifest.
     public var column: UInt32 = 0
+    /// A stable, machine-readable reason in upper case.
     public var reason: String = ""
+    /// A human-readable description of the problem.
     public var message: String = ""
+    /// Whether the problem is only a warning.
     public var warning: Bool = false
 
     public init(path: String = "", line: UInt32 = 0, column: UInt32 = 0, reason: String = "", message: String = "", warning: Bool = false) {
@@ -512,8 +607,9 @@ public struct ValidateManifestResponse: WireMessage {
     public init() {}
   }
 
+  /// The errors and warnings that were found.
   public var problems: [ValidateManifestResponse.Problem] = []
-  /// What it would be.
+  /// The module that the manifest would create.
   public var module: Module?
 
   public init(problems: [ValidateManifestResponse.Problem] = [], module: Module? = nil) {
@@ -525,11 +621,15 @@ public struct ValidateManifestResponse: WireMessage {
 }
 
 public struct CallHookRequest: WireMessage {
+  /// The name of the module.
   public var module: String = ""
+  /// The name of the route.
   public var route: String = ""
+  /// The payload of the event, as JSON.
   public var payload: Bytes = []
-  /// The event's key, instead of the one that the route takes from the payload.
+  /// The event's key. It overrides the key that the route takes from the payload.
   public var key: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(module: String = "", route: String = "", payload: Bytes = [], key: String = "", validateOnly: Bool = false) {

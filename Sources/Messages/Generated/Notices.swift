@@ -4,44 +4,51 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// The cluster's settings for email, webhooks and the heartbeat.
 public struct NoticeSettings: WireMessage {
+  /// Output only. The version of the settings, which increases with each change.
   public var version: UInt64 = 0
-  /// `smtp://host:port` or `smtps://host:port`. Without it, mail waits.
+  /// The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, emails wait.
   public var smtpUrl: String = ""
-  /// The address that mail comes from. Required with `smtp_url`.
+  /// The sender's email address. It is required if `smtp_url` is set.
   public var sender: String = ""
+  /// The user name for the mail server.
   public var smtpUser: String = ""
-  /// The name of the secret that has the password.
+  /// The name of the secret that holds the password for the mail server.
   public var smtpPasswordSecret: String = ""
-  /// What webhooks may reach: `host`, `host:port`, `*.domain` or `*`. Empty is nothing.
-  /// The mail server needs no entry.
+  /// The hosts that webhooks may call, each as `host`, `host:port`, `*.domain` or `*`. An empty list
+  /// allows none. The mail server needs no entry.
   public var allowedHosts: [String] = []
-  /// Where people reach the console, for links. Empty is the leader's own address.
+  /// The URL of the console, for links in notifications. The default is the address of the leader's own
+  /// console.
   public var consoleUrl: String = ""
-  /// A notice is sent once 3 s have passed without another for its recipient, or after this time. After three
-  /// messages in a row, a recipient gets one in this time. 1 s to 1 day; absent is 1 minute.
+  /// The period in which notifications are combined into one message, from 1 second to 1 day. The
+  /// default is 1 minute. A notification is sent when its recipient has had no new one for 3 seconds,
+  /// and at the latest after this period. After three messages in a row, a recipient gets one message
+  /// per period.
   public var digestWindow: TimeSpan?
-  /// `smtp://` demands STARTTLS, except on loopback. This sends without TLS; not with `smtp_user`.
+  /// If true, email is sent without TLS. It cannot be combined with `smtp_user`. By default, `smtp://`
+  /// requires STARTTLS, except on a loopback address.
   public var allowPlaintext: Bool = false
-  /// PEM. They are trusted beside the system's.
+  /// Certificates in PEM format that are trusted in addition to the system's certificate authorities.
   public var trustedCertificates: String = ""
   /// The URL of a proxy for webhooks.
   public var proxy: String = ""
-  /// For one try. 1 s to 5 minutes; absent is 30 s.
+  /// The timeout of one delivery attempt, from 1 second to 5 minutes. The default is 30 seconds.
   public var timeout: TimeSpan?
-  /// A recipient that has no `@` and is not a channel, such as `root`, is mailed at this domain. Without it,
+  /// The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it,
   /// notifications to such a recipient wait.
   public var mailDomain: String = ""
-  /// The leader sends a GET request to this URL at every interval in which it can commit, so that an outside
-  /// monitor notices when the cluster stops. The host needs no entry in `allowed_hosts`.
+  /// A URL to which the leader sends a GET request in every interval in which it can commit, so that an
+  /// external monitor detects when the cluster stops. The host needs no entry in `allowed_hosts`.
   public var heartbeatUrl: String = ""
   /// The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
   public var heartbeatUrlSecret: String = ""
-  /// From 1 second to 1 day. The default is 1 minute.
+  /// The interval between heartbeats, from 1 second to 1 day. The default is 1 minute.
   public var heartbeatInterval: TimeSpan?
-  /// When the heartbeat URL last accepted a request.
+  /// Output only. When the heartbeat URL last accepted a request.
   public var heartbeatSuccessTime: Instant?
-  /// Why the last heartbeat failed. It is empty if the last heartbeat succeeded.
+  /// Output only. The reason why the last heartbeat failed. It is empty if the last heartbeat succeeded.
   public var heartbeatError: String = ""
 
   public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "") {
@@ -68,14 +75,17 @@ public struct NoticeSettings: WireMessage {
   public init() {}
 }
 
-/// Recipients under a name. It has one of `addresses`, `url` and `url_secret`.
+/// A named list of email addresses, or a webhook. Exactly one of `addresses`, `url` and `url_secret`
+/// must be set.
 public struct NoticeChannel: WireMessage {
+  /// The format of a webhook's body.
   public enum Format: WireEnum {
     case unspecified
-    /// Carillon's own form. The default.
+    /// Carillon's own JSON format. This is the default.
     case json
+    /// The format of Slack's incoming webhooks.
     case slack
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -108,38 +118,51 @@ public struct NoticeChannel: WireMessage {
     public static let allCases: [Self] = [.unspecified, .json, .slack]
   }
 
+  /// The name of the channel. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the channel.
   public var id: String = ""
+  /// Output only. The version of the channel, which increases with each change.
   public var version: UInt64 = 0
+  /// A description of the channel.
   public var description: String = ""
-  /// At most 16. Each is a recipient of its own, so that one that is refused delays no other.
+  /// At most 16 email addresses. Each is a separate recipient, so a rejected address does not delay the
+  /// others.
   public var addresses: [String] = []
-  /// Of a webhook. Only admins see what follows its host.
+  /// The URL of the webhook. Only admins see the part after the host.
   public var url: String = ""
-  /// The name of a secret that has the URL.
+  /// The name of a secret that holds the URL of the webhook.
   public var urlSecret: String = ""
+  /// The format of the webhook's body. The default is JSON.
   public var format: NoticeChannel.Format = .unspecified
-  /// The name of the secret with which a webhook is signed.
+  /// The name of the secret with which the webhook's requests are signed.
   public var signingSecret: String = ""
-  /// Beside the jobs that name it, it hears of all jobs, or of those of these modules.
+  /// If true, the channel is subscribed to all jobs, and not only to those that name it.
   public var allJobs: Bool = false
+  /// The modules to whose jobs the channel is subscribed, in addition to the jobs that name it.
   public var modules: [String] = []
-  /// The kinds that it gets through `all_jobs` and `modules`. If it is empty, it gets all except OUTPUT.
+  /// The kinds of notification that the channel receives through `all_jobs` and `modules`. The default
+  /// is all kinds except OUTPUT.
   public var on: [NotifyPolicy.Kind] = []
-  /// HTTP headers for the webhook. With `header_secrets`, there are at most 16. Only admins see the values.
+  /// HTTP headers for the webhook. There may be at most 16, including `header_secrets`. Only admins see
+  /// the values.
   public var headers: [Label] = []
-  /// HTTP headers whose values are secrets: the name of each header, and the name of its secret.
+  /// HTTP headers whose values are secrets. It maps the name of each header to the name of its secret.
   public var headerSecrets: [Label] = []
-  /// The body of the webhook, instead of a `format`: JSON of at most 16 KiB, whose strings may contain
-  /// placeholders such as `{{summary}}`, `{{log:900}}` and `{{secret:NAME}}`. Only admins see it.
+  /// A template for the webhook's body, which is used instead of `format`. It is JSON of at most 16 KiB,
+  /// whose strings may contain placeholders such as `{{summary}}`, `{{log:900}}` and `{{secret:NAME}}`.
+  /// Only admins see it.
   public var bodyTemplate: String = ""
-  /// The webhook gets one request for each notification, and no digests. A `body_template` that contains
-  /// `{{action}}` implies this.
+  /// If true, the webhook gets one request for each notification, instead of digests. A `body_template`
+  /// that contains `{{action}}` implies this setting.
   public var separate: Bool = false
+  /// Output only. When the channel was created.
   public var createTime: Instant?
+  /// Output only. When the channel was last changed.
   public var updateTime: Instant?
+  /// Output only. The principal that created the channel.
   public var creator: String = ""
-  /// About the request that this answers.
+  /// Output only. Human-readable warnings about the request.
   public var warnings: [String] = []
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", addresses: [String] = [], url: String = "", urlSecret: String = "", format: NoticeChannel.Format = .unspecified, signingSecret: String = "", allJobs: Bool = false, modules: [String] = [], on: [NotifyPolicy.Kind] = [], headers: [Label] = [], headerSecrets: [Label] = [], bodyTemplate: String = "", separate: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", warnings: [String] = []) {
@@ -168,22 +191,27 @@ public struct NoticeChannel: WireMessage {
   public init() {}
 }
 
-/// A change in how a job fares, for one recipient.
+/// A notification about one job, for one recipient.
 public struct JobNotice: WireMessage {
+  /// The state of a notification's delivery.
   public enum State: WireEnum {
     case unspecified
-    /// It is in no message yet.
+    /// The notification has not been added to a message yet.
     case waiting
-    /// Its message is tried until the receiver takes it.
+    /// The notification's message is retried until the receiver accepts it.
     case sending
+    /// The receiver accepted the message.
     case delivered
+    /// The notification was discarded without being delivered.
     case discarded
-    /// The receiver rejected its message, even in short form. It counts as undelivered, but does not delay later
-    /// messages. It is tried again when the settings or its channel are updated.
+    /// The receiver rejected the message, even in its short form. The notification counts as
+    /// undelivered, but does not delay later messages. It is retried when the settings or its channel
+    /// are updated.
     case rejected
-    /// It was rejected, and the recipient has since received a newer notification about the job's health.
+    /// The notification was rejected, and the recipient has since received a newer one about the job's
+    /// health.
     case superseded
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -228,48 +256,67 @@ public struct JobNotice: WireMessage {
     public static let allCases: [Self] = [.unspecified, .waiting, .sending, .delivered, .discarded, .rejected, .superseded]
   }
 
+  /// The unique ID of the notification.
   public var id: String = ""
+  /// The kind of notification.
   public var kind: NotifyPolicy.Kind = .unspecified
-  /// Empty if the backlog was full: it then stands for `count` notices of various jobs.
+  /// The name of the job. It is empty if the backlog was full, in which case this record replaces
+  /// `count` notifications about various jobs.
   public var job: String = ""
+  /// The name of the job's module, if it has one.
   public var module: String = ""
+  /// When the reported change happened.
   public var time: Instant?
-  /// How many changes it stands for. A waiting notice is folded into the next of its job and kind.
+  /// The number of changes that the notification covers. A waiting notification is merged into the next
+  /// one of the same job and kind.
   public var count: UInt64 = 0
-  /// Of the first of them.
+  /// When the first of those changes happened.
   public var firstTime: Instant?
+  /// The ID of the execution that the notification is about.
   public var execution: String = ""
+  /// The number of the attempt.
   public var attempt: UInt32 = 0
+  /// The host on which the attempt ran.
   public var host: String = ""
-  /// For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED,
-  /// QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT: as for FAILED if the run failed, and otherwise empty.
+  /// A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For
+  /// DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is
+  /// the same as for FAILED if the run failed, and otherwise empty.
   public var reason: String = ""
-  /// What the attempt reported, or why the execution waits.
+  /// The attempt's error, or the reason why the execution is waiting.
   public var error: String = ""
+  /// The exit code of the attempt's process.
   public var exitCode: Int32 = 0
-  /// The `longer_than`, `start_within` or `success_within` that has passed.
+  /// The `longer_than`, `start_within` or `success_within` limit that was exceeded.
   public var limit: TimeSpan?
+  /// When the job last succeeded.
   public var lastSuccessTime: Instant?
-  /// The problem that the notification is about. Absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
+  /// The problem that the notification is about. It is absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
   public var health: JobHealth? {
     get { healthBox?.value }
     set { healthBox = newValue.map { Box($0) } }
   }
   private var healthBox: Box<JobHealth>?
-  /// Whether the recipient has been notified of this problem before: see `NotifyPolicy.remind_every`.
+  /// Whether the recipient has been notified of this problem before. See `NotifyPolicy.remind_every`.
   public var reminder: Bool = false
-  /// A mail address, or the name of a channel.
+  /// An email address, or the name of a channel.
   public var recipient: String = ""
+  /// The state of the delivery.
   public var state: JobNotice.State = .unspecified
+  /// The ID of the message that contains the notification.
   public var messageId: String = ""
+  /// The number of delivery attempts.
   public var tries: UInt32 = 0
-  /// Why its recipient's last message was not delivered, or what is missing to send one.
+  /// The reason why the recipient's last message was not delivered, or the setting that is missing to
+  /// send one.
   public var lastError: String = ""
+  /// When the next delivery attempt is made.
   public var nextTryTime: Instant?
-  /// When it was delivered, discarded or superseded.
+  /// When the notification was delivered, discarded or superseded.
   public var endTime: Instant?
+  /// The ID of the job.
   public var jobId: String = ""
-  /// The receiver rejected the full message, so the log, the error and the command were left out.
+  /// Whether the log, the error and the command were omitted because the receiver rejected the full
+  /// message.
   public var shortened: Bool = false
 
   public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false) {
@@ -310,10 +357,13 @@ public struct GetNoticeSettingsRequest: WireMessage {
 }
 
 public struct UpdateNoticeSettingsRequest: WireMessage {
+  /// The new settings.
   public var settings: NoticeSettings?
-  /// Without it, all settings are replaced.
+  /// The fields to update. An empty mask replaces all settings.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(settings: NoticeSettings? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -327,7 +377,9 @@ public struct UpdateNoticeSettingsRequest: WireMessage {
 }
 
 public struct CreateNoticeChannelRequest: WireMessage {
+  /// The channel to create.
   public var channel: NoticeChannel?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(channel: NoticeChannel? = nil, validateOnly: Bool = false) {
@@ -339,6 +391,7 @@ public struct CreateNoticeChannelRequest: WireMessage {
 }
 
 public struct GetNoticeChannelRequest: WireMessage {
+  /// The name of the channel.
   public var channel: String = ""
 
   public init(channel: String = "") {
@@ -349,7 +402,9 @@ public struct GetNoticeChannelRequest: WireMessage {
 }
 
 public struct ListNoticeChannelsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "") {
@@ -361,7 +416,9 @@ public struct ListNoticeChannelsRequest: WireMessage {
 }
 
 public struct ListNoticeChannelsResponse: WireMessage {
+  /// The channels in this page.
   public var channels: [NoticeChannel] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(channels: [NoticeChannel] = [], nextPageToken: String = "") {
@@ -373,9 +430,13 @@ public struct ListNoticeChannelsResponse: WireMessage {
 }
 
 public struct UpdateNoticeChannelRequest: WireMessage {
+  /// The new definition. Its `name` identifies the channel.
   public var channel: NoticeChannel?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(channel: NoticeChannel? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -389,8 +450,11 @@ public struct UpdateNoticeChannelRequest: WireMessage {
 }
 
 public struct DeleteNoticeChannelRequest: WireMessage {
+  /// The name of the channel.
   public var channel: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(channel: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -403,12 +467,15 @@ public struct DeleteNoticeChannelRequest: WireMessage {
 }
 
 public struct ListNoticesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
-  /// The name of a job.
+  /// Lists only the notifications about the job with this name.
   public var job: String = ""
+  /// Lists only the notifications for this recipient.
   public var recipient: String = ""
-  /// Only WAITING, SENDING and REJECTED.
+  /// If true, only WAITING, SENDING and REJECTED notifications are listed.
   public var undelivered: Bool = false
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", job: String = "", recipient: String = "", undelivered: Bool = false) {
@@ -423,7 +490,9 @@ public struct ListNoticesRequest: WireMessage {
 }
 
 public struct ListNoticesResponse: WireMessage {
+  /// The notifications in this page.
   public var notices: [JobNotice] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(notices: [JobNotice] = [], nextPageToken: String = "") {
@@ -435,8 +504,10 @@ public struct ListNoticesResponse: WireMessage {
 }
 
 public struct DiscardNoticesRequest: WireMessage {
+  /// An email address, or the name of a channel. Required.
   public var recipient: String = ""
-  /// Discards only the REJECTED notifications, and keeps those that are still being tried.
+  /// If true, only REJECTED notifications are discarded, and those that are still being retried are
+  /// kept.
   public var rejectedOnly: Bool = false
 
   public init(recipient: String = "", rejectedOnly: Bool = false) {
@@ -448,6 +519,7 @@ public struct DiscardNoticesRequest: WireMessage {
 }
 
 public struct DiscardNoticesResponse: WireMessage {
+  /// The number of notifications that were discarded.
   public var discarded: UInt64 = 0
 
   public init(discarded: UInt64 = 0) {
@@ -458,7 +530,7 @@ public struct DiscardNoticesResponse: WireMessage {
 }
 
 public struct TestNoticeRequest: WireMessage {
-  /// A mail address, or the name of a channel.
+  /// An email address, or the name of a channel. Required.
   public var recipient: String = ""
 
   public init(recipient: String = "") {
@@ -469,6 +541,7 @@ public struct TestNoticeRequest: WireMessage {
 }
 
 public struct TestNoticeResponse: WireMessage {
+  /// The ID of the message that was sent.
   public var messageId: String = ""
 
   public init(messageId: String = "") {

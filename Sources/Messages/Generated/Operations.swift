@@ -4,23 +4,33 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// A bulk action on many executions, scheduled runs or events. It first counts the matching items and
+/// then processes them in steps, and it survives a change of leader.
 public struct Operation: WireMessage {
+  /// The kind of action that an operation carries out.
   public enum Kind: WireEnum {
     case unspecified
+    /// Runs ended executions again, or delivers a consumer's dead letters again.
     case requeue
+    /// Discards dead letters.
     case discard
+    /// Cancels executions.
     case cancel
+    /// Cancels the executions that wait in a queue.
     case purge
+    /// Changes the priority of the executions that wait in a queue.
     case reprioritize
+    /// Runs a schedule's job for past scheduled times.
     case backfill
+    /// Delivers stored events again.
     case replay
-    /// Retention works all the time, and is no operation.
+    /// Retention runs continuously, and is not an operation.
     case retention
-    /// A deletion is no operation: it goes on by itself and cannot be stopped.
+    /// A deletion is not an operation. It continues automatically and cannot be stopped.
     case delete
-    /// Making up is no operation: see `FreezeRecord.made_up`.
+    /// Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.
     case makeUp
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -77,15 +87,20 @@ public struct Operation: WireMessage {
     public static let allCases: [Self] = [.unspecified, .requeue, .discard, .cancel, .purge, .reprioritize, .backfill, .replay, .retention, .delete, .makeUp]
   }
 
+  /// The state of an operation.
   public enum State: WireEnum {
     case unspecified
+    /// The operation is counting or processing items.
     case running
+    /// The operation has processed all items, although some of them may have failed.
     case succeeded
+    /// The operation could not continue. See `error`.
     case failed
+    /// The operation was stopped by CancelOperation.
     case cancelled
-    /// Only said what it would do.
+    /// The request had `validate_only`, so the items were only counted.
     case dryRun
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -127,40 +142,54 @@ public struct Operation: WireMessage {
     public static let allCases: [Self] = [.unspecified, .running, .succeeded, .failed, .cancelled, .dryRun]
   }
 
+  /// The unique ID of the operation.
   public var id: String = ""
+  /// The kind of action.
   public var kind: Operation.Kind = .unspecified
+  /// The current state.
   public var state: Operation.State = .unspecified
-  /// How many it will touch, as far as is known.
+  /// The number of items that the operation will process. It is a lower bound while `counting` is set.
   public var total: UInt64 = 0
+  /// The number of items that were processed successfully.
   public var done: UInt64 = 0
+  /// The number of items that could not be processed.
   public var failed: UInt64 = 0
-  /// Counted, but changed or gone when their turn came; due times that the overlap policy left out.
+  /// The number of items that were counted but had changed or been deleted before they were reached. For
+  /// a backfill, it is the number of runs that the overlap policy skipped.
   public var skipped: UInt64 = 0
-  /// What it was asked to do, in one sentence.
+  /// A human-readable description of the action, in one sentence.
   public var description: String = ""
+  /// The reason why the operation failed or is waiting.
   public var error: ItemError?
-  /// The first items that failed.
+  /// The errors of the first ten items that failed.
   public var itemErrors: [ItemError] = []
+  /// The version of this record.
   public var version: UInt64 = 0
+  /// When the operation was created.
   public var createTime: Instant?
+  /// When the operation last changed.
   public var updateTime: Instant?
-  /// No request gives an operation labels: use `kind`, `subject` and `creator`.
+  /// Operations have no labels. Use `kind`, `subject` and `creator`.
   public var labels: [Label] = []
+  /// The principal that started the operation, and with whose permissions it acts.
   public var creator: String = ""
+  /// When the operation ended.
   public var endTime: Instant?
+  /// The estimated time until the operation ends.
   public var estimate: TimeSpan?
+  /// The selection in the request.
   public var selection: Selection?
-  /// What it is about: a schedule, a queue, a consumer.
+  /// The schedule, queue or consumer that the operation acts on.
   public var subject: String = ""
-  /// The count is not finished, and `total` is what it has found so far. Nothing is touched before its end.
+  /// Whether the operation is still counting items. No item is processed until the count is finished.
   public var counting: Bool = false
-  /// Who stopped it.
+  /// The principal that cancelled the operation.
   public var cancelledBy: String = ""
-  /// Of a backfill, or of a replay by time.
+  /// The time range of a backfill, or of a replay by time.
   public var range: TimeRange?
-  /// Of REPRIORITIZE.
+  /// The new priority, if the kind is REPRIORITIZE.
   public var priority: UInt32 = 0
-  /// About the request that started it.
+  /// Human-readable warnings about the request that started the operation.
   public var warnings: [String] = []
 
   public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = []) {
@@ -194,6 +223,7 @@ public struct Operation: WireMessage {
 }
 
 public struct GetOperationRequest: WireMessage {
+  /// The ID of the operation.
   public var operation: String = ""
 
   public init(operation: String = "") {
@@ -204,9 +234,13 @@ public struct GetOperationRequest: WireMessage {
 }
 
 public struct ListOperationsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -220,9 +254,13 @@ public struct ListOperationsRequest: WireMessage {
 }
 
 public struct ListOperationsResponse: WireMessage {
+  /// The operations in this page.
   public var operations: [Operation] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// The number of running operations. It is omitted if the caller may see only some of them.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(operations: [Operation] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -236,6 +274,7 @@ public struct ListOperationsResponse: WireMessage {
 }
 
 public struct CancelOperationRequest: WireMessage {
+  /// The ID of the operation.
   public var operation: String = ""
 
   public init(operation: String = "") {
@@ -246,6 +285,7 @@ public struct CancelOperationRequest: WireMessage {
 }
 
 public struct WaitOperationRequest: WireMessage {
+  /// The ID of the operation.
   public var operation: String = ""
 
   public init(operation: String = "") {

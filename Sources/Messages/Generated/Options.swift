@@ -4,18 +4,26 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// Who may do what. A binding gives a role over modules or names.
+/// A namespace for the roles of access control.
 public struct Access: WireMessage {
+  /// A set of permissions. A binding grants a role to a principal, either everywhere or for certain
+  /// modules, queues or names.
   public enum Role: WireEnum {
     case unspecified
+    /// May read jobs, schedules, executions, events, queues, modules, workers and the cluster's status.
     case viewer
+    /// May do what viewers and publishers may do, and also create, change, run and pause work.
     case `operator`
+    /// May publish events and call hooks.
     case publisher
+    /// May open a session, lease executions and report on them.
     case worker
+    /// May do everything, including deleting jobs and managing members, settings, secrets and access.
     case admin
-    /// Anybody who is authenticated, or anybody at all where the call says so.
+    /// Marks a method that any authenticated caller may use, or any caller at all if the method says so.
+    /// This role cannot be granted.
     case anyone
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {

@@ -4,9 +4,13 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// A named queue in which executions wait. A queue is created automatically when it is first used.
 public struct Queue: WireMessage {
+  /// The weight of one fairness key.
   public struct FairnessWeight: WireMessage {
+    /// The fairness key.
     public var key: String = ""
+    /// The key's share of starts, from 1 to 1,000.
     public var weight: UInt32 = 0
 
     public init(key: String = "", weight: UInt32 = 0) {
@@ -17,10 +21,13 @@ public struct Queue: WireMessage {
     public init() {}
   }
 
-  /// What waits, by reason. Only in reads.
+  /// The executions that wait for one reason.
   public struct Depth: WireMessage {
+    /// The name of a `Waiting.Reason`, or `UNCLASSIFIED`.
     public var reason: String = ""
+    /// The number of executions.
     public var count: UInt64 = 0
+    /// The earliest `due_time` among these executions.
     public var oldestTime: Instant?
 
     public init(reason: String = "", count: UInt64 = 0, oldestTime: Instant? = nil) {
@@ -32,39 +39,59 @@ public struct Queue: WireMessage {
     public init() {}
   }
 
+  /// The name of the queue.
   public var name: String = ""
-  /// A queue is known by its `name`.
+  /// Queues have no IDs. Use `name`.
   public var id: String = ""
+  /// Output only. The version of the queue, which increases with each change.
   public var version: UInt64 = 0
+  /// A description of the queue.
   public var description: String = ""
-  /// Running at once; 0 is without limit.
+  /// The maximum number of the queue's executions that run at the same time. 0 means no limit.
   public var concurrency: UInt32 = 0
+  /// The maximum rate at which attempts start, for all of the queue's jobs together.
   public var rate: RateLimit?
+  /// Output only. Who paused the queue, when and why. It is absent unless the queue is paused.
   public var pause: Pause?
+  /// The weights of at most 1,000 fairness keys. They override the weights of jobs and requests.
   public var weights: [Queue.FairnessWeight] = []
+  /// At most 16 recurring windows in which no attempt starts.
   public var windows: [ExclusionWindow] = []
-  /// In all; 0 is 10,000,000.
+  /// The maximum number of waiting executions. The default is the setting `queue_depth`, initially
+  /// 10,000,000.
   public var depthLimit: UInt64 = 0
-  /// Waiting of one fairness key; 0 is without limit.
+  /// The maximum number of waiting executions with the same fairness key. 0 means no limit.
   public var depthLimitPerKey: UInt64 = 0
-  /// Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
+  /// Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting
+  /// executions.
   public var aging: TimeSpan?
-  /// Running at once of one fairness key; 0 is without limit.
+  /// The maximum number of executions with the same fairness key that run at the same time. 0 means no
+  /// limit.
   public var concurrencyPerKey: UInt32 = 0
+  /// Output only. When the queue was created.
   public var createTime: Instant?
+  /// Output only. When the queue was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the queue in lists.
   public var labels: [Label] = []
-  /// A queue begins with its first use. ListAudit says who changed it.
+  /// A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.
   public var creator: String = ""
-  /// Output only.
+  /// Output only. The number of PENDING executions.
   public var pending: UInt64 = 0
+  /// Output only. The number of RUNNING executions.
   public var running: UInt64 = 0
+  /// Output only. The number of DELAYED executions.
   public var delayed: UInt64 = 0
+  /// Output only. The number of BLOCKED executions.
   public var blocked: UInt64 = 0
+  /// Output only. The pending and delayed executions, grouped by the reason for their wait. Only
+  /// GetQueue and ListQueues set this field.
   public var depths: [Queue.Depth] = []
+  /// Output only. The earliest `due_time` among the pending executions.
   public var oldestPendingTime: Instant?
+  /// Output only. The number of workers that serve the queue.
   public var workers: UInt32 = 0
-  /// Of its `windows`, the present one or else the next.
+  /// Output only. The current occurrence of `windows`, or else the next one.
   public var nextWindow: TimeRange?
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, aging: TimeSpan? = nil, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0, nextWindow: TimeRange? = nil) {
@@ -99,6 +126,7 @@ public struct Queue: WireMessage {
 }
 
 public struct GetQueueRequest: WireMessage {
+  /// The name of the queue.
   public var queue: String = ""
 
   public init(queue: String = "") {
@@ -109,9 +137,13 @@ public struct GetQueueRequest: WireMessage {
 }
 
 public struct ListQueuesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -125,9 +157,13 @@ public struct ListQueuesRequest: WireMessage {
 }
 
 public struct ListQueuesResponse: WireMessage {
+  /// The queues in this page.
   public var queues: [Queue] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// Currently always empty.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(queues: [Queue] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -141,9 +177,13 @@ public struct ListQueuesResponse: WireMessage {
 }
 
 public struct UpdateQueueRequest: WireMessage {
+  /// The new definition. Its `name` identifies the queue.
   public var queue: Queue?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(queue: Queue? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -157,9 +197,12 @@ public struct UpdateQueueRequest: WireMessage {
 }
 
 public struct PauseQueueRequest: WireMessage {
+  /// The name of the queue.
   public var queue: String = ""
+  /// The reason for the pause.
   public var note: String = ""
-  /// Absent: until ResumeQueue.
+  /// When the queue resumes automatically, at most 366 days from now. If it is absent, the pause lasts
+  /// until ResumeQueue.
   public var untilTime: Instant?
 
   public init(queue: String = "", note: String = "", untilTime: Instant? = nil) {
@@ -172,6 +215,7 @@ public struct PauseQueueRequest: WireMessage {
 }
 
 public struct ResumeQueueRequest: WireMessage {
+  /// The name of the queue.
   public var queue: String = ""
 
   public init(queue: String = "") {
@@ -182,8 +226,11 @@ public struct ResumeQueueRequest: WireMessage {
 }
 
 public struct PurgeQueueRequest: WireMessage {
+  /// The name of the queue.
   public var queue: String = ""
+  /// A filter expression, as for ListExecutions. An empty filter selects all waiting executions.
   public var filter: String = ""
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(queue: String = "", filter: String = "", validateOnly: Bool = false) {
@@ -196,9 +243,13 @@ public struct PurgeQueueRequest: WireMessage {
 }
 
 public struct ReprioritizeQueueRequest: WireMessage {
+  /// The name of the queue.
   public var queue: String = ""
+  /// A filter expression, as for ListExecutions. An empty filter selects all waiting executions.
   public var filter: String = ""
+  /// The new priority, from 1 (highest) to 9 (lowest). Required.
   public var priority: UInt32 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(queue: String = "", filter: String = "", priority: UInt32 = 0, validateOnly: Bool = false) {
@@ -211,24 +262,34 @@ public struct ReprioritizeQueueRequest: WireMessage {
   public init() {}
 }
 
-/// Named units that executions share, whatever their job.
+/// A named number of units that the running executions of any jobs share, such as database connections.
 public struct Pool: WireMessage {
+  /// The name of the pool. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the pool.
   public var id: String = ""
+  /// Output only. The version of the pool, which increases with each change.
   public var version: UInt64 = 0
+  /// A description of the pool.
   public var description: String = ""
+  /// The total number of units, from 1 to 1,000,000. Required.
   public var units: UInt32 = 0
+  /// Output only. When the pool was created.
   public var createTime: Instant?
+  /// Output only. When the pool was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the pool in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the pool.
   public var creator: String = ""
-  /// Only in reads.
+  /// Output only. The number of units that running attempts hold. Only GetPool and ListPools set this
+  /// field and those after it.
   public var unitsInUse: UInt32 = 0
-  /// Free, but kept for the claim whose turn it is.
+  /// Output only. The number of free units that are reserved for the next claim in line.
   public var unitsReserved: UInt32 = 0
-  /// The first 100 executions that have units.
+  /// Output only. The IDs of the first 100 executions that hold units.
   public var holders: [String] = []
-  /// Executions that wait for its units.
+  /// Output only. The number of executions that wait for units.
   public var waiting: UInt64 = 0
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", units: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", unitsInUse: UInt32 = 0, unitsReserved: UInt32 = 0, holders: [String] = [], waiting: UInt64 = 0) {
@@ -251,7 +312,9 @@ public struct Pool: WireMessage {
 }
 
 public struct CreatePoolRequest: WireMessage {
+  /// The pool to create.
   public var pool: Pool?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(pool: Pool? = nil, validateOnly: Bool = false) {
@@ -263,6 +326,7 @@ public struct CreatePoolRequest: WireMessage {
 }
 
 public struct GetPoolRequest: WireMessage {
+  /// The name or ID of the pool.
   public var pool: String = ""
 
   public init(pool: String = "") {
@@ -273,9 +337,13 @@ public struct GetPoolRequest: WireMessage {
 }
 
 public struct ListPoolsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -289,7 +357,9 @@ public struct ListPoolsRequest: WireMessage {
 }
 
 public struct ListPoolsResponse: WireMessage {
+  /// The pools in this page.
   public var pools: [Pool] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(pools: [Pool] = [], nextPageToken: String = "") {
@@ -301,9 +371,13 @@ public struct ListPoolsResponse: WireMessage {
 }
 
 public struct UpdatePoolRequest: WireMessage {
+  /// The new definition. Its `name` identifies the pool.
   public var pool: Pool?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(pool: Pool? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -317,8 +391,11 @@ public struct UpdatePoolRequest: WireMessage {
 }
 
 public struct DeletePoolRequest: WireMessage {
+  /// The name or ID of the pool.
   public var pool: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(pool: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -330,17 +407,23 @@ public struct DeletePoolRequest: WireMessage {
   public init() {}
 }
 
-/// A hold in force.
+/// A hold that a handler has set, which prevents related executions from starting.
 public struct HoldRecord: WireMessage {
+  /// The unique ID of the hold.
   public var id: String = ""
+  /// Which executions are held.
   public var scope: Hold.Scope = .unspecified
-  /// Of the key, job, queue or pool.
+  /// The name of the key, job, queue or pool that is held.
   public var name: String = ""
-  /// The execution whose handler asked for it, with its job and queue.
+  /// The ID of the execution whose handler set the hold.
   public var execution: String = ""
+  /// The job of that execution.
   public var job: String = ""
+  /// The queue of that execution.
   public var queue: String = ""
+  /// When the hold began.
   public var startTime: Instant?
+  /// When the hold ends.
   public var untilTime: Instant?
 
   public init(id: String = "", scope: Hold.Scope = .unspecified, name: String = "", execution: String = "", job: String = "", queue: String = "", startTime: Instant? = nil, untilTime: Instant? = nil) {
@@ -358,9 +441,11 @@ public struct HoldRecord: WireMessage {
 }
 
 public struct ListHoldsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
-  /// Over scope, name, job and queue.
+  /// A filter expression over `scope`, `name`, `job` and `queue`.
   public var filter: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "") {
@@ -373,7 +458,9 @@ public struct ListHoldsRequest: WireMessage {
 }
 
 public struct ListHoldsResponse: WireMessage {
+  /// The holds in this page.
   public var holds: [HoldRecord] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(holds: [HoldRecord] = [], nextPageToken: String = "") {
@@ -385,6 +472,7 @@ public struct ListHoldsResponse: WireMessage {
 }
 
 public struct ReleaseHoldRequest: WireMessage {
+  /// The ID of the hold.
   public var hold: String = ""
 
   public init(hold: String = "") {
@@ -395,17 +483,18 @@ public struct ReleaseHoldRequest: WireMessage {
 }
 
 public struct FreezeRequest: WireMessage {
+  /// What a freeze stops.
   public enum Scope: WireEnum {
     case unspecified
-    /// Due times are left out.
+    /// Scheduled runs are skipped.
     case schedules
-    /// Executions wait.
+    /// Executions wait instead of starting.
     case queues
-    /// The jobs of modules: their due times are left out, and their executions wait.
+    /// For the jobs of modules, scheduled runs are skipped and executions wait.
     case modules
-    /// Both; the default.
+    /// Scheduled runs are skipped and executions wait. This is the default.
     case everything
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -444,12 +533,17 @@ public struct FreezeRequest: WireMessage {
     public static let allCases: [Self] = [.unspecified, .schedules, .queues, .modules, .everything]
   }
 
+  /// What the freeze stops. The default is EVERYTHING.
   public var scope: FreezeRequest.Scope = .unspecified
-  /// Which schedules, queues or modules; with EVERYTHING, which jobs. Empty is all.
+  /// A filter expression that selects the schedules, queues or modules of the scope, or the jobs if the
+  /// scope is EVERYTHING. An empty filter selects all of them.
   public var filter: String = ""
+  /// The reason for the freeze, at most 1,024 bytes.
   public var note: String = ""
-  /// Absent: until Unfreeze.
+  /// When the freeze ends automatically, at most 366 days from now. If it is absent, the freeze lasts
+  /// until Unfreeze.
   public var untilTime: Instant?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(scope: FreezeRequest.Scope = .unspecified, filter: String = "", note: String = "", untilTime: Instant? = nil, validateOnly: Bool = false) {
@@ -463,21 +557,25 @@ public struct FreezeRequest: WireMessage {
   public init() {}
 }
 
-/// A freeze in force or gone; what it left out is a range with its id.
+/// A current or past freeze. ListSkips returns the runs that it skipped, as ranges with the freeze's ID.
 public struct FreezeRecord: WireMessage {
+  /// The unique ID of the freeze.
   public var id: String = ""
+  /// What the freeze stops.
   public var scope: FreezeRequest.Scope = .unspecified
+  /// The filter expression that selects what is frozen.
   public var filter: String = ""
+  /// Who started the freeze, when, why and until when.
   public var pause: Pause?
-  /// Absent while it is in force.
+  /// When the freeze ended. It is absent while the freeze is in effect.
   public var endTime: Instant?
-  /// Empty if it ended by itself.
+  /// The principal that ended the freeze. It is empty if the freeze ended automatically.
   public var endedBy: String = ""
-  /// Due times.
+  /// The number of scheduled runs that the freeze skipped.
   public var leftOut: UInt64 = 0
-  /// How many schedules, and queues or jobs, it stopped when it began.
+  /// The number of schedules, and of queues or jobs, that the freeze matched when it began.
   public var touches: UInt64 = 0
-  /// Runs that `make_up` has started or buffered so far.
+  /// The number of skipped runs that `UnfreezeRequest.make_up` has started or buffered so far.
   public var madeUp: UInt64 = 0
 
   public init(id: String = "", scope: FreezeRequest.Scope = .unspecified, filter: String = "", pause: Pause? = nil, endTime: Instant? = nil, endedBy: String = "", leftOut: UInt64 = 0, touches: UInt64 = 0, madeUp: UInt64 = 0) {
@@ -496,8 +594,10 @@ public struct FreezeRecord: WireMessage {
 }
 
 public struct UnfreezeRequest: WireMessage {
+  /// The ID of the freeze.
   public var freeze: String = ""
-  /// Each schedule makes up what the freeze left out, as its `catch_up` says. Also after its end.
+  /// If true, each schedule starts the runs that the freeze skipped, according to its `catch_up` policy.
+  /// This also works for a freeze that has already ended.
   public var makeUp: Bool = false
 
   public init(freeze: String = "", makeUp: Bool = false) {
@@ -509,8 +609,11 @@ public struct UnfreezeRequest: WireMessage {
 }
 
 public struct ListFreezesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// If true, the last 100 freezes that have ended are included.
   public var includeEnded: Bool = false
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", includeEnded: Bool = false) {
@@ -523,7 +626,9 @@ public struct ListFreezesRequest: WireMessage {
 }
 
 public struct ListFreezesResponse: WireMessage {
+  /// The freezes in this page.
   public var freezes: [FreezeRecord] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(freezes: [FreezeRecord] = [], nextPageToken: String = "") {

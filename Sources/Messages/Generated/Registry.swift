@@ -1,7 +1,7 @@
 // Made by tools/generate from proto/; do not edit.
 // swift-format-ignore-file
 
-/// Every message, by its full name.
+/// Looks up message types by their full names.
 public enum Registry {
   public static let messages: [any WireMessage.Type] = [
     Internal.AppendRequest.self,

@@ -4,17 +4,24 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// A rule that creates executions of a job at certain times.
 public struct Schedule: WireMessage {
-  /// What to do at a due time while an execution of this schedule is live.
+  /// What happens at a scheduled time while an execution of the schedule is still live.
   public enum Overlap: WireEnum {
     case unspecified
+    /// Start the new run alongside the others.
     case allow
+    /// Skip the new run. This is the default.
     case skip
+    /// Start the new run when the others have ended. While it waits, later runs are skipped.
     case bufferOne
+    /// Start all runs one after the other. Runs beyond `buffer_limit` are skipped.
     case bufferAll
+    /// Cancel the live executions, and start the new run when they have ended.
     case cancelOther
+    /// Cancel the live executions, and start the new run without waiting for them.
     case terminateOther
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -59,15 +66,16 @@ public struct Schedule: WireMessage {
     public static let allCases: [Self] = [.unspecified, .allow, .skip, .bufferOne, .bufferAll, .cancelOther, .terminateOther]
   }
 
-  /// What to make up of due times decided too late.
+  /// What happens to scheduled runs that were missed, for example during an outage.
   public enum CatchUp: WireEnum {
     case unspecified
-    /// One run for all that was missed; the default.
+    /// Start one run in place of all missed runs. This is the default.
     case latest
-    /// Each, oldest first.
+    /// Start each missed run, oldest first.
     case each
+    /// Start none of the missed runs.
     case nothing
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -104,82 +112,115 @@ public struct Schedule: WireMessage {
   }
 
   public enum Timing: Hashable, Sendable {
+    /// A cron expression with five fields, or six with seconds first.
     case cron(String)
+    /// A fixed interval between runs.
     case interval(Interval)
-    /// Once.
+    /// The time of a single run.
     case atTime(Instant)
   }
 
+  /// The name of the schedule, which is unique within its job.
   public var name: String = ""
+  /// Output only. The unique ID of the schedule.
   public var id: String = ""
+  /// Output only. The version of the schedule, which increases with each change.
   public var version: UInt64 = 0
+  /// The job that the schedule runs. Required.
   public var job: String = ""
+  /// When the schedule runs.
   public var timing: Timing?
-  /// IANA name; empty is UTC.
+  /// The IANA time zone, such as `Europe/Berlin`. The default is UTC.
   public var zone: String = ""
   public var enabled: Bool?
+  /// What happens at a scheduled time while an earlier execution is still live. The default is SKIP.
   public var overlap: Schedule.Overlap = .unspecified
+  /// Which missed runs are started late. The default is LATEST.
   public var catchUp: Schedule.CatchUp = .unspecified
+  /// The input of each execution.
   public var payload: Bytes = []
+  /// The media type of `payload`. The default is `application/json`.
   public var contentType: String = ""
+  /// A description of the schedule.
   public var description: String = ""
+  /// Output only. When the schedule was created.
   public var createTime: Instant?
+  /// Output only. When the schedule was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the schedule in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the schedule.
   public var creator: String = ""
+  /// No run is scheduled before this time.
   public var startTime: Instant?
+  /// No run is scheduled after this time.
   public var endTime: Instant?
-  /// The most runs; 0 means no limit.
+  /// The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count.
   public var maxRuns: UInt64 = 0
-  /// Due times inside these windows are left out. At most 16.
+  /// Runs that are scheduled inside these windows are skipped. There may be at most 16 windows.
   public var exclusions: [ExclusionWindow] = []
-  /// Due times on the days and in the windows of these are left out. At most 8 names.
+  /// The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are
+  /// skipped.
   public var calendars: [String] = []
-  /// Drawn anew for each firing.
+  /// The maximum random delay of each execution, at most 24 hours. A new delay is drawn for each run.
   public var jitter: TimeSpan?
-  /// Each due time is later by less than this. The id decides by how much, so it never changes.
+  /// Shifts every scheduled time by the same offset, which is less than this duration (at most 24
+  /// hours). The offset is derived from the schedule's ID, so it never changes.
   public var spread: TimeSpan?
-  /// Of BUFFER_ALL; 0 is 1,000.
+  /// The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000.
   public var bufferLimit: UInt32 = 0
-  /// Due times older than this are never made up; 24 h where it is absent.
+  /// Missed runs that are older than this are never started. The default is the cluster's setting,
+  /// initially 24 hours.
   public var catchUpWindow: TimeSpan?
-  /// Of EACH; 0 is 100.
+  /// The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is
+  /// 100.
   public var catchUpLimit: UInt32 = 0
-  /// A due time decided within this is late, not missed; 60 s where it is absent.
+  /// How late the cluster may process a scheduled run before the run counts as missed. The default is
+  /// the cluster's setting, initially 60 seconds.
   public var lateness: TimeSpan?
-  /// Pauses it when a run ends FAILED, TIMEOUT or EXPIRED.
+  /// If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED.
   public var pauseOnFailure: Bool = false
-  /// Empty is the job's.
+  /// The queue for the schedule's executions. The default is the job's queue.
   public var queue: String = ""
-  /// 1 to 9; 0 is the job's.
+  /// The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
   public var priority: UInt32 = 0
-  /// Output only.
+  /// Output only. Who paused the schedule, when and why. It is absent unless the schedule is paused.
   public var pause: Pause? {
     get { pauseBox?.value }
     set { pauseBox = newValue.map { Box($0) } }
   }
   private var pauseBox: Box<Pause>?
+  /// Output only. The time of the next scheduled run.
   public var nextRunTime: Instant?
+  /// Output only. When the schedule last ran.
   public var lastRunTime: Instant?
+  /// Output only. The ID of the schedule's last execution.
   public var lastExecution: String = ""
-  /// It would cost a write at the end of every run. Get `last_execution`.
+  /// Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.
   public var lastState: Execution.State = .unspecified
+  /// Output only. The number of runs that the schedule has started.
   public var runs: UInt64 = 0
+  /// Output only. The number of scheduled runs that were skipped.
   public var skips: UInt64 = 0
+  /// Output only. The number of scheduled runs that were missed.
   public var missed: UInt64 = 0
+  /// Output only. The number of runs that the overlap policy has buffered.
   public var buffered: UInt32 = 0
-  /// Due times that will be left out.
+  /// Output only. The upcoming scheduled times that SkipDueTimes has marked to be skipped.
   public var skippedTimes: [Instant] = []
+  /// Output only. The number of upcoming runs that SkipDueTimes has marked to be skipped.
   public var skipNext: UInt32 = 0
-  /// PreviewSchedule has the expression in plain words.
+  /// Use PreviewSchedule, which describes the expression in plain words.
   public var words: String = ""
-  /// Without a next due time until the leader has computed it.
+  /// Output only. Whether the leader has yet to compute the next scheduled time.
   public var toBeComputed: Bool = false
-  /// It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
+  /// Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
   public var lastSuccessTime: Instant?
+  /// Output only. Human-readable warnings about the schedule or the request.
   public var warnings: [String] = []
+  /// Output only. The number of the schedule's executions that have not ended.
   public var liveExecutions: UInt32 = 0
-  /// The due time in `next_run_time` will be left out: SkipDueTimes.
+  /// Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
   public var nextRunSkipped: Bool = false
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false) {
@@ -235,7 +276,10 @@ public struct Schedule: WireMessage {
   public init() {}
 }
 
+/// A fixed interval between scheduled runs.
 public struct Interval: WireMessage {
+  /// The unit of an interval. Seconds, minutes and hours are elapsed time, whereas longer units follow
+  /// the clock in the schedule's time zone.
   public enum Unit: WireEnum {
     case unspecified
     case second
@@ -245,7 +289,7 @@ public struct Interval: WireMessage {
     case week
     case month
     case year
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -293,9 +337,12 @@ public struct Interval: WireMessage {
     public static let allCases: [Self] = [.unspecified, .second, .minute, .hour, .day, .week, .month, .year]
   }
 
+  /// The length of the interval, as a number of units.
   public var every: UInt32 = 0
+  /// The unit of `every`.
   public var unit: Interval.Unit = .unspecified
-  /// Where it is anchored; the schedule's start or creation where it is absent.
+  /// The time from which the intervals are counted. The default is the schedule's start time, or else
+  /// its creation time.
   public var anchorTime: Instant?
 
   public init(every: UInt32 = 0, unit: Interval.Unit = .unspecified, anchorTime: Instant? = nil) {
@@ -307,12 +354,15 @@ public struct Interval: WireMessage {
   public init() {}
 }
 
-/// Why something stands still, who said so and until when.
+/// Records who paused, disabled or froze something, why, and until when.
 public struct Pause: WireMessage {
+  /// The reason that was given.
   public var note: String = ""
+  /// The principal that made the request.
   public var author: String = ""
+  /// When the pause began.
   public var startTime: Instant?
-  /// Only a freeze and a consumer's pause have an end.
+  /// When the pause ends automatically. It is absent if the pause has no end.
   public var untilTime: Instant?
 
   public init(note: String = "", author: String = "", startTime: Instant? = nil, untilTime: Instant? = nil) {
@@ -326,7 +376,9 @@ public struct Pause: WireMessage {
 }
 
 public struct CreateScheduleRequest: WireMessage {
+  /// The schedule to create.
   public var schedule: Schedule?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(schedule: Schedule? = nil, validateOnly: Bool = false) {
@@ -338,7 +390,7 @@ public struct CreateScheduleRequest: WireMessage {
 }
 
 public struct GetScheduleRequest: WireMessage {
-  /// Id, or `name` where it is unique, or `job/name`.
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
 
   public init(schedule: String = "") {
@@ -349,10 +401,15 @@ public struct GetScheduleRequest: WireMessage {
 }
 
 public struct ListSchedulesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
+  /// Lists only the schedules of this job.
   public var job: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", job: String = "") {
@@ -367,9 +424,13 @@ public struct ListSchedulesRequest: WireMessage {
 }
 
 public struct ListSchedulesResponse: WireMessage {
+  /// The schedules in this page.
   public var schedules: [Schedule] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// The number of schedules. It is omitted if the caller may see only some of them.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(schedules: [Schedule] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -383,9 +444,13 @@ public struct ListSchedulesResponse: WireMessage {
 }
 
 public struct UpdateScheduleRequest: WireMessage {
+  /// The new definition. Its `id`, or its `job` and `name`, identify the schedule.
   public var schedule: Schedule?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(schedule: Schedule? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -399,8 +464,11 @@ public struct UpdateScheduleRequest: WireMessage {
 }
 
 public struct DeleteScheduleRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(schedule: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -413,9 +481,12 @@ public struct DeleteScheduleRequest: WireMessage {
 }
 
 public struct PauseScheduleRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
+  /// The reason for the pause.
   public var note: String = ""
-  /// It resumes by itself then, at most 366 days from now.
+  /// When the schedule resumes automatically, at most 366 days from now. If it is absent, the pause
+  /// lasts until ResumeSchedule.
   public var untilTime: Instant?
 
   public init(schedule: String = "", note: String = "", untilTime: Instant? = nil) {
@@ -428,6 +499,7 @@ public struct PauseScheduleRequest: WireMessage {
 }
 
 public struct ResumeScheduleRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
 
   public init(schedule: String = "") {
@@ -438,10 +510,13 @@ public struct ResumeScheduleRequest: WireMessage {
 }
 
 public struct TriggerScheduleRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
-  /// Instead of the schedule's own.
+  /// The overlap policy for this run. The default is the schedule's policy.
   public var overlap: Schedule.Overlap = .unspecified
+  /// The payload for this run. The default is the schedule's payload.
   public var payload: Bytes = []
+  /// The media type of `payload`. The default is `application/json`.
   public var contentType: String = ""
 
   public init(schedule: String = "", overlap: Schedule.Overlap = .unspecified, payload: Bytes = [], contentType: String = "") {
@@ -455,9 +530,11 @@ public struct TriggerScheduleRequest: WireMessage {
 }
 
 public struct TriggerScheduleResponse: WireMessage {
-  /// Empty where the overlap policy left it out.
+  /// The ID of the new execution. It is empty if the overlap policy did not start one.
   public var execution: String = ""
+  /// Whether the run was skipped.
   public var skipped: Bool = false
+  /// The reason why the run was skipped, such as `OVERLAP`.
   public var reason: String = ""
 
   public init(execution: String = "", skipped: Bool = false, reason: String = "") {
@@ -470,12 +547,14 @@ public struct TriggerScheduleResponse: WireMessage {
 }
 
 public struct SkipDueTimesRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
-  /// The next so many.
+  /// The number of upcoming runs to skip, at most 1,000. It replaces an earlier count.
   public var count: UInt32 = 0
-  /// Or these.
+  /// Specific scheduled times to skip, at most 1,000. Use this field instead of `count`.
   public var dueTimes: [Instant] = []
-  /// Takes back these times, or so many of the count; with neither, all.
+  /// If true, the call withdraws the skips of `due_times`, or reduces the count by `count`. If neither
+  /// is set, it withdraws all skips.
   public var undo: Bool = false
 
   public init(schedule: String = "", count: UInt32 = 0, dueTimes: [Instant] = [], undo: Bool = false) {
@@ -489,11 +568,13 @@ public struct SkipDueTimesRequest: WireMessage {
 }
 
 public struct ForecastRequest: WireMessage {
-  /// From now, and for 24 hours, where absent.
+  /// The period to forecast. By default, it starts now and lasts 24 hours.
   public var range: TimeRange?
-  /// As for ListSchedules.
+  /// A filter expression that selects schedules, as for ListSchedules.
   public var filter: String = ""
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
 
   public init(range: TimeRange? = nil, filter: String = "", pageSize: UInt32 = 0, pageToken: String = "") {
@@ -507,17 +588,17 @@ public struct ForecastRequest: WireMessage {
 }
 
 public struct ForecastResponse: WireMessage {
-  /// Whether a scheduled run will be created, unless it is `skipped`.
+  /// Whether an execution will be created for a scheduled run, unless the run is `skipped`.
   public enum Outlook: WireEnum {
     /// The node's release is older than 0.4.0.
     case unspecified
     /// The run is expected, although it may have to wait.
     case expected
-    /// A calendar or an exclusion omits the run.
+    /// The run is skipped because of a calendar or an exclusion window.
     case excluded
-    /// The run is omitted because the schedule is paused or disabled, or the job is disabled or frozen.
+    /// The run is skipped because the schedule is paused or disabled, or the job is disabled or frozen.
     case suspended
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -553,17 +634,24 @@ public struct ForecastResponse: WireMessage {
     public static let allCases: [Self] = [.unspecified, .expected, .excluded, .suspended]
   }
 
+  /// One upcoming scheduled run.
   public struct Item: WireMessage {
+    /// The name of the schedule.
     public var schedule: String = ""
+    /// The name of the job.
     public var job: String = ""
+    /// The scheduled time.
     public var dueTime: Instant?
+    /// The median duration of the job's last five attempts that completed.
     public var usualDuration: TimeSpan?
-    /// Why it will not run, or may not, and what a transition of the zone did to it.
+    /// A human-readable note on why the run will not or may not start, and on how a clock change affects
+    /// it.
     public var note: String = ""
-    /// It is left out on request: SkipDueTimes.
+    /// Whether the run will be skipped because of SkipDueTimes.
     public var skipped: Bool = false
-    /// The schedule's zone.
+    /// The schedule's time zone.
     public var zone: String = ""
+    /// Whether the run is expected to be created.
     public var outlook: ForecastResponse.Outlook = .unspecified
 
     public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: TimeSpan? = nil, note: String = "", skipped: Bool = false, zone: String = "", outlook: ForecastResponse.Outlook = .unspecified) {
@@ -580,8 +668,9 @@ public struct ForecastResponse: WireMessage {
     public init() {}
   }
 
-  /// Soonest first.
+  /// The scheduled runs in this page, soonest first.
   public var items: [ForecastResponse.Item] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(items: [ForecastResponse.Item] = [], nextPageToken: String = "") {
@@ -593,15 +682,18 @@ public struct ForecastResponse: WireMessage {
 }
 
 public struct BackfillScheduleRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
   public var schedule: String = ""
+  /// The past period whose scheduled times are run. Without an end, it lasts until now.
   public var range: TimeRange?
-  /// BUFFER_ALL, the default, runs one after the other; ALLOW does not wait; SKIP leaves out what is due
-  /// while an execution of the schedule is live.
+  /// What happens while an execution of the schedule is live. BUFFER_ALL, the default, starts the runs
+  /// one after the other. ALLOW starts them without waiting, and SKIP skips them.
   public var overlap: Schedule.Overlap = .unspecified
-  /// At most `permits` due times in each `period`.
+  /// Limits the backfill to `permits` runs in each `period`.
   public var rate: RateLimit?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
-  /// The id of a recorded skip to make up, instead of a range.
+  /// The ID of a `Skip` whose runs are started. Use this field instead of `range`.
   public var skip: String = ""
 
   public init(schedule: String = "", range: TimeRange? = nil, overlap: Schedule.Overlap = .unspecified, rate: RateLimit? = nil, validateOnly: Bool = false, skip: String = "") {
@@ -617,11 +709,14 @@ public struct BackfillScheduleRequest: WireMessage {
 }
 
 public struct PreviewScheduleRequest: WireMessage {
-  /// A stored schedule, or `definition`.
+  /// A stored schedule to preview, given by ID, by `job/name` or by name. Set either this field or
+  /// `definition`.
   public var schedule: String = ""
+  /// A schedule to preview without storing it.
   public var definition: Schedule?
+  /// The time after which the preview starts. The default is now.
   public var afterTime: Instant?
-  /// 0 is 10; at most 1,000.
+  /// The number of scheduled times to return, at most 1,000. The default is 10.
   public var count: UInt32 = 0
 
   public init(schedule: String = "", definition: Schedule? = nil, afterTime: Instant? = nil, count: UInt32 = 0) {
@@ -635,12 +730,15 @@ public struct PreviewScheduleRequest: WireMessage {
 }
 
 public struct PreviewScheduleResponse: WireMessage {
+  /// One scheduled run.
   public struct Item: WireMessage {
+    /// The scheduled time.
     public var dueTime: Instant?
-    /// Local time with the zone's abbreviation, for people: `Sun 2027-03-28 03:00 CEST`.
+    /// The local time for display, with the zone's abbreviation, such as `Sun 2027-03-28 03:00 CEST`.
     public var local: String = ""
-    /// What a transition of the zone did to it.
+    /// A human-readable note on how a clock change affects the run.
     public var note: String = ""
+    /// The offset of the local time from UTC.
     public var utcOffset: TimeSpan?
 
     public init(dueTime: Instant? = nil, local: String = "", note: String = "", utcOffset: TimeSpan? = nil) {
@@ -653,12 +751,13 @@ public struct PreviewScheduleResponse: WireMessage {
     public init() {}
   }
 
+  /// The next scheduled runs, soonest first.
   public var items: [PreviewScheduleResponse.Item] = []
-  /// In plain words.
+  /// A description of the schedule in plain words.
   public var words: String = ""
-  /// It never fires again after the last item.
+  /// Whether the schedule never runs again after the last item.
   public var ends: Bool = false
-  /// What may be meant otherwise than it is read.
+  /// Human-readable warnings, such as parts of the expression that may not mean what was intended.
   public var warnings: [String] = []
 
   public init(items: [PreviewScheduleResponse.Item] = [], words: String = "", ends: Bool = false, warnings: [String] = []) {
@@ -671,20 +770,32 @@ public struct PreviewScheduleResponse: WireMessage {
   public init() {}
 }
 
+/// A range of consecutive scheduled runs that were skipped or missed for the same reason.
 public struct Skip: WireMessage {
+  /// The reason why a scheduled run did not start.
   public enum Reason: WireEnum {
     case unspecified
+    /// An earlier execution was still live.
     case overlap
+    /// The schedule's buffer was full.
     case bufferFull
+    /// The schedule was paused.
     case paused
+    /// The cluster processed the run too late, for example after an outage.
     case missed
+    /// A freeze was in effect.
     case frozen
+    /// A calendar or an exclusion window covered the scheduled time.
     case excluded
+    /// The run was skipped with SkipDueTimes.
     case asked
+    /// The job was disabled.
     case disabled
+    /// Currently unused.
     case held
+    /// The job's queue was full.
     case queueFull
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -741,15 +852,21 @@ public struct Skip: WireMessage {
     public static let allCases: [Self] = [.unspecified, .overlap, .bufferFull, .paused, .missed, .frozen, .excluded, .asked, .disabled, .held, .queueFull]
   }
 
+  /// The ID of the range, which BackfillSchedule accepts.
   public var id: String = ""
+  /// The schedule that the runs belong to.
   public var schedule: String = ""
+  /// The period that contains the scheduled times.
   public var range: TimeRange?
+  /// The number of runs. It is not set for the reason PAUSED.
   public var count: UInt64 = 0
+  /// The reason why the runs did not start.
   public var reason: Skip.Reason = .unspecified
-  /// What stood in the way.
+  /// The execution, freeze or calendar that prevented the runs.
   public var on: String = ""
-  /// The execution that stands for it, or the backfill that made it up.
+  /// The ID of the execution that replaced the runs, or of the backfill that ran them.
   public var madeUpBy: String = ""
+  /// When the range was recorded.
   public var recordTime: Instant?
 
   public init(id: String = "", schedule: String = "", range: TimeRange? = nil, count: UInt64 = 0, reason: Skip.Reason = .unspecified, on: String = "", madeUpBy: String = "", recordTime: Instant? = nil) {
@@ -767,10 +884,15 @@ public struct Skip: WireMessage {
 }
 
 public struct ListSkipsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique. Required.
   public var schedule: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", schedule: String = "") {
@@ -785,7 +907,9 @@ public struct ListSkipsRequest: WireMessage {
 }
 
 public struct ListSkipsResponse: WireMessage {
+  /// The ranges in this page.
   public var skips: [Skip] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(skips: [Skip] = [], nextPageToken: String = "") {
@@ -796,23 +920,33 @@ public struct ListSkipsResponse: WireMessage {
   public init() {}
 }
 
-/// Days on which schedules that name it do not fire.
+/// A named set of days and windows, such as holidays, on which the schedules that use it do not run.
 public struct Calendar: WireMessage {
+  /// The name of the calendar. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the calendar.
   public var id: String = ""
+  /// Output only. The version of the calendar, which increases with each change.
   public var version: UInt64 = 0
+  /// A description of the calendar.
   public var description: String = ""
-  /// IANA name; empty is the zone of each schedule.
+  /// The IANA time zone of the days and windows. The default is the zone of each schedule.
   public var zone: String = ""
-  /// `2027-12-24`, `12-24` for every year, or a range of either: `12-24..01-02`. A space and a name may
-  /// follow. At most 2,000.
+  /// The excluded days, at most 2,000. Each is a date (`2027-12-24`), a day of every year (`12-24`), or
+  /// a range of either (`12-24..01-02`). A space and a name may follow.
   public var days: [String] = []
+  /// The excluded windows, at most 16.
   public var windows: [ExclusionWindow] = []
+  /// Output only. When the calendar was created.
   public var createTime: Instant?
+  /// Output only. When the calendar was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the calendar in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the calendar.
   public var creator: String = ""
-  /// The first 100 that name it, as `job/name`. Only in GetCalendar.
+  /// Output only. The first 100 schedules that use the calendar, as `job/name`. Only GetCalendar sets
+  /// this field.
   public var schedules: [String] = []
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", zone: String = "", days: [String] = [], windows: [ExclusionWindow] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", schedules: [String] = []) {
@@ -834,7 +968,9 @@ public struct Calendar: WireMessage {
 }
 
 public struct CreateCalendarRequest: WireMessage {
+  /// The calendar to create.
   public var calendar: Calendar?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(calendar: Calendar? = nil, validateOnly: Bool = false) {
@@ -846,6 +982,7 @@ public struct CreateCalendarRequest: WireMessage {
 }
 
 public struct GetCalendarRequest: WireMessage {
+  /// The name or ID of the calendar.
   public var calendar: String = ""
 
   public init(calendar: String = "") {
@@ -856,9 +993,13 @@ public struct GetCalendarRequest: WireMessage {
 }
 
 public struct ListCalendarsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -872,7 +1013,9 @@ public struct ListCalendarsRequest: WireMessage {
 }
 
 public struct ListCalendarsResponse: WireMessage {
+  /// The calendars in this page.
   public var calendars: [Calendar] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(calendars: [Calendar] = [], nextPageToken: String = "") {
@@ -884,9 +1027,13 @@ public struct ListCalendarsResponse: WireMessage {
 }
 
 public struct UpdateCalendarRequest: WireMessage {
+  /// The new definition. Its `name` identifies the calendar.
   public var calendar: Calendar?
+  /// The fields to update. An empty mask replaces the whole resource.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(calendar: Calendar? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -900,8 +1047,11 @@ public struct UpdateCalendarRequest: WireMessage {
 }
 
 public struct DeleteCalendarRequest: WireMessage {
+  /// The name or ID of the calendar.
   public var calendar: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(calendar: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {

@@ -4,28 +4,40 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// Never answers its value.
+/// A named, encrypted value for jobs, hooks or notifications. This message never contains the value in a
+/// response.
 public struct Secret: WireMessage {
+  /// The name of the secret. Required.
   public var name: String = ""
+  /// Output only. The unique ID of the secret.
   public var id: String = ""
+  /// Output only. The version of the secret, which increases with each change.
   public var version: UInt64 = 0
+  /// A description of the secret.
   public var description: String = ""
-  /// Input only; 1 byte to 64 KiB.
+  /// Input only. The value, from 1 byte to 64 KiB.
   public var value: Bytes = []
-  /// The modules whose jobs and hooks may use it. Empty is all, and also jobs without a module.
+  /// The modules whose jobs and hooks may use the secret. If the list is empty, all modules and all jobs
+  /// without a module may use it.
   public var modules: [String] = []
-  /// No job gets it: it is for hooks or notices.
+  /// If true, no job may use the secret. It is then only for hooks and notifications.
   public var noJobs: Bool = false
-  /// The id of the key that seals it.
+  /// Output only. The ID of the key that encrypts the value.
   public var key: String = ""
-  /// What names it, such as `job backup`: the first 100. Only `GetSecret` has them.
+  /// Output only. The first 100 resources that refer to the secret, such as `job backup`. Only GetSecret
+  /// sets this field.
   public var users: [String] = []
+  /// Output only. Human-readable warnings about the secret or the request.
   public var warnings: [String] = []
+  /// Output only. When the secret was created.
   public var createTime: Instant?
+  /// Output only. When the secret was last changed.
   public var updateTime: Instant?
+  /// Labels for finding the secret in lists.
   public var labels: [Label] = []
+  /// Output only. The principal that created the secret.
   public var creator: String = ""
-  /// When a worker last got it, to a minute.
+  /// Output only. When a worker last received the value, accurate to one minute.
   public var resolveTime: Instant?
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", value: Bytes = [], modules: [String] = [], noJobs: Bool = false, key: String = "", users: [String] = [], warnings: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", resolveTime: Instant? = nil) {
@@ -50,7 +62,9 @@ public struct Secret: WireMessage {
 }
 
 public struct CreateSecretRequest: WireMessage {
+  /// The secret to create.
   public var secret: Secret?
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(secret: Secret? = nil, validateOnly: Bool = false) {
@@ -62,6 +76,7 @@ public struct CreateSecretRequest: WireMessage {
 }
 
 public struct GetSecretRequest: WireMessage {
+  /// The name of the secret.
   public var secret: String = ""
 
   public init(secret: String = "") {
@@ -72,9 +87,13 @@ public struct GetSecretRequest: WireMessage {
 }
 
 public struct ListSecretsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -88,7 +107,9 @@ public struct ListSecretsRequest: WireMessage {
 }
 
 public struct ListSecretsResponse: WireMessage {
+  /// The secrets in this page.
   public var secrets: [Secret] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(secrets: [Secret] = [], nextPageToken: String = "") {
@@ -100,10 +121,14 @@ public struct ListSecretsResponse: WireMessage {
 }
 
 public struct UpdateSecretRequest: WireMessage {
+  /// The new fields. Its `name` identifies the secret.
   public var secret: Secret?
-  /// Empty changes the fields that are set, so that a new value never opens a secret to more jobs.
+  /// The fields to update. An empty mask updates only the fields that are set, so that setting a new
+  /// value never makes the secret available to more jobs.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(secret: Secret? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -117,8 +142,11 @@ public struct UpdateSecretRequest: WireMessage {
 }
 
 public struct DeleteSecretRequest: WireMessage {
+  /// The name of the secret.
   public var secret: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(secret: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -131,6 +159,7 @@ public struct DeleteSecretRequest: WireMessage {
 }
 
 public struct DeleteSecretResponse: WireMessage {
+  /// Human-readable warnings, such as the jobs that still use the secret.
   public var warnings: [String] = []
 
   public init(warnings: [String] = []) {
@@ -141,7 +170,7 @@ public struct DeleteSecretResponse: WireMessage {
 }
 
 public struct GetSecretKeysRequest: WireMessage {
-  /// Only the node that answers, which then needs no leader.
+  /// If true, only the node that responds is examined, which works without a leader.
   public var local: Bool = false
 
   public init(local: Bool = false) {
@@ -151,12 +180,15 @@ public struct GetSecretKeysRequest: WireMessage {
   public init() {}
 }
 
+/// The encryption keys that the secrets need, and the nodes that have them.
 public struct SecretKeys: WireMessage {
+  /// An encryption key.
   public struct Key: WireMessage {
+    /// The ID of the key.
     public var id: String = ""
-    /// How many values it seals.
+    /// The number of values that the key encrypts.
     public var secrets: UInt32 = 0
-    /// Whether it seals new values.
+    /// Whether new values are encrypted with this key.
     public var active: Bool = false
 
     public init(id: String = "", secrets: UInt32 = 0, active: Bool = false) {
@@ -168,12 +200,15 @@ public struct SecretKeys: WireMessage {
     public init() {}
   }
 
+  /// The keys that one node has.
   public struct Holder: WireMessage {
+    /// The name of the node.
     public var node: String = ""
-    /// The ids of the keys in its file, in their order.
+    /// The IDs of the keys in the node's key file, in the order of the file.
     public var keys: [String] = []
-    /// Why it has none.
+    /// The reason why the node has no keys.
     public var problem: String = ""
+    /// Whether the node responded.
     public var answered: Bool = false
 
     public init(node: String = "", keys: [String] = [], problem: String = "", answered: Bool = false) {
@@ -186,9 +221,11 @@ public struct SecretKeys: WireMessage {
     public init() {}
   }
 
-  /// Those that every node needs.
+  /// The keys that every node needs.
   public var keys: [SecretKeys.Key] = []
+  /// The keys that each node has.
   public var nodes: [SecretKeys.Holder] = []
+  /// Human-readable warnings, such as a node that lacks a key.
   public var warnings: [String] = []
 
   public init(keys: [SecretKeys.Key] = [], nodes: [SecretKeys.Holder] = [], warnings: [String] = []) {
@@ -201,9 +238,10 @@ public struct SecretKeys: WireMessage {
 }
 
 public struct RotateSecretKeyRequest: WireMessage {
-  /// A key's id. Empty is the last one in the leader's file.
+  /// The ID of the new key. The default is the last key in the leader's key file.
   public var key: String = ""
-  /// Goes on although a member lacks the key or does not answer, or a value cannot be opened.
+  /// If true, the rotation continues even if a member lacks the key or does not respond, or a value
+  /// cannot be decrypted.
   public var force: Bool = false
 
   public init(key: String = "", force: Bool = false) {
@@ -215,9 +253,11 @@ public struct RotateSecretKeyRequest: WireMessage {
 }
 
 public struct RotateSecretKeyResponse: WireMessage {
+  /// The ID of the key that is now active.
   public var key: String = ""
-  /// How many values this call has sealed again.
+  /// The number of values that this call re-encrypted.
   public var resealed: UInt32 = 0
+  /// Human-readable warnings about the rotation.
   public var warnings: [String] = []
 
   public init(key: String = "", resealed: UInt32 = 0, warnings: [String] = []) {
@@ -230,10 +270,13 @@ public struct RotateSecretKeyResponse: WireMessage {
 }
 
 public struct ResolveSecretsRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
-  /// Some of `Lease.secrets`; empty is all of them.
+  /// The names of the secrets to return, from `Lease.secrets`. An empty list means all of them.
   public var names: [String] = []
 
   public init(session: String = "", execution: String = "", token: UInt64 = 0, names: [String] = []) {
@@ -247,9 +290,13 @@ public struct ResolveSecretsRequest: WireMessage {
 }
 
 public struct ResolveSecretsResponse: WireMessage {
+  /// The value of one secret.
   public struct Value: WireMessage {
+    /// The name of the secret.
     public var name: String = ""
+    /// The decrypted value.
     public var value: Bytes = []
+    /// The version of the secret.
     public var version: UInt64 = 0
 
     public init(name: String = "", value: Bytes = [], version: UInt64 = 0) {
@@ -261,6 +308,7 @@ public struct ResolveSecretsResponse: WireMessage {
     public init() {}
   }
 
+  /// The requested secrets.
   public var values: [ResolveSecretsResponse.Value] = []
 
   public init(values: [ResolveSecretsResponse.Value] = []) {

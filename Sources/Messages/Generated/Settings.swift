@@ -4,73 +4,110 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// 0 or absent is the default, which `GetSettings` names.
+/// The cluster-wide limits and defaults. In a request, a field that is 0 or absent takes its default.
+/// GetSettings returns the effective values.
 public struct Settings: WireMessage {
+  /// Output only. The version of the settings, which increases with each change.
   public var version: UInt64 = 0
+  /// Output only. When the settings were last changed.
   public var updateTime: Instant?
+  /// Output only. The principal that last changed the settings.
   public var author: String = ""
+  /// The maximum size of an execution's payload in bytes, at most 3 MiB. The default is 1 MiB.
   public var payloadBytes: UInt64 = 0
+  /// The maximum size of an execution's result in bytes, at most 3 MiB. The default is 1 MiB.
   public var resultBytes: UInt64 = 0
+  /// The maximum size of an event's payload in bytes, at most 1 MiB. The default is 256 KiB.
   public var eventBytes: UInt64 = 0
-  /// The size of a batch is fixed, so that clients can rely on it: send several batches.
+  /// The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
   public var batchItems: UInt32 = 0
-  /// The size of a batch is fixed, so that clients can rely on it: send several batches.
+  /// The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
   public var batchBytes: UInt64 = 0
-  /// A record has up to 64 labels of 256 bytes: put larger data into the payload.
+  /// A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
   public var labels: UInt32 = 0
-  /// A record has up to 64 labels of 256 bytes: put larger data into the payload.
+  /// A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
   public var labelValueBytes: UInt32 = 0
+  /// The maximum number of idempotency keys that are stored. The default is 8,000,000.
   public var idempotencyKeys: UInt64 = 0
+  /// The maximum time for which an idempotency key is stored, from 2 minutes to 24 hours. The default is
+  /// 24 hours.
   public var idempotencyAge: TimeSpan?
+  /// The maximum number of waiting executions in a queue that has no `depth_limit`. The default is
+  /// 10,000,000.
   public var queueDepth: UInt64 = 0
+  /// The maximum size of an attempt's log in bytes, from 1 KiB to 1 GiB. The default is 16 MiB.
   public var logBytesPerAttempt: UInt64 = 0
+  /// The maximum number of levels of children in a flow. The default is 8.
   public var flowDepth: UInt32 = 0
+  /// The maximum number of children, steps or hosts of one parent. The default is 10,000.
   public var flowWidth: UInt32 = 0
+  /// The maximum depth of a chain of causes through listeners and follow-up executions. The default is
+  /// 32.
   public var chainDepth: UInt32 = 0
+  /// The maximum number of executions in one chain of causes. The default is 10,000.
   public var chainBudget: UInt32 = 0
+  /// The maximum number of worker sessions. The default is 10,000.
   public var sessions: UInt32 = 0
+  /// The maximum number of schedules. The default is 1,000,000.
   public var schedules: UInt32 = 0
+  /// The maximum number of consumers. The default is 10,000.
   public var consumers: UInt32 = 0
+  /// How long a worker may run its attempts without a confirmed renewal of its session, from 1 second to
+  /// 10 minutes. The default is 10 seconds.
   public var sessionTtl: TimeSpan?
+  /// The time between SIGTERM and SIGKILL for jobs that do not set their own, at most 10 minutes. The
+  /// default is 5 seconds.
   public var killGrace: TimeSpan?
-  /// It would change all jobs at once: use `timeouts.attempt` of a job.
+  /// This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.
   public var attemptTimeout: TimeSpan?
+  /// The `lateness` of new schedules that do not set their own. The default is 60 seconds.
   public var lateness: TimeSpan?
+  /// The `catch_up_window` of new schedules that do not set their own. The default is 24 hours.
   public var catchUpWindow: TimeSpan?
+  /// How long finished executions are kept. The limits on count and size apply to all jobs together. By
+  /// default, completed executions are kept for 7 days, and others for 30 days.
   public var retention: Retention? {
     get { retentionBox?.value }
     set { retentionBox = newValue.map { Box($0) } }
   }
   private var retentionBox: Box<Retention>?
+  /// How long events are kept, unless their type has its own rule. The default is 7 days.
   public var eventRetention: Retention.Rule?
-  /// Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
+  /// Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or
+  /// set `logs` on a job.
   public var logBudgetBytesPerSecond: UInt64 = 0
-  /// Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
+  /// Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or
+  /// set `logs` on a job.
   public var logBudgetPercent: UInt32 = 0
-  /// The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.
+  /// The maximum size of a bundle is fixed, because every node and worker stores it. Install large files
+  /// on the hosts instead.
   public var bundleBytes: UInt64 = 0
+  /// The maximum number of jobs. The default is 100,000.
   public var jobs: UInt32 = 0
-  /// Use `queue_depth`, or `depth_limit` of a queue.
+  /// Use `queue_depth`, or set `depth_limit` on a queue.
   public var liveExecutions: UInt64 = 0
-  /// An event starts up to 16 listeners in its own log entry: use consumers for more.
+  /// An event can always start up to 16 listeners. Use consumers if you need more.
   public var listenersPerEvent: UInt32 = 0
-  /// It would change all jobs at once: use `retry.lost_limit` of a job.
+  /// This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.
   public var lostLimit: UInt32 = 0
   /// Use `retention`.
   public var historyAge: TimeSpan?
   /// Use `retention`.
   public var historyCount: UInt64 = 0
+  /// How long audit events are kept, at least one hour. The default is 90 days.
   public var auditAge: TimeSpan?
-  /// Regular expressions for what workers mask in the logs of all jobs.
+  /// At most 32 regular expressions for text that workers mask in the logs of all jobs.
   public var redactionRules: [String] = []
+  /// If true, only events that have an event type can be published.
   public var eventsMustBeDeclared: Bool = false
-  /// Due times would depend on which node leads. Call UpdateZones.
+  /// Scheduled times would depend on which node is the leader. Call UpdateZones instead.
   public var followSystemZones: Bool = false
-  /// About the request that this answers.
+  /// Output only. Human-readable warnings about the request.
   public var warnings: [String] = []
-  /// Workers mask the default patterns only for jobs that set `masking.defaults`.
+  /// If true, workers mask common secrets only for jobs that set `masking.defaults`.
   public var noDefaultMasking: Bool = false
-  /// Keeps narrowed roles from the events and queues of others.
+  /// If true, a role that is limited to certain modules cannot use the events and queues of other
+  /// modules.
   public var confineRoles: Bool = false
 
   public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false) {
@@ -129,9 +166,13 @@ public struct GetSettingsRequest: WireMessage {
 }
 
 public struct UpdateSettingsRequest: WireMessage {
+  /// The new settings.
   public var settings: Settings?
+  /// The settings to update. An empty mask replaces all settings.
   public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
   public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
   public init(settings: Settings? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
@@ -145,7 +186,9 @@ public struct UpdateSettingsRequest: WireMessage {
 }
 
 public struct ListSettingsHistoryRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "") {
@@ -157,8 +200,9 @@ public struct ListSettingsHistoryRequest: WireMessage {
 }
 
 public struct ListSettingsHistoryResponse: WireMessage {
-  /// Newest first.
+  /// The versions in this page, newest first.
   public var settings: [Settings] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(settings: [Settings] = [], nextPageToken: String = "") {

@@ -4,9 +4,12 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// What a bulk action touches: a filter, or ids, not both.
+/// Selects the records for a bulk action, either by a filter or by ID. Only RequeueExecutions accepts
+/// both together.
 public struct Selection: WireMessage {
+  /// A filter expression in the style of AIP-160.
   public var filter: String = ""
+  /// The IDs of the records, at most 1,000.
   public var ids: [String] = []
 
   public init(filter: String = "", ids: [String] = []) {
@@ -17,9 +20,12 @@ public struct Selection: WireMessage {
   public init() {}
 }
 
-/// How many records are in a state (or wait for a reason), from counters, never by scanning.
+/// The number of records that are in a state, or that wait for a reason. Counts come from counters, so
+/// they need no scan.
 public struct Count: WireMessage {
+  /// The name of the state, reason or category, such as `RUNNING`.
   public var name: String = ""
+  /// The number of records.
   public var count: UInt64 = 0
 
   public init(name: String = "", count: UInt64 = 0) {
@@ -30,9 +36,11 @@ public struct Count: WireMessage {
   public init() {}
 }
 
-/// A warning in a form for programs. Match `code` and `subjects`: the wording of `message` may change in any
-/// release. Codes below 40 are about jobs and modules, and the others are about the cluster's status.
+/// A machine-readable warning. Match `code` and `subjects`, because the wording of `message` may change
+/// in any release. Codes below 40 are about jobs and modules, and the others are about the cluster's
+/// status.
 public struct Warning: WireMessage {
+  /// The kinds of warning.
   public enum Code: WireEnum {
     /// The warning comes from a node whose release is older than 0.4.0.
     case unspecified
@@ -52,8 +60,8 @@ public struct Warning: WireMessage {
     case handlerNotCalled
     /// The bundle could not be read to check the handler. The subject is the handler.
     case handlerNotChecked
-    /// A recipient is neither an address nor a channel, and no mail domain is set. The subject is the
-    /// recipient.
+    /// A recipient is neither an email address nor a channel, and no mail domain is set. The subject is
+    /// the recipient.
     case noMailDomain
     /// Notifications cannot be sent for another reason, such as a missing mail server.
     case notificationsBlocked
@@ -91,7 +99,7 @@ public struct Warning: WireMessage {
     case certificateValidity
     /// A node's certificate files need attention. The subject is the node.
     case certificateFiles
-    /// A node with certificates still accepts plain text. The subject is the node.
+    /// A node with certificates still accepts plaintext connections. The subject is the node.
     case plaintextAllowed
     /// A node cannot decrypt secrets. The subject is the node.
     case secretKeyUnavailable
@@ -112,7 +120,7 @@ public struct Warning: WireMessage {
     case workersDraining
     /// The table of idempotency keys is full or nearly full.
     case idempotencyKeysHigh
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -250,6 +258,7 @@ public struct Warning: WireMessage {
     public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh]
   }
 
+  /// The kind of warning.
   public var code: Warning.Code = .unspecified
   /// The names that the warning is about. Each code says what they are.
   public var subjects: [String] = []
@@ -265,10 +274,12 @@ public struct Warning: WireMessage {
   public init() {}
 }
 
-/// What a list says about itself beside its records.
+/// Describes a search that stopped early.
 public struct ListNote: WireMessage {
-  /// A term of the filter had no index and the bounded scan stopped before the end.
+  /// Whether the search reached its limit of examined records before the end of the list, because a term
+  /// of the filter has no index. Continue with `next_page_token`.
   public var stoppedEarly: Bool = false
+  /// The number of records that the call examined.
   public var scanned: UInt64 = 0
 
   public init(stoppedEarly: Bool = false, scanned: UInt64 = 0) {
@@ -279,9 +290,11 @@ public struct ListNote: WireMessage {
   public init() {}
 }
 
-/// A time range: from `start_time` (inclusive) to `end_time` (exclusive).
+/// A time range from `start_time` (inclusive) to `end_time` (exclusive).
 public struct TimeRange: WireMessage {
+  /// The start of the range (inclusive).
   public var startTime: Instant?
+  /// The end of the range (exclusive).
   public var endTime: Instant?
 
   public init(startTime: Instant? = nil, endTime: Instant? = nil) {
@@ -292,13 +305,17 @@ public struct TimeRange: WireMessage {
   public init() {}
 }
 
-/// How often an execution is retried, and the backoff between attempts. The defaults given here are a job's.
+/// How often an execution is retried, and the backoff between attempts. The defaults given here are
+/// those of a job.
 public struct RetryPolicy: WireMessage {
+  /// How the delay between attempts changes.
   public enum Backoff: WireEnum {
     case unspecified
+    /// Every retry has the same delay.
     case fixed
+    /// The delay is multiplied after each retry, up to `max_delay`.
     case exponential
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -331,14 +348,14 @@ public struct RetryPolicy: WireMessage {
     public static let allCases: [Self] = [.unspecified, .fixed, .exponential]
   }
 
-  /// What follows an attempt that was cut off, so that nobody knows how far it got.
+  /// What happens after an attempt was interrupted and it is unknown how much of its work was done.
   public enum OnLost: WireEnum {
     case unspecified
-    /// Another attempt, which does not count as a retry; the default.
+    /// Start another attempt, which does not count as a retry. This is the default.
     case `repeat`
-    /// The execution ends FAILED. With `retries` of 0 it is never started twice.
+    /// End the execution as FAILED. If `retries` is 0, the execution is never started twice.
     case fail
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -413,6 +430,7 @@ public struct RetryPolicy: WireMessage {
   public init() {}
 }
 
+/// Time limits for an execution and its attempts.
 public struct Timeouts: WireMessage {
   /// The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
   public var attempt: TimeSpan?
@@ -455,7 +473,7 @@ public struct Timeouts: WireMessage {
   public init() {}
 }
 
-/// How many may run at once.
+/// Limits on the number of a job's executions that run at the same time.
 public struct Concurrency: WireMessage {
   /// The maximum number of executions that run at the same time. Default: 0, which means no limit.
   public var limit: UInt32 = 0
@@ -475,7 +493,7 @@ public struct Concurrency: WireMessage {
   public init() {}
 }
 
-/// A token bucket.
+/// A rate limit, implemented as a token bucket.
 public struct RateLimit: WireMessage {
   /// The number of starts in each period. A rate limit requires this field.
   public var permits: UInt32 = 0
@@ -502,22 +520,25 @@ public struct RateLimit: WireMessage {
   public init() {}
 }
 
-/// Of the executions of a job with one key, one runs at a time. An empty message is no rule.
+/// A deduplication rule. Among a job's executions that have the same key, only one runs at a time. An
+/// empty message means no rule.
 public struct Deduplication: WireMessage {
+  /// What happens to a new request when a live execution already holds its key.
   public enum Conflict: WireEnum {
     case unspecified
-    /// The new one is dropped; the answer names the existing one.
+    /// Drop the new request. The response names the existing execution.
     case keep
-    /// The payload of what has not started yet is replaced.
+    /// Replace the payload of the existing execution, if it has not started yet.
     case replace
-    /// Once more after the running one, with the newest payload.
+    /// Run once more after the running execution has ended, with the newest payload.
     case after
+    /// Reject the request with an error.
     case refuse
-    /// At most one per window.
+    /// Create at most one execution in each window.
     case throttle
-    /// Begins when a window passed without another.
+    /// Start the execution once a whole window has passed without another request.
     case debounce
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -581,7 +602,7 @@ public struct Deduplication: WireMessage {
   public init() {}
 }
 
-/// Which workers may run it.
+/// Selects the workers that may run an execution.
 public struct Placement: WireMessage {
   /// Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default:
   /// any worker.
@@ -600,14 +621,19 @@ public struct Placement: WireMessage {
   public init() {}
 }
 
-/// On how many matching hosts. With COUNT and ALL, the execution is the parent of one for each host.
+/// Runs a job on several of the matching hosts. With the modes COUNT and ALL, the execution becomes the
+/// parent of one execution for each host.
 public struct Target: WireMessage {
+  /// The number of matching hosts on which the job runs.
   public enum Mode: WireEnum {
     case unspecified
+    /// Run on one host.
     case one
+    /// Run on `count` hosts.
     case count
+    /// Run on every matching host.
     case all
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -674,10 +700,11 @@ public struct Target: WireMessage {
   public init() {}
 }
 
-/// Units of a pool that one execution takes.
+/// The units of a pool that an execution holds while it runs.
 public struct PoolClaim: WireMessage {
+  /// The name of the pool.
   public var pool: String = ""
-  /// 0 is 1.
+  /// The number of units. The default is 1.
   public var units: UInt32 = 0
 
   public init(pool: String = "", units: UInt32 = 0) {
@@ -688,7 +715,7 @@ public struct PoolClaim: WireMessage {
   public init() {}
 }
 
-/// Per attempt; 0 is without limit of its own.
+/// Resource limits for each attempt. A value of 0 means that the job sets no limit of its own.
 public struct ResourceLimits: WireMessage {
   /// The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is
   /// killed.
@@ -726,7 +753,8 @@ public struct ResourceLimits: WireMessage {
   public init() {}
 }
 
-/// Each execution is BLOCKED until somebody approves it. An empty message asks for no approval.
+/// An approval rule. Each execution stays BLOCKED until somebody approves it. An empty message means
+/// that no approval is required.
 public struct Approval: WireMessage {
   /// The role that may approve or reject an execution: `operator` or `admin`. Default: `operator`.
   public var by: Access.Role = .unspecified
@@ -748,7 +776,7 @@ public struct Approval: WireMessage {
 
 /// How long finished executions are kept.
 public struct Retention: WireMessage {
-  /// The strictest of the three bounds applies.
+  /// Limits on the age, number and size of the records that are kept. The strictest limit applies.
   public struct Rule: WireMessage {
     /// The maximum age to keep, such as 7d.
     ///
@@ -788,19 +816,20 @@ public struct Retention: WireMessage {
   public init() {}
 }
 
-/// A secret by name and where the handler finds it.
+/// Names a secret, and says how its value is passed to the command or handler.
 public struct SecretReference: WireMessage {
   public enum Delivery: Hashable, Sendable {
-    /// The name of an environment variable.
+    /// The name of the environment variable that holds the value.
     case environment(String)
-    /// The number of a file descriptor, 5 to 9.
+    /// The number of the file descriptor from which the value can be read, from 5 to 9.
     case descriptor(UInt32)
-    /// The name of an environment variable that has the path of a file with the value.
+    /// The name of the environment variable that holds the path of a file with the value.
     case file(String)
   }
 
+  /// The name of the secret.
   public var name: String = ""
-  /// If it is absent, the value is in the file `$CARILLON_SECRETS/NAME`.
+  /// How the value is passed. By default, it is in the file `$CARILLON_SECRETS/NAME`.
   public var delivery: Delivery?
 
   public init(name: String = "", delivery: Delivery? = nil) {
@@ -811,15 +840,18 @@ public struct SecretReference: WireMessage {
   public init() {}
 }
 
-/// How far a handler is kept from its host.
+/// A namespace for the isolation modes.
 public struct Isolation: WireMessage {
+  /// How strictly an attempt is isolated from its host.
   public enum Mode: WireEnum {
     case unspecified
-    /// It has the host, but sees no other attempt, bundle or file of the node. The default.
+    /// The attempt has access to the host, but cannot see other attempts, other bundles or the node's
+    /// files. This is the default.
     case host
-    /// Also its own processes, a read-only system, and a network only with `resources.network`.
+    /// In addition, the attempt sees only its own processes and a read-only system. It has network
+    /// access only if `resources.network` is set.
     case sandbox
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -856,7 +888,7 @@ public struct Isolation: WireMessage {
   public init() {}
 }
 
-/// What a worker replaces in an attempt's log, beside the values of its secrets.
+/// The text that a worker masks in an attempt's log, in addition to the values of the job's secrets.
 public struct MaskingPolicy: WireMessage {
   public var defaults: Bool?
   /// Regular expressions for other text to mask in the job's logs.
@@ -872,23 +904,27 @@ public struct MaskingPolicy: WireMessage {
 
 /// Who is notified when a job becomes unhealthy, and about what.
 public struct NotifyPolicy: WireMessage {
+  /// The kinds of notification.
   public enum Kind: WireEnum {
     case unspecified
-    /// An execution ended FAILED or TIMEOUT, and the one before it did not.
+    /// An execution ended as FAILED or TIMEOUT, and the previous execution did not.
     case failed
+    /// The job succeeded again after a problem.
     case recovered
     /// An attempt has run for longer than `longer_than`, or far longer than usual.
     case ranTooLong
     /// An execution has waited too long or has expired, or scheduled runs were skipped.
     case didNotStart
+    /// No run has succeeded within `success_within`.
     case noSuccess
+    /// An execution is waiting for approval.
     case approvalWanted
-    /// A run wrote to standard output or standard error. This kind is sent only if it is named, and naming it
-    /// does not turn off the other kinds.
+    /// A run wrote to standard output or standard error. This kind is sent only if it is named, and
+    /// naming it does not turn off the other kinds.
     case output
     /// The cluster has lost contact with the worker that runs an attempt.
     case workerLost
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -971,20 +1007,22 @@ public struct NotifyPolicy: WireMessage {
   public init() {}
 }
 
-/// Whether a job does its work. If it has several problems, this is the most urgent one.
+/// The health of a job. If the job has several problems, this message describes the most urgent one.
 public struct JobHealth: WireMessage {
+  /// The overall health of a job.
   public enum State: WireEnum {
     case unspecified
+    /// The job has no known problem.
     case healthy
-    /// Its last run failed.
+    /// The job's last run failed.
     case failing
-    /// It is running far longer than usual, or it is skipping scheduled runs.
+    /// The job is running far longer than usual, or is skipping scheduled runs.
     case overdue
     /// An execution is waiting and does not start.
     case stuck
-    /// Its last success is older than `notify.success_within`.
+    /// The job's last success is older than `notify.success_within`.
     case stale
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -1026,16 +1064,18 @@ public struct JobHealth: WireMessage {
     public static let allCases: [Self] = [.unspecified, .healthy, .failing, .overdue, .stuck, .stale]
   }
 
+  /// The reason why a job is unhealthy. Each description begins with the state that the reason belongs
+  /// to.
   public enum Reason: WireEnum {
     case unspecified
     /// FAILING: `count` runs in a row have failed.
     case lastRunFailed
     /// OVERDUE: `execution` has run for longer than `limit`.
     case runningTooLong
-    /// OVERDUE: `count` scheduled runs in a row did not happen. `detail` says why: OVERLAP, MISSED, QUEUE_FULL,
-    /// REPLACED or WAITING.
+    /// OVERDUE: `count` scheduled runs in a row did not happen. `detail` gives the cause: OVERLAP,
+    /// MISSED, QUEUE_FULL, REPLACED or WAITING.
     case runsSkipped
-    /// OVERDUE: the worker that runs `execution` has stopped answering.
+    /// OVERDUE: the worker that runs `execution` has stopped responding.
     case workerLost
     /// STUCK: no connected worker can run `execution`.
     case noWorker
@@ -1045,7 +1085,7 @@ public struct JobHealth: WireMessage {
     case paused
     /// STALE: no run has succeeded within `limit`.
     case noRecentSuccess
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -1096,25 +1136,32 @@ public struct JobHealth: WireMessage {
     public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess]
   }
 
+  /// The job's overall health.
   public var state: JobHealth.State = .unspecified
+  /// The reason why the job is unhealthy.
   public var reason: JobHealth.Reason = .unspecified
-  /// The reason as a sentence. It is empty for a healthy job.
+  /// A human-readable description of the problem. It is empty for a healthy job.
   public var message: String = ""
-  /// What an operator can do about it, as a sentence.
+  /// A human-readable suggestion for fixing the problem.
   public var nextStep: String = ""
-  /// When the failures, the run, the wait or the time without a success began.
+  /// When the problem began: the first failure, the start of the run or wait, or the start of the period
+  /// without a success.
   public var sinceTime: Instant?
-  /// The execution to look at, if there is one.
+  /// The ID of the execution to inspect, if there is one.
   public var execution: String = ""
+  /// The host of that execution, if it is known.
   public var host: String = ""
+  /// The number of consecutive runs that failed or were skipped.
   public var count: UInt64 = 0
+  /// The time limit that was exceeded.
   public var limit: TimeSpan?
+  /// The usual duration of the job's attempts.
   public var usualDuration: TimeSpan?
-  /// A code that narrows the reason down.
+  /// A code that gives more detail on the reason.
   public var detail: String = ""
   /// The step of a flow that is waiting or has lost its worker.
   public var step: String = ""
-  /// The error of the failed run, or why the execution waits.
+  /// The error of the failed run, or the reason why the execution is waiting.
   public var cause: String = ""
 
   public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "") {
@@ -1136,13 +1183,16 @@ public struct JobHealth: WireMessage {
   public init() {}
 }
 
-/// What happens to log lines beyond the limit.
+/// Limits the size of an attempt's log.
 public struct LogPolicy: WireMessage {
+  /// What happens when an attempt's output exceeds the limit.
   public enum Overflow: WireEnum {
     case unspecified
+    /// Keep the beginning and the end of the log, and omit the middle.
     case truncate
+    /// Fail the attempt.
     case fail
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -1190,14 +1240,16 @@ public struct LogPolicy: WireMessage {
   public init() {}
 }
 
-/// A wall-clock window, in a zone, when nothing starts.
+/// A recurring period in which nothing starts.
 public struct ExclusionWindow: WireMessage {
-  /// When it begins.
+  /// A cron expression for the times at which the window begins.
   public var cron: String = ""
-  /// How long it lasts, in elapsed time: 1 s to 366 days.
+  /// The duration of the window in elapsed time, from 1 second to 366 days.
   public var span: TimeSpan?
-  /// Empty is the zone of its calendar or schedule, and UTC for a queue.
+  /// The IANA time zone of `cron`. The default is the zone of the calendar or schedule, and UTC for a
+  /// queue.
   public var zone: String = ""
+  /// A note that explains the window.
   public var note: String = ""
 
   public init(cron: String = "", span: TimeSpan? = nil, zone: String = "", note: String = "") {
@@ -1210,10 +1262,11 @@ public struct ExclusionWindow: WireMessage {
   public init() {}
 }
 
-/// W3C trace context.
+/// A W3C trace context.
 public struct TraceContext: WireMessage {
+  /// The value of the `traceparent` header.
   public var traceparent: String = ""
-  /// Only `traceparent` is carried.
+  /// The cluster propagates only `traceparent`.
   public var tracestate: String = ""
 
   public init(traceparent: String = "", tracestate: String = "") {
@@ -1224,18 +1277,25 @@ public struct TraceContext: WireMessage {
   public init() {}
 }
 
-/// One event to publish.
+/// An event to publish.
 public struct EventDraft: WireMessage {
+  /// The name of the event, such as `vm.created`. Required.
   public var name: String = ""
+  /// The event's data, up to the size in the setting `event_bytes`.
   public var payload: Bytes = []
+  /// The media type of `payload`. The default is `application/json`.
   public var contentType: String = ""
+  /// The system that the event comes from.
   public var source: String = ""
+  /// The entity that the event is about. Ordering and coalescing use this key.
   public var key: String = ""
+  /// Additional metadata, which filters can match.
   public var headers: [Label] = []
-  /// Not visible before.
+  /// Delays the event: it is not published before this time, which may be up to 366 days ahead.
   public var notBeforeTime: Instant?
-  /// What caused it: an event's or an execution's id.
+  /// The ID of the event or execution that caused this event.
   public var causation: String = ""
+  /// The ID of the event or execution at the root of the chain of causes.
   public var correlation: String = ""
 
   public init(name: String = "", payload: Bytes = [], contentType: String = "", source: String = "", key: String = "", headers: [Label] = [], notBeforeTime: Instant? = nil, causation: String = "", correlation: String = "") {
@@ -1253,14 +1313,17 @@ public struct EventDraft: WireMessage {
   public init() {}
 }
 
-/// What went wrong with one item, as a call would have said it.
+/// The error for one item of a larger request, in the form that a call for that item alone would return.
 public struct ItemError: WireMessage {
-  /// gRPC's code.
+  /// The gRPC status code.
   public var code: UInt32 = 0
-  /// The stable upper-case reason.
+  /// A stable, machine-readable reason in upper case, such as `QUEUE_FULL`.
   public var reason: String = ""
+  /// A human-readable description of the error.
   public var message: String = ""
+  /// The path of the invalid field, if there is one.
   public var field: String = ""
+  /// How long to wait before a retry, if a retry can help.
   public var retryAfter: TimeSpan?
 
   public init(code: UInt32 = 0, reason: String = "", message: String = "", field: String = "", retryAfter: TimeSpan? = nil) {

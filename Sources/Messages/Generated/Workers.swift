@@ -4,11 +4,14 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
-/// A lease by its execution and fencing token.
+/// Identifies a lease that a worker holds.
 public struct HeldLease: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
-  /// The attempt has ended; its `Complete` or `Fail` is not answered yet.
+  /// Whether the attempt has ended, and the worker is still waiting for the response to its `Complete`
+  /// or `Fail`.
   public var ended: Bool = false
 
   public init(execution: String = "", token: UInt64 = 0, ended: Bool = false) {
@@ -20,11 +23,15 @@ public struct HeldLease: WireMessage {
   public init() {}
 }
 
+/// A handler that a worker can run.
 public struct HandlerName: WireMessage {
+  /// The name of the handler. With `module`, `*` means all of the module's handlers.
   public var name: String = ""
+  /// The version of the handler, which is recorded with each attempt.
   public var version: String = ""
+  /// The module that the handler belongs to. It is empty for jobs without a module.
   public var module: String = ""
-  /// Of its bundle.
+  /// The hash of the bundle that contains the handler.
   public var bundle: String = ""
 
   public init(name: String = "", version: String = "", module: String = "", bundle: String = "") {
@@ -37,29 +44,41 @@ public struct HandlerName: WireMessage {
   public init() {}
 }
 
-/// What a worker is and can.
+/// Describes a worker and the work that it accepts. It opens or resumes a session.
 public struct Hello: WireMessage {
+  /// The name of the worker. Required.
   public var name: String = ""
+  /// The version of the worker's software.
   public var version: String = ""
+  /// The queues from which the worker takes executions.
   public var queues: [String] = []
+  /// The handlers that the worker can run.
   public var handlers: [HandlerName] = []
-  /// Attempts at once.
+  /// The maximum number of attempts that the worker runs at the same time.
   public var capacity: UInt32 = 0
+  /// The worker's labels, which placements select by.
   public var labels: [Label] = []
-  /// The session to go on with, empty for a new one.
+  /// The ID of the session to resume. Leave it empty to open a new session.
   public var session: String = ""
-  /// Number of the last grant received, 0 for none.
+  /// The `grant` number of the last lease that the worker received, or 0 if there is none.
   public var lastGrant: UInt64 = 0
+  /// The leases that the worker still holds, when it resumes a session.
   public var held: [HeldLease] = []
-  /// Sequence numbers of changes that are not answered yet.
+  /// The sequence numbers of the requests that have no result yet. This field has no effect: send those
+  /// requests again.
   public var unanswered: [UInt64] = []
-  /// What this host enforces: `namespaces`, `cgroups`, `network` …
+  /// The isolation features that the host enforces, such as `namespaces`, `cgroups` and `network`.
   public var isolation: [String] = []
+  /// This field has no effect, because the setting `session_ttl` applies.
   public var ttl: TimeSpan?
-  /// Any handler of the modules that it can fetch, not only those named.
+  /// If true, the worker receives every job of its queues, and not only those in `handlers`. It is meant
+  /// for workers that download the bundles of modules.
   public var anyHandler: Bool = false
+  /// The name of the worker's host.
   public var host: String = ""
+  /// The process ID of the worker.
   public var process: UInt32 = 0
+  /// The runtimes, features and users that the worker's host supports.
   public var capabilities: Capabilities? {
     get { capabilitiesBox?.value }
     set { capabilitiesBox = newValue.map { Box($0) } }
@@ -88,19 +107,22 @@ public struct Hello: WireMessage {
   public init() {}
 }
 
-/// What a worker's host can run. It may change during a session.
+/// The runtimes, features and users that a worker's host supports. They may change during a session.
 public struct Capabilities: WireMessage {
-  /// As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
+  /// The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this
+  /// worker only if the worker names the job's handler.
   public var runtimes: [String] = []
-  /// What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`,
-  /// `keep-background` and `success-exit-codes` (it follows those fields of `Launch`), and the limits that it
-  /// enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
+  /// The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`),
+  /// `secrets`, `masking`, `sandbox`, and `keep-background` and `success-exit-codes` (the worker honours
+  /// those fields of `Launch`). For jobs with strict limits, the list also names the limits that the
+  /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
   public var features: [String] = []
-  /// As whom it can run a handler, its default first; `*` is anybody.
+  /// The users as which the worker can run a handler, with its default user first. `*` means any user.
   public var users: [String] = []
-  /// Differs after each boot of its host.
+  /// An identifier that changes each time the host boots.
   public var bootId: String = ""
-  /// When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
+  /// When the host booted. For a host that is new to the cluster, this time shows whether a job already
+  /// existed before the boot.
   public var bootTime: Instant?
 
   public init(runtimes: [String] = [], features: [String] = [], users: [String] = [], bootId: String = "", bootTime: Instant? = nil) {
@@ -114,7 +136,8 @@ public struct Capabilities: WireMessage {
   public init() {}
 }
 
-/// How to start the process of an attempt. The fields are those of `Job`.
+/// Describes how to start the process of an attempt. Each field has the same meaning as the field of
+/// that name in `Job`.
 public struct Launch: WireMessage {
   public var command: String = ""
   public var shell: String = ""
@@ -145,23 +168,33 @@ public struct Launch: WireMessage {
   public init() {}
 }
 
+/// The cluster's response to a `Hello`.
 public struct Welcome: WireMessage {
+  /// The ID of the session.
   public var session: String = ""
+  /// The session's time to live. The worker must stop its attempts if no renewal is confirmed for this
+  /// long.
   public var ttl: TimeSpan?
+  /// The number of the node that responded, such as `#2`.
   public var node: String = ""
+  /// The address of the leader.
   public var leader: String = ""
-  /// Of those that `Hello` named, the ones that are still its own.
+  /// The leases in `Hello.held` that still belong to the worker.
   public var stillHeld: [HeldLease] = []
+  /// Always 1.
   public var epoch: UInt64 = 0
-  /// Send unanswered changes again: none is applied twice.
+  /// Send all requests that have no result again. None is applied twice.
   public var lastAnswered: UInt64 = 0
+  /// The default time between SIGTERM and SIGKILL.
   public var killGrace: TimeSpan?
+  /// Whether the worker is being drained.
   public var draining: Bool = false
-  /// Pace logs by the results of their chunks.
+  /// Use the results of log chunks to limit the rate of logs.
   public var logBudgetBytes: UInt64 = 0
-  /// What the cluster knows of the session; absent while it takes none, during an upgrade.
+  /// The capabilities that the cluster has recorded for the session. It is absent during an upgrade,
+  /// while the cluster does not record capabilities yet.
   public var capabilities: Capabilities?
-  /// About the `Hello`.
+  /// Human-readable warnings about the `Hello`.
   public var warnings: [String] = []
 
   public init(session: String = "", ttl: TimeSpan? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, lastAnswered: UInt64 = 0, killGrace: TimeSpan? = nil, draining: Bool = false, logBudgetBytes: UInt64 = 0, capabilities: Capabilities? = nil, warnings: [String] = []) {
@@ -182,65 +215,98 @@ public struct Welcome: WireMessage {
   public init() {}
 }
 
-/// One grant.
+/// The right to run one attempt of an execution, with everything that the worker needs to run it.
 public struct Lease: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token, which increases with every lease. Each report on the attempt must include it.
   public var token: UInt64 = 0
-  /// Increases with each grant of the session, with gaps.
+  /// The sequence number of this lease within the session. It increases with each lease, possibly with
+  /// gaps.
   public var grant: UInt64 = 0
+  /// The name of the job.
   public var job: String = ""
+  /// The handler to run.
   public var handler: String = ""
+  /// The input of the execution.
   public var payload: Bytes = []
+  /// The media type of `payload`. If it is empty, the payload is JSON.
   public var contentType: String = ""
+  /// The number of this attempt, counting from 1.
   public var attempt: UInt32 = 0
+  /// The maximum number of attempts: the first attempt plus the retries.
   public var maxAttempts: UInt32 = 0
+  /// The maximum duration of the attempt.
   public var timeout: TimeSpan?
+  /// The hash of the bundle that contains the handler.
   public var bundle: String = ""
+  /// The name of the job's module, if it has one.
   public var module: String = ""
+  /// The version of the job.
   public var jobVersion: UInt64 = 0
+  /// When the attempt times out.
   public var deadlineTime: Instant?
+  /// The scheduled time of the execution, and when it was created and leased.
   public var due: DueTime?
+  /// The job's configuration, as JSON.
   public var config: Bytes = []
+  /// The secrets that the attempt receives. ResolveSecrets returns their values.
   public var secrets: [SecretReference] = []
+  /// The resource limits that the worker should enforce.
   public var resources: ResourceLimits? {
     get { resourcesBox?.value }
     set { resourcesBox = newValue.map { Box($0) } }
   }
   private var resourcesBox: Box<ResourceLimits>?
+  /// The trace that the execution belongs to.
   public var trace: TraceContext?
+  /// The name of the execution's queue.
   public var queue: String = ""
+  /// The execution's labels.
   public var labels: [Label] = []
-  /// Of the last attempt.
+  /// The outcome of the previous attempt.
   public var lastOutcome: Attempt.Outcome = .unspecified
+  /// The error of the previous attempt.
   public var lastError: String = ""
+  /// The time between SIGTERM and SIGKILL when the attempt is stopped.
   public var killGrace: TimeSpan?
-  /// `Timeouts.progress`, which the worker enforces.
+  /// The value of `Timeouts.progress`, which the worker enforces.
   public var progressTimeout: TimeSpan?
+  /// What created the execution.
   public var origin: Execution.Origin = .unspecified
+  /// The ID of the execution that this one repeats.
   public var requeuedFrom: String = ""
+  /// The limit on the size of the attempt's log.
   public var logs: LogPolicy?
-  /// The event that a listener answers.
+  /// The ID of the event that started the execution, if the job is a listener.
   public var event: String = ""
-  /// Use the member `event` of a listener's payload.
+  /// Use the member `event` of the listener's payload.
   public var eventName: String = ""
+  /// The ID of the parent execution, if there is one.
   public var parent: String = ""
-  /// Of the steps that it needs, and of its children: the first 100, or 256 KiB.
+  /// The results of the execution's children and of the steps that it needs. The lease holds at most 100
+  /// results or 256 KiB.
   public var children: [ChildResult] = []
+  /// The path of the handler within the bundle. It is empty for a job without a module.
   public var handlerPath: String = ""
+  /// The name of the schedule that created the execution, if there is one.
   public var schedule: String = ""
+  /// The ID of the event or execution at the root of the chain of causes.
   public var correlation: String = ""
-  /// How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The
-  /// cluster keeps the session and this lease for as long.
+  /// How long the attempt may continue after the last confirmed renewal, in addition to the session's
+  /// `ttl`. The cluster keeps the session and this lease for the same time.
   public var withoutContact: TimeSpan?
+  /// How to start the attempt's process.
   public var launch: Launch? {
     get { launchBox?.value }
     set { launchBox = newValue.map { Box($0) } }
   }
   private var launchBox: Box<Launch>?
-  /// The job's, with the cluster's rules.
+  /// The job's masking policy, combined with the cluster's rules.
   public var masking: MaskingPolicy?
-  /// Set if `children` is not all: ListChildResults has the rest.
+  /// Set if `children` is incomplete. Pass it to ListChildResults to get the remaining results.
   public var childrenPageToken: String = ""
+  /// The name of the step, if the execution is a step of a flow.
   public var step: String = ""
 
   public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "") {
@@ -289,17 +355,26 @@ public struct Lease: WireMessage {
   public init() {}
 }
 
-/// How a child or a needed step ended. One with a target or steps is followed by its hosts or steps.
+/// The outcome of a child or of a needed step. In a list, an entry that has a target or steps is
+/// followed by the entries of its hosts or steps.
 public struct ChildResult: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The name of the job.
   public var job: String = ""
+  /// The state in which the execution ended.
   public var state: Execution.State = .unspecified
+  /// The size of the result, in bytes.
   public var resultBytes: UInt64 = 0
+  /// The error, if the execution did not complete.
   public var error: String = ""
+  /// The output that the handler returned.
   public var result: Bytes = []
+  /// The media type of `result`. If it is empty, the result is JSON.
   public var contentType: String = ""
-  /// Empty for a child; `outer/inner` for a step of a step.
+  /// The name of the step, or `outer/inner` for a step inside a step. It is empty for a child.
   public var step: String = ""
+  /// The name of the host, if the entry is the run on one host.
   public var host: String = ""
 
   public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "", result: Bytes = [], contentType: String = "", step: String = "", host: String = "") {
@@ -318,9 +393,13 @@ public struct ChildResult: WireMessage {
 }
 
 public struct ListChildResultsRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
+  /// The `children_page_token` of the lease, or the `next_page_token` of the previous page.
   public var pageToken: String = ""
 
   public init(session: String = "", execution: String = "", token: UInt64 = 0, pageToken: String = "") {
@@ -334,7 +413,9 @@ public struct ListChildResultsRequest: WireMessage {
 }
 
 public struct ListChildResultsResponse: WireMessage {
+  /// The results in this page.
   public var children: [ChildResult] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
 
   public init(children: [ChildResult] = [], nextPageToken: String = "") {
@@ -345,14 +426,22 @@ public struct ListChildResultsResponse: WireMessage {
   public init() {}
 }
 
-/// An attempt that ended well. Events and follow-ups are one entry with it.
+/// Reports that an attempt succeeded. The completion, its events and its follow-up executions are
+/// committed atomically.
 public struct Complete: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
+  /// The output of the handler, up to the size in the setting `result_bytes`.
   public var result: Bytes = []
+  /// The media type of `result`. The default is `application/json`.
   public var contentType: String = ""
+  /// Events to publish with the completion.
   public var events: [EventDraft] = []
+  /// Follow-up executions to create with the completion.
   public var enqueues: [EnqueueRequest] = []
+  /// The worker's measurements of the attempt.
   public var report: AttemptReport?
   /// The exit code of the process, if it is one of `Launch.success_exit_codes`.
   public var exitCode: Int32 = 0
@@ -371,32 +460,42 @@ public struct Complete: WireMessage {
   public init() {}
 }
 
-/// An attempt that did not.
+/// Reports that an attempt did not succeed.
 public struct Fail: WireMessage {
   public enum Next: Hashable, Sendable {
-    /// Instead of the backoff.
+    /// Retry after this delay, instead of the job's backoff.
     case retryAfter(TimeSpan)
-    /// Do not retry.
+    /// If true, the execution is not retried.
     case final(Bool)
-    /// Later, uncounted.
+    /// Run the execution again after this delay. The attempt does not count against the retries.
     case snooze(TimeSpan)
-    /// Later, uncounted; and nothing else of its key, job, queue or pool starts meanwhile.
+    /// Like `snooze`, but also prevents other executions of the same key, job, queue or pool from
+    /// starting meanwhile.
     case hold(Hold)
   }
 
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
+  /// A description of the error. Text beyond 8 KiB is truncated.
   public var error: String = ""
+  /// How the attempt ended.
   public var outcome: Attempt.Outcome = .unspecified
   public var exitCode: Int32?
+  /// The number of the signal that ended the process, or 0.
   public var signal: UInt32 = 0
+  /// What happens next. By default, the job's retry policy decides.
   public var next: Next?
-  /// Becomes the execution's result if this attempt is its last.
+  /// Output that becomes the execution's result if this attempt is its last.
   public var result: Bytes = []
+  /// The media type of `result`. The default is `application/json`.
   public var contentType: String = ""
-  /// Published with the end of the attempt, also if another follows.
+  /// Events to publish when the attempt ends, even if it is retried.
   public var events: [EventDraft] = []
+  /// The worker's measurements of the attempt.
   public var report: AttemptReport?
+  /// A short reason for the end of the attempt. Text beyond 256 bytes is truncated.
   public var reason: String = ""
 
   public init(execution: String = "", token: UInt64 = 0, error: String = "", outcome: Attempt.Outcome = .unspecified, exitCode: Int32? = nil, signal: UInt32 = 0, next: Next? = nil, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], report: AttemptReport? = nil, reason: String = "") {
@@ -417,14 +516,21 @@ public struct Fail: WireMessage {
   public init() {}
 }
 
+/// A handler's request that related executions do not start for a while, for example because a service
+/// is overloaded.
 public struct Hold: WireMessage {
+  /// The executions that a hold applies to.
   public enum Scope: WireEnum {
     case unspecified
+    /// The executions of the same job that have the same key.
     case key
+    /// The executions in the same queue.
     case queue
+    /// The executions that claim the pool.
     case pool
+    /// The executions of the same job.
     case job
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -463,10 +569,12 @@ public struct Hold: WireMessage {
     public static let allCases: [Self] = [.unspecified, .key, .queue, .pool, .job]
   }
 
+  /// Which executions are held.
   public var scope: Hold.Scope = .unspecified
-  /// Empty is the execution's own; another's is refused.
+  /// The name of the key, job, queue or pool. The default is the execution's own, and any other name is
+  /// rejected.
   public var name: String = ""
-  /// At most 24 hours.
+  /// The duration of the hold, at most 24 hours.
   public var span: TimeSpan?
 
   public init(scope: Hold.Scope = .unspecified, name: String = "", span: TimeSpan? = nil) {
@@ -478,15 +586,21 @@ public struct Hold: WireMessage {
   public init() {}
 }
 
-/// What the supervisor saw.
+/// The worker's measurements of an attempt.
 public struct AttemptReport: WireMessage {
+  /// How long the handler ran.
   public var duration: TimeSpan?
+  /// The CPU time that the attempt used.
   public var cpuTime: TimeSpan?
+  /// The peak memory use of the attempt, in bytes.
   public var peakMemoryBytes: UInt64 = 0
+  /// The limits that the host could not enforce.
   public var unenforced: [String] = []
+  /// The size of the log, in bytes.
   public var logBytes: UInt64 = 0
+  /// The number of bytes that were dropped from the log.
   public var logDroppedBytes: UInt64 = 0
-  /// The log has only the worker's own messages, which cause no OUTPUT notification.
+  /// Whether the log contains only the worker's own messages, which do not cause an OUTPUT notification.
   public var noOutput: Bool = false
 
   public init(duration: TimeSpan? = nil, cpuTime: TimeSpan? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, noOutput: Bool = false) {
@@ -502,13 +616,16 @@ public struct AttemptReport: WireMessage {
   public init() {}
 }
 
+/// A part of an attempt's log.
 public struct LogChunk: WireMessage {
+  /// The compression of a log chunk.
   public enum Compression: WireEnum {
     case unspecified
+    /// The data is not compressed.
     case none
-    /// Send NONE; gRPC's gzip compresses whole messages.
+    /// Use NONE. gRPC can compress whole messages with gzip.
     case zlib
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -541,16 +658,23 @@ public struct LogChunk: WireMessage {
     public static let allCases: [Self] = [.unspecified, .none, .zlib]
   }
 
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The number of the attempt. This field has no effect, because the token identifies the attempt.
   public var attempt: UInt32 = 0
-  /// Of the first byte, in uncompressed bytes of the attempt.
+  /// The offset of the chunk's first byte within the attempt's log, in uncompressed bytes.
   public var offset: UInt64 = 0
-  /// Encoded `LogLines`.
+  /// The lines, as an encoded `LogLines` message.
   public var data: Bytes = []
+  /// The compression of `data`.
   public var compression: LogChunk.Compression = .unspecified
+  /// The number of bytes that the chunk adds to the log. If it is 0, the cluster measures the lines.
   public var uncompressedBytes: UInt32 = 0
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
+  /// The number of bytes that the worker dropped before this chunk.
   public var droppedBytes: UInt64 = 0
+  /// Whether this is the attempt's last chunk, which may slightly exceed the log's size limit.
   public var last: Bool = false
 
   public init(execution: String = "", attempt: UInt32 = 0, offset: UInt64 = 0, data: Bytes = [], compression: LogChunk.Compression = .unspecified, uncompressedBytes: UInt32 = 0, token: UInt64 = 0, droppedBytes: UInt64 = 0, last: Bool = false) {
@@ -568,7 +692,7 @@ public struct LogChunk: WireMessage {
   public init() {}
 }
 
-/// What a chunk holds.
+/// The content of a `LogChunk`.
 public struct LogLines: WireMessage {
   public var lines: [LogLine] = []
 
@@ -579,9 +703,14 @@ public struct LogLines: WireMessage {
   public init() {}
 }
 
+/// A request to postpone the deadline of a running attempt.
 public struct Extend: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
+  /// The time from now until the new deadline, at most 24 hours. A deadline that is already later does
+  /// not change.
   public var by: TimeSpan?
 
   public init(execution: String = "", token: UInt64 = 0, by: TimeSpan? = nil) {
@@ -593,10 +722,15 @@ public struct Extend: WireMessage {
   public init() {}
 }
 
+/// A report on the progress of a running attempt.
 public struct ProgressReport: WireMessage {
+  /// The ID of the execution.
   public var execution: String = ""
+  /// The fencing token of the lease.
   public var token: UInt64 = 0
+  /// The percentage of the work that is done, from 0 to 100.
   public var percent: UInt32 = 0
+  /// A description of the current activity.
   public var message: String = ""
 
   public init(execution: String = "", token: UInt64 = 0, percent: UInt32 = 0, message: String = "") {
@@ -609,24 +743,36 @@ public struct ProgressReport: WireMessage {
   public init() {}
 }
 
+/// A message from the worker on the Work stream.
 public struct WorkRequest: WireMessage {
   public enum Message: Hashable, Sendable {
+    /// Reports that an attempt succeeded.
     case complete(Complete)
+    /// Reports that an attempt did not succeed.
     indirect case fail(Fail)
+    /// Requests work.
     case credit(WorkRequest.Credit)
+    /// Renews the session.
     case beat(WorkRequest.Beat)
+    /// Appends lines to an attempt's log.
     case log(LogChunk)
+    /// Reports an attempt's progress.
     case progress(ProgressReport)
+    /// Postpones an attempt's deadline.
     case extend(Extend)
+    /// Opens or resumes the session. It must be the first message.
     case hello(Hello)
+    /// Closes the session.
     case goodbye(WorkRequest.Goodbye)
-    /// Replaces those of the session. It has no result: the answers to later beats show it.
+    /// Replaces the session's capabilities. This request has no result, but the responses to later
+    /// heartbeats show the change.
     case capabilities(Capabilities)
   }
 
-  /// How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot
-  /// drift.
+  /// Tells the cluster how much work the worker can take. Each credit replaces the previous one, so the
+  /// two sides cannot drift apart.
   public struct Credit: WireMessage {
+    /// The number of leases that the worker accepts after `last_grant`.
     public var count: UInt32 = 0
 
     public init(count: UInt32 = 0) {
@@ -636,7 +782,9 @@ public struct WorkRequest: WireMessage {
     public init() {}
   }
 
+  /// A heartbeat, which renews the session.
   public struct Beat: WireMessage {
+    /// All leases that the worker holds.
     public var held: [HeldLease] = []
 
     public init(held: [HeldLease] = []) {
@@ -646,9 +794,13 @@ public struct WorkRequest: WireMessage {
     public init() {}
   }
 
+  /// Closes the session. Its leases return to their queues, and the attempts do not count against the
+  /// retries.
   public struct Goodbye: WireMessage {
+    /// The reason for closing the session.
     public var reason: String = ""
-    /// Handed back: returned to the queue, and counted as nothing.
+    /// The leases that the worker returns. This field has no effect, because all of the session's leases
+    /// are returned.
     public var returned: [HeldLease] = []
 
     public init(reason: String = "", returned: [HeldLease] = []) {
@@ -659,9 +811,10 @@ public struct WorkRequest: WireMessage {
     public init() {}
   }
 
-  /// Of a message that changes state: names it in `WorkResponse.Result`; grows by one, from 1.
+  /// The sequence number of a request that changes state. It starts at 1 and increases by one. The
+  /// matching `WorkResponse.Result` has the same number.
   public var sequence: UInt64 = 0
-  /// The last grant received.
+  /// The `grant` number of the last lease that the worker received.
   public var lastGrant: UInt64 = 0
   public var message: Message?
 
@@ -674,24 +827,37 @@ public struct WorkRequest: WireMessage {
   public init() {}
 }
 
+/// A message from the cluster on the Work stream.
 public struct WorkResponse: WireMessage {
   public enum Message: Hashable, Sendable {
+    /// An attempt to run.
     indirect case lease(Lease)
+    /// The results of earlier requests.
     case results(WorkResponse.Results)
+    /// Confirms a renewal of the session.
     case beat(WorkResponse.Beat)
+    /// Asks the worker to stop an attempt.
     case cancel(WorkResponse.Cancel)
+    /// The response to `Hello`.
     case welcome(Welcome)
+    /// Tells the worker that it is being drained.
     case drain(WorkResponse.Drain)
-    /// Every node passes the stream on to the leader. After UNAVAILABLE, connect again.
+    /// Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.
     case redirect(WorkResponse.Redirect)
   }
 
+  /// A request to stop an attempt.
   public struct Cancel: WireMessage {
+    /// The ID of the execution.
     public var execution: String = ""
+    /// The fencing token of the lease.
     public var token: UInt64 = 0
+    /// The reason for stopping the attempt.
     public var reason: String = ""
+    /// The time between SIGTERM and SIGKILL.
     public var grace: TimeSpan?
-    /// Not the worker's any more: kill it at once and report nothing.
+    /// If true, the lease no longer belongs to the worker. The worker must kill the attempt immediately
+    /// and not report on it.
     public var void: Bool = false
 
     public init(execution: String = "", token: UInt64 = 0, reason: String = "", grace: TimeSpan? = nil, void: Bool = false) {
@@ -705,14 +871,16 @@ public struct WorkResponse: WireMessage {
     public init() {}
   }
 
+  /// The result of one request that changes state.
   public struct Result: WireMessage {
+    /// The sequence number of the request.
     public var sequence: UInt64 = 0
-    /// Absent is success.
+    /// The error. It is absent if the request succeeded.
     public var error: ItemError?
-    /// Events and executions that a `Complete` made.
+    /// The IDs of the events and executions that a `Complete` created.
     public var created: [String] = []
-    /// Of the log, where this was decided: the trailer `carillon-index` of other calls. Zero where it was
-    /// refused before.
+    /// The log index at which the request was applied, like the trailer `carillon-index` of other calls.
+    /// It is 0 if the request was rejected before it reached the log.
     public var index: UInt64 = 0
 
     public init(sequence: UInt64 = 0, error: ItemError? = nil, created: [String] = [], index: UInt64 = 0) {
@@ -725,6 +893,7 @@ public struct WorkResponse: WireMessage {
     public init() {}
   }
 
+  /// The results of several requests.
   public struct Results: WireMessage {
     public var results: [WorkResponse.Result] = []
 
@@ -735,10 +904,11 @@ public struct WorkResponse: WireMessage {
     public init() {}
   }
 
+  /// The response to a heartbeat.
   public struct Beat: WireMessage {
-    /// The renewal that was sent last and is confirmed by a quorum.
+    /// The sequence number of the newest renewal that a quorum has confirmed.
     public var confirmedSequence: UInt64 = 0
-    /// As in `Welcome`.
+    /// The capabilities that the cluster has recorded for the session, as in `Welcome`.
     public var capabilities: Capabilities?
 
     public init(confirmedSequence: UInt64 = 0, capabilities: Capabilities? = nil) {
@@ -749,8 +919,12 @@ public struct WorkResponse: WireMessage {
     public init() {}
   }
 
+  /// A request to finish the running attempts and take no new ones.
   public struct Drain: WireMessage {
+    /// When the worker should interrupt the attempts that are still running. It is absent if there is no
+    /// deadline.
     public var deadlineTime: Instant?
+    /// The reason for the drain.
     public var note: String = ""
 
     public init(deadlineTime: Instant? = nil, note: String = "") {
@@ -761,6 +935,7 @@ public struct WorkResponse: WireMessage {
     public init() {}
   }
 
+  /// Unused. The cluster never redirects a worker.
   public struct Redirect: WireMessage {
     public var address: String = ""
     public var node: String = ""
@@ -785,6 +960,7 @@ public struct WorkResponse: WireMessage {
 }
 
 public struct OpenSessionRequest: WireMessage {
+  /// The description of the worker.
   public var hello: Hello?
 
   public init(hello: Hello? = nil) {
@@ -795,6 +971,7 @@ public struct OpenSessionRequest: WireMessage {
 }
 
 public struct OpenSessionResponse: WireMessage {
+  /// The session.
   public var welcome: Welcome?
 
   public init(welcome: Welcome? = nil) {
@@ -805,8 +982,11 @@ public struct OpenSessionResponse: WireMessage {
 }
 
 public struct KeepAliveRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received.
   public var lastGrant: UInt64 = 0
+  /// All leases that the worker holds.
   public var held: [HeldLease] = []
 
   public init(session: String = "", lastGrant: UInt64 = 0, held: [HeldLease] = []) {
@@ -819,9 +999,11 @@ public struct KeepAliveRequest: WireMessage {
 }
 
 public struct KeepAliveResponse: WireMessage {
-  /// From when this was sent.
+  /// The session's time to live, counted from when the request was sent.
   public var ttl: TimeSpan?
+  /// The attempts that the worker must stop.
   public var cancels: [WorkResponse.Cancel] = []
+  /// Set if the worker is being drained.
   public var drain: WorkResponse.Drain?
 
   public init(ttl: TimeSpan? = nil, cancels: [WorkResponse.Cancel] = [], drain: WorkResponse.Drain? = nil) {
@@ -834,14 +1016,17 @@ public struct KeepAliveResponse: WireMessage {
 }
 
 public struct LeaseExecutionsRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
-  /// At most; 0 is 1.
+  /// The maximum number of leases to return. The default is 1.
   public var count: UInt32 = 0
+  /// The `grant` number of the last lease that the worker received.
   public var lastGrant: UInt64 = 0
-  /// All leases that the worker has. One that is missing is taken back: the answer that brought it may
-  /// have been lost.
+  /// All leases that the worker holds. The cluster takes back any lease that is missing here, because
+  /// the response that granted it may have been lost.
   public var held: [HeldLease] = []
-  /// How long to wait for the first; the call's deadline where it is absent.
+  /// How long to wait for the first lease, at most 60 seconds, which is also the default. The call
+  /// always returns shortly before its deadline.
   public var wait: TimeSpan?
 
   public init(session: String = "", count: UInt32 = 0, lastGrant: UInt64 = 0, held: [HeldLease] = [], wait: TimeSpan? = nil) {
@@ -856,8 +1041,11 @@ public struct LeaseExecutionsRequest: WireMessage {
 }
 
 public struct LeaseExecutionsResponse: WireMessage {
+  /// The attempts to run. The list is empty if no work arrived in time.
   public var leases: [Lease] = []
+  /// The attempts that the worker must stop.
   public var cancels: [WorkResponse.Cancel] = []
+  /// Set if the worker is being drained.
   public var drain: WorkResponse.Drain?
 
   public init(leases: [Lease] = [], cancels: [WorkResponse.Cancel] = [], drain: WorkResponse.Drain? = nil) {
@@ -870,8 +1058,11 @@ public struct LeaseExecutionsResponse: WireMessage {
 }
 
 public struct ExtendLeaseRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
   public var lastGrant: UInt64 = 0
+  /// The attempt and its extension.
   public var extend: Extend?
 
   public init(session: String = "", lastGrant: UInt64 = 0, extend: Extend? = nil) {
@@ -884,6 +1075,7 @@ public struct ExtendLeaseRequest: WireMessage {
 }
 
 public struct ExtendLeaseResponse: WireMessage {
+  /// The attempt's new deadline.
   public var deadlineTime: Instant?
 
   public init(deadlineTime: Instant? = nil) {
@@ -894,8 +1086,11 @@ public struct ExtendLeaseResponse: WireMessage {
 }
 
 public struct CompleteExecutionRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
   public var lastGrant: UInt64 = 0
+  /// The report on the attempt.
   public var complete: Complete?
 
   public init(session: String = "", lastGrant: UInt64 = 0, complete: Complete? = nil) {
@@ -908,7 +1103,9 @@ public struct CompleteExecutionRequest: WireMessage {
 }
 
 public struct CompleteExecutionResponse: WireMessage {
+  /// The state of the execution after the report.
   public var state: Execution.State = .unspecified
+  /// The IDs of the events and executions that the report created.
   public var created: [String] = []
 
   public init(state: Execution.State = .unspecified, created: [String] = []) {
@@ -920,8 +1117,11 @@ public struct CompleteExecutionResponse: WireMessage {
 }
 
 public struct FailExecutionRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
   public var lastGrant: UInt64 = 0
+  /// The report on the attempt.
   public var fail: Fail?
 
   public init(session: String = "", lastGrant: UInt64 = 0, fail: Fail? = nil) {
@@ -934,7 +1134,9 @@ public struct FailExecutionRequest: WireMessage {
 }
 
 public struct FailExecutionResponse: WireMessage {
+  /// The state of the execution after the report.
   public var state: Execution.State = .unspecified
+  /// The earliest start of the next attempt, if the execution is retried.
   public var nextAttemptTime: Instant?
 
   public init(state: Execution.State = .unspecified, nextAttemptTime: Instant? = nil) {
@@ -946,8 +1148,11 @@ public struct FailExecutionResponse: WireMessage {
 }
 
 public struct AppendLogsRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
   public var lastGrant: UInt64 = 0
+  /// The lines to append.
   public var chunk: LogChunk?
 
   public init(session: String = "", lastGrant: UInt64 = 0, chunk: LogChunk? = nil) {
@@ -960,8 +1165,9 @@ public struct AppendLogsRequest: WireMessage {
 }
 
 public struct AppendLogsResponse: WireMessage {
-  /// Where the next chunk begins.
+  /// The offset at which the next chunk must begin.
   public var nextOffset: UInt64 = 0
+  /// Whether the log has reached its size limit, so that further chunks are dropped.
   public var full: Bool = false
 
   public init(nextOffset: UInt64 = 0, full: Bool = false) {
@@ -973,8 +1179,11 @@ public struct AppendLogsResponse: WireMessage {
 }
 
 public struct ReportProgressRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
   public var lastGrant: UInt64 = 0
+  /// The attempt and its progress.
   public var progress: ProgressReport?
 
   public init(session: String = "", lastGrant: UInt64 = 0, progress: ProgressReport? = nil) {
@@ -987,6 +1196,7 @@ public struct ReportProgressRequest: WireMessage {
 }
 
 public struct ReportProgressResponse: WireMessage {
+  /// Whether the worker should stop the attempt.
   public var cancelling: Bool = false
 
   public init(cancelling: Bool = false) {
@@ -997,12 +1207,17 @@ public struct ReportProgressResponse: WireMessage {
 }
 
 public struct CloseSessionRequest: WireMessage {
+  /// The ID of the worker's session.
   public var session: String = ""
+  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
   public var lastGrant: UInt64 = 0
+  /// The leases that the worker returns. This field has no effect, because all of the session's leases
+  /// are returned.
   public var returned: [HeldLease] = []
+  /// The reason for closing the session. Text beyond 256 bytes is truncated.
   public var reason: String = ""
-  /// Set by the successor of a worker that crashed. The session's attempts end as LOST, also those with
-  /// `without_contact`.
+  /// Set by the successor of a worker that crashed. The session's attempts end as LOST, including those
+  /// with `without_contact`.
   public var crash: CrashReport?
 
   public init(session: String = "", lastGrant: UInt64 = 0, returned: [HeldLease] = [], reason: String = "", crash: CrashReport? = nil) {
@@ -1016,16 +1231,18 @@ public struct CloseSessionRequest: WireMessage {
   public init() {}
 }
 
-/// States that no process of a session's attempts can still run.
+/// States that no process of a session's attempts can still be running.
 public struct CrashReport: WireMessage {
+  /// The evidence that a crashed worker's processes have ended.
   public enum Evidence: WireEnum {
     case unspecified
     /// The caller has checked that the worker and the processes of its attempts have ended.
     case processesGone
-    /// The host has rebooted. A clone of the host would report the same, so the call waits until the session
-    /// has been silent for its `ttl`, and fails with FAILED_PRECONDITION if the session is renewed meanwhile.
+    /// The host has rebooted. A clone of the host would report the same, so the call waits until the
+    /// session has been silent for its `ttl`, and fails with FAILED_PRECONDITION if the session is
+    /// renewed meanwhile.
     case rebooted
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -1058,11 +1275,15 @@ public struct CrashReport: WireMessage {
     public static let allCases: [Self] = [.unspecified, .processesGone, .rebooted]
   }
 
+  /// How the caller knows that the processes have ended.
   public var evidence: CrashReport.Evidence = .unspecified
-  /// As in the `Hello` that opened the session. If they differ, the call succeeds and changes nothing: the id
-  /// belongs to another worker, as it may after a restore.
+  /// The worker's name. This field, `host` and `process` must equal those in the `Hello` that opened the
+  /// session. Otherwise the call succeeds and changes nothing, because the session ID belongs to another
+  /// worker, which can happen after a restore.
   public var name: String = ""
+  /// The name of the crashed worker's host.
   public var host: String = ""
+  /// The process ID of the crashed worker.
   public var process: UInt32 = 0
 
   public init(evidence: CrashReport.Evidence = .unspecified, name: String = "", host: String = "", process: UInt32 = 0) {
@@ -1075,17 +1296,22 @@ public struct CrashReport: WireMessage {
   public init() {}
 }
 
+/// A worker that has a session with the cluster.
 public struct Worker: WireMessage {
+  /// Whether a worker accepts new work.
   public enum State: WireEnum {
     case unspecified
+    /// The worker accepts new work.
     case active
+    /// The worker receives no new work, but is still running attempts.
     case draining
+    /// The worker receives no new work, and has finished all its attempts.
     case drained
-    /// The cluster does not judge workers: use DrainWorker.
+    /// The cluster never takes a worker out of service on its own. Use DrainWorker.
     case setAside
-    /// A lost session is deleted, with an event.
+    /// A lost session is deleted, and the event `worker.lost` is published.
     case lost
-    /// A value that this version does not know; it survives as it is.
+    /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
     public init(rawValue: Int32) {
@@ -1127,35 +1353,54 @@ public struct Worker: WireMessage {
     public static let allCases: [Self] = [.unspecified, .active, .draining, .drained, .setAside, .lost]
   }
 
+  /// The name of the worker. Several sessions may have the same name.
   public var name: String = ""
-  /// The session's.
+  /// The ID of the worker's session.
   public var id: String = ""
+  /// The version of this record.
   public var version: UInt64 = 0
+  /// Whether the worker accepts new work.
   public var state: Worker.State = .unspecified
+  /// The version of the worker's software.
   public var softwareVersion: String = ""
+  /// The queues from which the worker takes executions.
   public var queues: [String] = []
+  /// The handlers that the worker can run.
   public var handlers: [HandlerName] = []
+  /// The maximum number of attempts that the worker runs at the same time.
   public var capacity: UInt32 = 0
+  /// The number of attempts that the worker is running.
   public var busy: UInt32 = 0
+  /// The leases that the worker holds.
   public var leases: [HeldLease] = []
-  /// A session belongs to no node.
+  /// A session does not belong to any node.
   public var node: String = ""
-  /// Of one that has room and asks for no work: since when. Only in lists.
+  /// If the worker has free capacity but is not requesting work, the time when it stopped requesting.
+  /// Only ListWorkers sets this field.
   public var seenTime: Instant?
+  /// The isolation features that the worker's host enforces.
   public var isolation: [String] = []
+  /// The deadline and note of the drain, if the worker is being drained.
   public var drain: WorkResponse.Drain?
-  /// A session counts nothing: use `Execution.worker` in ListExecutions.
+  /// Sessions keep no counts. Filter ListExecutions by `worker` instead.
   public var completed: UInt64 = 0
+  /// When the session was opened.
   public var createTime: Instant?
-  /// Use `create_time` and the events `worker.*`.
+  /// Use `create_time` and the `worker.*` events.
   public var updateTime: Instant?
+  /// The worker's labels, which placements select by.
   public var labels: [Label] = []
+  /// The principal that opened the session.
   public var creator: String = ""
-  /// A session counts nothing: use `Execution.worker` in ListExecutions.
+  /// Sessions keep no counts. Filter ListExecutions by `worker` instead.
   public var failed: UInt64 = 0
+  /// The name of the worker's host.
   public var host: String = ""
+  /// The process ID of the worker.
   public var process: UInt32 = 0
+  /// The session's time to live.
   public var ttl: TimeSpan?
+  /// The runtimes, features and users that the worker's host supports.
   public var capabilities: Capabilities? {
     get { capabilitiesBox?.value }
     set { capabilitiesBox = newValue.map { Box($0) } }
@@ -1193,9 +1438,13 @@ public struct Worker: WireMessage {
 }
 
 public struct ListWorkersRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
   public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
   public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
   public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
   public var orderBy: String = ""
 
   public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
@@ -1209,9 +1458,13 @@ public struct ListWorkersRequest: WireMessage {
 }
 
 public struct ListWorkersResponse: WireMessage {
+  /// The workers in this page.
   public var workers: [Worker] = []
+  /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
+  /// The total number of sessions.
   public var counts: [Count] = []
+  /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
 
   public init(workers: [Worker] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil) {
@@ -1225,7 +1478,8 @@ public struct ListWorkersResponse: WireMessage {
 }
 
 public struct GetWorkerRequest: WireMessage {
-  /// A session id or a worker's name. If several sessions have the name, it means the only one that is connected.
+  /// A session ID or a worker's name. If several sessions have the name, it refers to the only one that
+  /// is connected.
   public var worker: String = ""
 
   public init(worker: String = "") {
@@ -1236,9 +1490,14 @@ public struct GetWorkerRequest: WireMessage {
 }
 
 public struct DrainWorkerRequest: WireMessage {
+  /// A session ID or a worker's name, as in `GetWorkerRequest`.
   public var worker: String = ""
+  /// How long the running attempts may continue before they are interrupted, at most 30 days. By
+  /// default, there is no limit.
   public var deadline: TimeSpan?
+  /// The reason for the drain.
   public var note: String = ""
+  /// If true, the drain is cancelled and the worker receives work again.
   public var undo: Bool = false
 
   public init(worker: String = "", deadline: TimeSpan? = nil, note: String = "", undo: Bool = false) {
