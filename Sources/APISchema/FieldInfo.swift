@@ -5,14 +5,14 @@ import Messages
 package struct FieldInfo: Sendable {
   /// A value of an enum field.
   package struct Choice: Sendable {
-    /// The name in the proto: `FAIL_PARENT`.
+    /// The name in the proto, such as `FAIL_PARENT`.
     package let name: String
-    /// The spelling on the command line and in manifests: `fail-parent`.
+    /// The spelling on the command line and in manifests, such as `fail-parent`.
     package let word: String
     package let label: String
   }
 
-  /// The path in an update mask: `retry.max_delay`.
+  /// The field's path in an update mask, such as `retry.max_delay`.
   package let path: String
   package let field: Field
   package let label: String

@@ -5,14 +5,14 @@ package final class Field: Sendable {
   package enum Kind: Hashable, Sendable {
     case bool, int32, uint32, fixed32, int64, uint64, fixed64
     case string, bytes
-    /// Bytes with the option `json`.
+    /// A `bytes` field with the option `json`.
     case json
     case timestamp, duration, mask
-    /// `map<string, string>`
+    /// A `map<string, string>`.
     case map
-    /// With the index in `Schema.enums`.
+    /// An enum. The associated value is its index in `Schema.enums`.
     case enumeration(Int)
-    /// With the index in `Schema.messages`.
+    /// A message. The associated value is its index in `Schema.messages`.
     case message(Int)
 
     package var wireType: UInt64 {
@@ -29,15 +29,15 @@ package final class Field: Sendable {
     package var isRepeated = false
     package var isSealed = false
     package var isOutputOnly = false
-    /// The index of its `oneof`.
+    /// The index of the `oneof` that contains the field.
     package var group: Int?
-    /// The number of the field whose value says whether this one holds JSON.
+    /// The number of the content type field that determines whether this field holds JSON.
     package var contentType: Int?
-    /// Whether a JSON null is the field's value, and not its absence.
+    /// Whether a JSON null is a value of the field, instead of meaning that the field is absent.
     package var holdsNull = false
-    /// Whether a default that the caller wrote is sent, because the node answers it with a warning.
+    /// Whether an explicit default value is sent to the node, so that the node can warn about it.
     package var sendsDefault = false
-    /// Whether it has the option `since`, without which no write acts on it.
+    /// Whether the field has the option `since`. Writes act only on fields that have it.
     package var hasSince = false
     package var isDeprecated = false
     /// Whether the field is a number of bytes.
@@ -57,7 +57,7 @@ package final class Field: Sendable {
   package let number: Int
   package let kind: Kind
   package let options: Options
-  /// `"jsonName":`
+  /// The encoded JSON key with its quotes and colon, such as `"jobVersion":`.
   package let key: Bytes
 
   init(name: String, jsonName: String, number: Int, kind: Kind, options: Options) {
@@ -84,12 +84,12 @@ package final class Field: Sendable {
 /// A name by which JSON, a path or a query may refer to a field.
 package final class Spelling: Sendable {
   package let name: String
-  /// The messages that contain the field, from the outermost one; empty for a message's own field.
+  /// The fields that lead to this field, outermost first. It is empty for a message's own field.
   package let parents: [Field]
   package let field: Field
   /// Whether a duration is written as a number of milliseconds.
   package let isMilliseconds: Bool
-  /// `"name":`
+  /// The encoded JSON key with its quotes and colon.
   package let key: Bytes
 
   package init(_ name: String, parents: [Field] = [], field: Field, isMilliseconds: Bool = false) {
@@ -102,21 +102,21 @@ package final class Spelling: Sendable {
 }
 
 package final class MessageType: Sendable {
-  /// `carillon.v1.Job`
+  /// The full name, such as `carillon.v1.Job`.
   package let name: String
-  /// In the order of their numbers.
+  /// The fields, ordered by number.
   package let fields: [Field]
-  /// In the order of their declarations.
+  /// The fields, in the order of their declarations.
   package let declaredFields: [Field]
-  /// The short names of `ShortNames`.
+  /// The alternative field names that `ShortNames` defines.
   package let aliases: [Spelling]
-  /// By JSON name, name in the proto, and short name.
+  /// Maps each JSON name, proto name and short name to its field.
   package let spellings: [String: Spelling]
-  /// The list of a page, which answers show even when it is empty.
+  /// The list field of a paginated response. Responses include it even when it is empty.
   package let pageItems: Field?
-  /// Whether clients read it, change it and write it back; see `ReadValues`.
+  /// Whether clients read, modify and write back this message. See `ReadValues`.
   package let hasReadValues: Bool
-  /// By number: the fields that answers show under their own names.
+  /// The fields that responses show under their own names, indexed by field number.
   package let shown: [Field?]
 
   init(name: String, fields: [Field], aliases: [Spelling]) {
@@ -139,23 +139,23 @@ package final class MessageType: Sendable {
     pageItems = spellings["next_page_token"] == nil ? nil : fields.first { $0.options.isRepeated }
   }
 
-  /// A field by its name in the proto.
+  /// Returns the field that has this name in the proto.
   package subscript(name: String) -> Field? { fields.first { $0.name == name } }
 
-  /// `Job`, `Execution.State`
+  /// The name without its package, such as `Job` or `Execution.State`.
   package var shortName: String { Schema.shortName(name) }
 }
 
 package struct EnumType: Sendable {
   package var name: String
   package var values: [(name: String, number: Int32)]
-  /// The values besides the default that lack the option `value_since`.
+  /// The non-default values that lack the option `value_since`.
   package var valuesWithoutSince: [String]
   package var deprecatedValues: [String]
-  /// The option `value_label`, by the value's name.
+  /// Maps a value's name to its option `value_label`.
   var labels: [String: String] = [:]
 
-  /// The values besides the default that a request may set.
+  /// The non-default values that a request may set.
   package var writableValues: [(name: String, number: Int32)] {
     values.filter { $0.number != 0 && !valuesWithoutSince.contains($0.name) }
   }

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// The messages of the API, read once from the embedded descriptors (descriptor.proto has the numbers
-/// that are used here).
+/// The message types of the API, read once from the embedded descriptors. The field numbers in this
+/// file are those of descriptor.proto.
 package final class Schema: Sendable {
   package static let api = Schema()
 
@@ -12,13 +12,13 @@ package final class Schema: Sendable {
 
   package subscript(name: String) -> MessageType? { places[name].map { messages[$0] } }
 
-  /// The type of a field that holds a message.
+  /// Returns the message type of a field, or nil if the field does not hold a message.
   package func type(of field: Field) -> MessageType? {
     guard case .message(let index) = field.kind else { return nil }
     return messages[index]
   }
 
-  /// The type of a field that holds an enum.
+  /// Returns the enum type of a field, or nil if the field does not hold an enum.
   package func enumType(of field: Field) -> EnumType? {
     guard case .enumeration(let index) = field.kind else { return nil }
     return enums[index]
@@ -56,10 +56,10 @@ private struct Declarations {
   private static let (since, valueSince) = (50_004, 50_006)
   private static let (isSize, label, flag, clearFlag) = (50_010, 50_011, 50_012, 50_013)
   private static let (valueName, fieldGroup, noFlag, valueLabel) = (50_014, 50_015, 50_016, 50_017)
-  /// In `descriptor.proto`.
+  /// The numbers of the option `deprecated` in `descriptor.proto`.
   private static let (deprecatedField, deprecatedValue) = (3, 1)
-  /// Without a payload these keep an existing one, which a client that writes null for what it has not
-  /// set must not lose.
+  /// The requests that keep the existing payload if they have none. A null payload counts as absent
+  /// in them, because some clients write null for every field that they have not set.
   private static let keepingPayloads = ["TriggerScheduleRequest", "RequeueExecutionsRequest"]
   private static let scalars: [UInt64: Field.Kind] = [
     3: .int64, 4: .uint64, 5: .int32, 6: .fixed64, 7: .fixed32, 8: .bool, 9: .string, 12: .bytes,

@@ -1,8 +1,8 @@
-/// The second spelling of fields: the names of the REST API's original specification. Requests may
-/// use either, and answers have both.
+/// Alternative field names from the REST API's original specification. Requests may use either
+/// name, and responses contain both.
 enum ShortNames {
-  /// By message: the short name and the path of its field. A duration becomes milliseconds. A path
-  /// through a list stands for the list's only element.
+  /// Maps each message to its short names and the paths of their fields. Under a short name, a
+  /// duration is a number of milliseconds. A path through a list refers to the list's only element.
   private static let table: [String: KeyValuePairs<String, String>] = [
     "Job": [
       "moduleId": "module", "timeout": "timeouts.attempt", "retries": "retry.retries",
@@ -29,7 +29,7 @@ enum ShortNames {
     "PublishEventsResponse": ["id": "items.id", "offset": "items.offset"],
   ]
 
-  /// - Parameter fieldsOf: the fields of the message with an index.
+  /// - Parameter fieldsOf: Returns the fields of the message type at an index.
   static func spellings(
     of message: String, _ fields: [Field], fieldsOf: (Int) -> [Field]
   ) -> [Spelling] {

@@ -1,19 +1,22 @@
 public import GRPC
 public import Units
 
-/// Where a gateway listens, and which node it calls.
+/// Configures where a gateway listens and which node it calls.
 public struct GatewayOptions: Sendable {
-  /// Port 0 takes a free one. An address beyond loopback needs `certificate`.
+  /// The address to listen on. Port 0 selects a free port. A non-loopback address requires
+  /// `certificate`.
   public var listen: Address
   public var node: Address
-  /// What the node's certificate is checked against, if it speaks TLS: authorities alone. With a
-  /// certificate of its own the gateway would lend its rights to callers without a token.
+  /// The certificate authorities that verify the node's certificate, if the node uses TLS. They
+  /// must not include a client certificate, because callers without a token would then get its
+  /// permissions.
   public var authorities: TLSCredentials?
-  /// What the gateway shows to its clients; nil for plain text.
+  /// The certificate that the gateway presents to clients, or nil for plaintext.
   public var certificate: ServerCertificate?
-  /// Names that `Host` may have, beside those of loopback, `listen` and the certificate.
+  /// The names that `Host` may contain, in addition to the loopback names and those in `listen` and
+  /// the certificate.
   public var hosts: [String] = []
-  /// The REST API answers under it and at the root.
+  /// The path prefix. The REST API is served both under it and at the root.
   public var base = BasePath.root
   public var limits = GatewayLimits()
 
@@ -24,29 +27,30 @@ public struct GatewayOptions: Sendable {
 }
 
 public struct GatewayLimits: Sendable {
-  /// A further connection gets 503 and is closed.
+  /// The maximum number of connections. An additional connection gets a 503 and is closed.
   public var connections = 4_000
-  /// Event streams, uploads and downloads. A further one gets 503.
+  /// The maximum number of event streams, uploads and downloads. An additional one gets a 503.
   public var streams = 2_000
-  /// Bytes of a JSON body. It is above the node's limit for a request, since JSON is longer.
+  /// The maximum size of a JSON body, in bytes. It exceeds the node's request limit because JSON is
+  /// larger than protobuf.
   public var body = 8 << 20
-  /// Bytes of all JSON bodies that are being read or answered.
+  /// The maximum total size of the JSON bodies that are being read or processed, in bytes.
   public var allBodies = 256 << 20
-  /// Bytes of the request line and the headers.
+  /// The maximum size of the request line and headers, in bytes.
   public var head = 32 << 10
-  /// A connection is closed if the head of a request takes this long, if it is idle that long, or if
-  /// its client reads nothing for that long.
+  /// A connection is closed if it is idle for this long, if a request's head takes this long to
+  /// arrive, or if the client reads nothing for this long.
   public var idleTime = TimeSpan.seconds(30)
   public var bodyTime = TimeSpan.seconds(60)
-  /// The longest silence on an event stream.
+  /// The maximum idle time on an event stream before a heartbeat is sent.
   public var heartbeat = TimeSpan.seconds(15)
 
   public init() {}
 }
 
-/// Why a gateway does not start.
+/// The reason why a gateway failed to start.
 public enum GatewayProblem: Error, Hashable, Sendable {
-  /// With the reason, such as `the port is in use`.
+  /// The address cannot be bound. The associated value is the reason, such as `the port is in use`.
   case cannotListen(String)
   case invalid(String)
 }

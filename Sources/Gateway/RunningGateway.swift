@@ -9,9 +9,9 @@ import NIOCore
 import NIOPosix
 public import Units
 
-/// The HTTP server of a node, on an event loop of its own so that it never delays the node's.
+/// A node's HTTP server. It has its own event loop, so that it never delays the node's.
 public final class RunningGateway: Sendable {
-  /// With the actual port.
+  /// The address that the server listens on, with the port that was actually bound.
   public let address: Address
   private let group: MultiThreadedEventLoopGroup
   private let upstream: Upstream
@@ -26,17 +26,18 @@ public final class RunningGateway: Sendable {
     let streams: OpenStreams
 
     init(_ options: GatewayOptions, on loop: any EventLoop) async throws {
-      // No token, no certificate and no checksums, which in plain text are the sign of a node.
+      // The gateway must have no permissions of its own. So it sends no token, no certificate, and
+      // none of the checksums that identify a node on a plaintext connection.
       var client = ClientOptions()
       client.maxMessage = .mebibytes(16)
       if let authorities = options.authorities {
         client.security = .tls(authorities, expects: .node(nil), orPlaintext: false)
       }
-      // A node runs 1,000 calls of a connection at once.
+      // A node runs at most 1,000 concurrent calls for each connection.
       calls = try await NodeConnections(
         to: options.node, client, calls: options.limits.connections, each: 500, on: loop)
-      // Stalled streams must use up neither the window of their connection nor the 64 MiB that the
-      // node queues for it.
+      // Stalled streams must not exhaust their connection's flow control window, or the 64 MiB that
+      // the node queues for the connection.
       client.streamWindow = .kibibytes(128)
       streaming = try await NodeConnections(
         to: options.node, client, calls: options.limits.streams, each: 100, on: loop)
@@ -49,7 +50,7 @@ public final class RunningGateway: Sendable {
     }
   }
 
-  /// Returns when it listens.
+  /// Starts a gateway, and returns once it is listening.
   public static func start(_ options: GatewayOptions, logger: Logger) async throws(GatewayProblem)
     -> RunningGateway
   {
@@ -60,10 +61,14 @@ public final class RunningGateway: Sendable {
     _ options: GatewayOptions, pages: (any Pages)?, logger: Logger
   ) async throws(GatewayProblem) -> RunningGateway {
     guard options.listen.isLoopback || options.certificate != nil else {
-      throw .invalid("\(options.listen) is not a loopback address, and there is no certificate")
+      throw .invalid(
+        """
+        cannot listen on \(options.listen) without a certificate, because it is not a loopback \
+        address
+        """)
     }
     guard options.authorities?.current.own == nil else {
-      throw .invalid("the gateway must not call its node with a certificate")
+      throw .invalid("the gateway must not use a client certificate to call its node")
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     do {
@@ -114,13 +119,13 @@ public final class RunningGateway: Sendable {
     self.server = server
   }
 
-  /// Stops listening, ends the streams so that their clients go on elsewhere, and gives the other
-  /// requests `grace` to be answered.
+  /// Stops listening, ends all streams so that their clients reconnect to another node, and waits
+  /// up to `grace` for the other requests to finish.
   public func stop(within grace: TimeSpan) async {
     upstream.streams.endAll()
     let deadline = Task { [upstream, connections] in
       try await Task.sleep(for: .microseconds(grace.microseconds))
-      // The calls that are left are answered with 503 before their connections close.
+      // The remaining calls get a 503 before their connections close.
       await upstream.close()
       try await Task.sleep(for: .milliseconds(200))
       connections.closeAll()
@@ -136,9 +141,9 @@ public final class RunningGateway: Sendable {
   private static func why(_ error: any Error) -> String {
     switch (error as? IOError)?.errnoCode {
     case EADDRINUSE?: "the port is in use"
-    case EACCES?: "the port needs privileges"
-    case EADDRNOTAVAIL?: "the address is not of this machine"
-    default: error is SocketAddressError ? "the host is unknown" : "\(error)"
+    case EACCES?: "binding to this port requires privileges"
+    case EADDRNOTAVAIL?: "the address does not belong to this machine"
+    default: error is SocketAddressError ? "the host name cannot be resolved" : "\(error)"
     }
   }
 }

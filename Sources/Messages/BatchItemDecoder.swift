@@ -1,14 +1,15 @@
 internal import Units
 
-/// Decodes the requests of a batch one by one. Labels take most of the time of that, and most requests
-/// have those of the one before: as long as their bytes repeat, they are decoded once.
+/// Decodes the requests of a batch one at a time. Labels dominate the decoding time, and
+/// consecutive requests usually have the same labels, so identical label bytes are decoded only
+/// once.
 public struct BatchItemDecoder {
-  /// The number of `EnqueueRequest.labels`.
+  /// The field number of `EnqueueRequest.labels`.
   private static let field: UInt64 = 16
 
   private var encoded: ArraySlice<UInt8> = []
   private var labels: [Label] = []
-  /// Whether the last request had the labels of the one before, byte for byte.
+  /// Whether the last request had exactly the same label bytes as the request before it.
   public private(set) var repeatsLabels = false
 
   public init() {}
@@ -32,7 +33,8 @@ public struct BatchItemDecoder {
     return request
   }
 
-  /// The bytes of all labels; nil if there are none, or other fields between them.
+  /// Returns the range that holds all labels, or nil if there are none or other fields lie between
+  /// them.
   private static func labels(in bytes: ArraySlice<UInt8>) -> Range<Int>? {
     var cursor = FieldCursor(0..<bytes.count)
     var found: Range<Int>?

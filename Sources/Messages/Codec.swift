@@ -9,9 +9,10 @@ protocol ProtobufCBacked: WireMessage {
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> { get }
   /// Whether a message of this type may contain one of its own type, at any depth.
   static var mayNest: Bool { get }
-  /// Sets the fields of an empty message. An initializer would end with a copy of the whole value.
+  /// Sets the fields of an empty message. This is not an initializer, because an initializer would
+  /// copy the whole value when it returns.
   mutating func read(_ carrier: UnsafePointer<Carrier>) throws(MessageError)
-  /// Fills `carrier`. Everything that it points to is in the arena.
+  /// Fills `carrier`. All memory that it points to is allocated in the arena.
   func fill(_ carrier: UnsafeMutablePointer<Carrier>)
 }
 
@@ -21,7 +22,8 @@ extension ProtobufCBacked {
 
 /// An error in a message's bytes, with its position.
 struct MessageError: Error {
-  /// The path from the message, with the names of the proto: `enqueues[3].labels`.
+  /// The path of the field within the message, using the proto's names, such as
+  /// `enqueues[3].labels`.
   var path: String
   var what: String
   var reason: Reason = .fieldInvalid
@@ -43,22 +45,23 @@ struct MessageError: Error {
   }
 }
 
-/// Converts bytes to values and back, through protobuf-c's structs in this thread's arena.
+/// Converts between bytes and values, using protobuf-c's structs in the current thread's arena.
 ///
-/// What does not depend on a message's type is neither generic nor inlined, here and in `Reading`,
-/// `Writing` and `JSONWriter`: the compiler would optimize a copy for each of 400 types.
+/// Code that does not depend on the message type is neither generic nor inlined, here and in
+/// `Reading`, `Writing` and `JSONWriter`. Otherwise the compiler would optimize a separate copy for
+/// each of 400 types.
 public enum Codec {
-  /// The deepest nesting of messages, including the outermost one.
+  /// The maximum nesting depth of messages, including the outermost one.
   public static let depthLimit = 100
-  /// The largest message. Transports have lower limits of their own.
+  /// The maximum size of a message. Transports have lower limits of their own.
   public static let sizeLimit = ByteCount.mebibytes(64)
   /// The arena memory that an empty message may use for its unpacked structs.
   static let arenaBaseSize = 16 << 20
-  /// The arena memory that each byte of a message adds: two bytes on the wire can become a struct
-  /// of hundreds of bytes.
+  /// The additional arena memory for each byte of a message. Two bytes on the wire can become a
+  /// struct of hundreds of bytes.
   static let arenaPerByte = 16
-  /// What a byte of filled structs can become on the wire: a negative `int32` has four bytes there, and
-  /// takes ten behind a tag of up to five.
+  /// The maximum number of wire bytes for each byte of the filled structs. A negative `int32` takes
+  /// four bytes in a struct, but ten on the wire, after a tag of up to five.
   static let maxPackedPerByte = 4
 
   @inline(__always)
@@ -74,8 +77,8 @@ public enum Codec {
     }
   }
 
-  /// Begins the arena and unpacks into it. The caller ends the arena, unless this throws. The result
-  /// does not point into `bytes`: protobuf-c copies.
+  /// Opens the arena and unpacks the message into it. The caller must end the arena, unless this
+  /// function throws. The result does not point into `bytes`, because protobuf-c copies the data.
   @inline(never)
   private static func unpacked(
     _ bytes: ArraySlice<UInt8>, _ descriptor: UnsafePointer<ProtobufCMessageDescriptor>,
@@ -115,7 +118,8 @@ public enum Codec {
   @inline(never)
   private static func packed(_ carrier: UnsafeRawPointer) -> Bytes {
     let base = unsafe carrier.assumingMemoryBound(to: ProtobufCMessage.self)
-    // Asking for the size visits every field once more, so a small message is packed first and copied.
+    // Computing the size visits every field a second time, so a small message is packed into a
+    // spare buffer and then copied.
     let filled = Int.max - carillon_arena_left()
     if filled <= 4_096 {
       let buffer: UnsafeMutablePointer<UInt8> = unsafe Writing.allocate(maxPackedPerByte * filled)

@@ -3,17 +3,19 @@ public import Units
 
 /// The serialized descriptors of all files, for server reflection.
 public enum Descriptors {
-  /// Dependencies come before the files that import them.
+  /// The names of all files. Dependencies come before the files that import them.
   public static var fileNames: [String] {
     (0..<fileCount).map { name(of: $0) }
   }
 
-  /// The `FileDescriptorProto` of a file, nil if there is none with that name. O(files).
+  /// Returns the encoded `FileDescriptorProto` of a file, or nil if no file has that name. It takes
+  /// linear time in the number of files.
   public static func file(named wanted: String) -> Bytes? {
     (0..<fileCount).first { name(of: $0) == wanted }.map { bytes(of: $0) }
   }
 
-  /// The descriptors of a file and of everything that it imports, dependencies last, each once.
+  /// Returns the descriptors of a file and of all files that it imports, each once and with the
+  /// dependencies last.
   public static func files(for wanted: String) -> [Bytes] {
     guard let first = (0..<fileCount).first(where: { name(of: $0) == wanted }) else { return [] }
     var places = [first]
@@ -27,8 +29,8 @@ public enum Descriptors {
     return places.map { bytes(of: $0) }
   }
 
-  /// The name of the file that declares a message, enumeration, service, method or extension.
-  /// O(log symbols).
+  /// Returns the name of the file that declares a message, enum, service, method or extension. It
+  /// uses a binary search.
   public static func file(declaring symbol: String) -> String? {
     let wanted = Array(symbol.utf8)
     var low = 0
@@ -44,7 +46,7 @@ public enum Descriptors {
     return nil
   }
 
-  /// All names that the files declare, sorted by bytes.
+  /// All names that the files declare, in byte order.
   public static var symbols: [String] { (0..<carillon_symbol_count).map { symbolName($0) } }
 
   private static var fileCount: Int { carillon_file_count }

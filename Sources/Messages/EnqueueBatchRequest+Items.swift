@@ -1,8 +1,8 @@
 internal import Units
 
 extension EnqueueBatchRequest {
-  /// The encoded requests of a batch, to be decoded one by one: decoding thousands at once would
-  /// block everything else. Nil if the bytes are not such a message.
+  /// Splits a batch into its encoded requests, so that they can be decoded one at a time. Decoding
+  /// thousands at once would block the event loop. Returns nil if the bytes are not a valid batch.
   public static func items(in bytes: ArraySlice<UInt8>) -> [ArraySlice<UInt8>]? {
     var cursor = FieldCursor(0..<bytes.count)
     var items: [ArraySlice<UInt8>] = []

@@ -2,11 +2,11 @@ public import Units
 
 /// Converts a failure to and from `google.rpc.Status`, which is sent in `grpc-status-details-bin`.
 extension Failure {
-  /// The domain of all `ErrorInfo` details of Carillon.
+  /// The domain of every `ErrorInfo` detail that Carillon sends.
   public static let domain = "carillon"
 
-  /// Code, message and details: ErrorInfo, then BadRequest, RetryInfo and Help if they have any
-  /// content.
+  /// The failure as a status. Its details are an `ErrorInfo`, followed by `BadRequest`, `RetryInfo`
+  /// and `Help` if they have any content.
   public var status: Google.Status {
     var details: [Google.AnyMessage] = [
       Failure.detail(
@@ -33,8 +33,9 @@ extension Failure {
   /// The bytes of `grpc-status-details-bin`.
   public var statusDetails: Bytes { status.encoded() }
 
-  /// Reads a peer's status. Unknown details are left out. A foreign reason becomes `INTERNAL`, and
-  /// the metadata keeps it under `reason`. A code out of range becomes `unknown`.
+  /// Creates a failure from a peer's status, omitting unknown details. An unknown reason becomes
+  /// `INTERNAL`, and is kept in the metadata under `reason`. A code that is out of range becomes
+  /// `unknown`.
   public init(_ status: Google.Status) {
     let code = UInt8(exactly: status.code).flatMap(StatusCode.init(rawValue:)) ?? .unknown
     self.init(code, .internalError, status.message)
@@ -63,7 +64,7 @@ extension Failure {
     }
   }
 
-  /// From `grpc-status`, `grpc-message` and, if it is present and well formed,
+  /// Creates a failure from `grpc-status`, `grpc-message` and, if it is present and valid,
   /// `grpc-status-details-bin`.
   public init(code: StatusCode, message: String, details: Bytes?) {
     guard let details, let status = try? Google.Status(decoding: details) else {

@@ -1,6 +1,6 @@
 public import Units
 
-/// The status of a call, with gRPC's numbers (grpc/doc/statuscodes.md).
+/// A gRPC status code, as defined in grpc/doc/statuscodes.md.
 public enum StatusCode: UInt8, Hashable, Sendable, CaseIterable {
   case ok = 0
   case cancelled = 1
@@ -21,7 +21,8 @@ public enum StatusCode: UInt8, Hashable, Sendable, CaseIterable {
   case unauthenticated = 16
 }
 
-/// Why a call was refused, as a constant that never changes: `google.rpc.ErrorInfo.reason`.
+/// A stable, machine-readable reason why a call failed. It is sent as
+/// `google.rpc.ErrorInfo.reason`.
 public enum Reason: String, Hashable, Sendable, CaseIterable {
   case noLeader = "NO_LEADER"
   case leaderChanged = "LEADER_CHANGED"
@@ -89,11 +90,12 @@ public enum Reason: String, Hashable, Sendable, CaseIterable {
   case internalError = "INTERNAL"
 }
 
-/// A field of a request that was wrong: `google.rpc.BadRequest.FieldViolation`.
+/// An invalid field of a request. It is sent as `google.rpc.BadRequest.FieldViolation`.
 public struct FieldViolation: Hashable, Sendable {
-  /// The path from the request, with the names of the proto: `job.retry.max_attempts`.
+  /// The path of the field within the request, using the proto's names, such as
+  /// `job.retry.max_delay`.
   public var field: String
-  /// The value that was read, and what would be right.
+  /// A description of what is wrong with the value, and of what is expected.
   public var description: String
 
   public init(field: String, description: String) {
@@ -102,20 +104,21 @@ public struct FieldViolation: Hashable, Sendable {
   }
 }
 
-/// Why a call failed: the reason, the place and what would be right. All calls and commands use
-/// this error.
+/// The error of every call and command. It describes why the call failed, which fields are invalid,
+/// and how to fix them.
 public struct Failure: Error, Hashable, Sendable {
   public var code: StatusCode
   public var reason: Reason
-  /// One sentence for people.
+  /// A human-readable description, in one sentence.
   public var message: String
   public var violations: [FieldViolation]
-  /// For programs, in the order written: `ErrorInfo.metadata`.
+  /// Machine-readable details, in the order in which they were added. They are sent as
+  /// `ErrorInfo.metadata`.
   public var metadata: [Entry]
-  /// When to try again, if that helps.
+  /// How long to wait before a retry, or nil if a retry does not help.
   public var retryAfter: TimeSpan?
-  /// What to do instead, in one sentence, if it is known: the description of a `google.rpc.Help`
-  /// link.
+  /// A one-sentence suggestion for fixing the problem, if there is one. It is sent as the
+  /// description of a `google.rpc.Help` link.
   public var hint: String?
 
   /// A key of `ErrorInfo.metadata` and its value.
@@ -142,7 +145,8 @@ public struct Failure: Error, Hashable, Sendable {
     self.hint = hint
   }
 
-  /// A request with one wrong field.
+  /// Returns the failure for a request with one invalid field. Machine versions 1 and 2 store its
+  /// message, so the form `FIELD: description` must not change.
   public static func field(
     _ field: String, _ reason: Reason, _ description: String
   ) -> Failure {
@@ -158,6 +162,8 @@ public struct Failure: Error, Hashable, Sendable {
     return value.flatMap { $0 > 0 ? Int($0) : nil }
   }
 
+  /// Returns the failure for a record that does not exist. Machine versions 1 and 2 store its message,
+  /// so the wording must not change.
   public static func notFound(_ kind: String, _ name: String) -> Failure {
     Failure(
       .notFound, .notFound, "there is no \(kind) '\(name)'",

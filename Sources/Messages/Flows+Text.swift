@@ -1,7 +1,7 @@
 import Units
 
 extension Target {
-  /// Reads `all`, `one`, or a number of hosts.
+  /// Parses `all`, `one`, or a number of hosts.
   public init?(hosts text: String) {
     switch text.lowercased() {
     case "all": self.init(mode: .all)
@@ -12,14 +12,14 @@ extension Target {
     }
   }
 
-  /// Its mode and count, as they are typed.
+  /// The mode and count, in the form that `init(hosts:)` parses.
   public var hostsText: String {
     mode == .count ? String(count) : mode == .all ? "all" : mode == .one ? "one" : ""
   }
 }
 
 extension FlowStep {
-  /// Reads `NAME[=JOB][:NEED,NEED] [PAYLOAD]`.
+  /// Parses `NAME[=JOB][:NEED,NEED] [PAYLOAD]`.
   public init?(text: String) {
     let line = text.drop(while: \.isWhitespace)
     let head = line.prefix { !$0.isWhitespace }
@@ -37,19 +37,19 @@ extension FlowStep {
       needs: needs.map(String.init), payload: payload)
   }
 
-  /// As it is typed, in one line.
+  /// The step on one line, in the form that `init(text:)` parses.
   public var text: String {
     var text = name
     if !job.isEmpty { text += "=" + job }
     if !needs.isEmpty { text += ":" + needs.joined(separator: ",") }
     guard !payload.isEmpty else { return text }
-    // JSON has line ends only between its tokens.
+    // Dropping line breaks is safe, because JSON has them only between tokens.
     return text + " " + String(decoding: payload.filter { $0 != 0x0A && $0 != 0x0D }, as: UTF8.self)
   }
 }
 
 extension FlowNode {
-  /// How a step, a host or a child stands, in the order in which summaries name them.
+  /// The progress of a step, a host or a child. Summaries list the phases in this order.
   public enum Phase: String, CaseIterable, Sendable {
     case completed = "COMPLETED"
     case failed = "FAILED"
@@ -75,12 +75,13 @@ extension FlowNode {
     }
   }
 
-  /// The state of its execution, where that says more than its phase.
+  /// The name of the execution's state if that is more specific than the phase, and otherwise the
+  /// name of the phase.
   public var stateText: String {
     [.failed, .waiting].contains(phase) ? execution?.state.protoName ?? "" : phase.rawValue
   }
 
-  /// Its host, its step or its job.
+  /// The name to display: the node's host, step or job.
   public var title: String {
     [host, step, execution?.job ?? ""].first { !$0.isEmpty } ?? "(hidden)"
   }

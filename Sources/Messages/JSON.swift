@@ -5,7 +5,7 @@ public import Units
 public indirect enum JSON: Hashable, Sendable {
   case null
   case bool(Bool)
-  /// As written, and valid by the grammar.
+  /// A number as it was written, which is valid JSON.
   case number(String)
   case string(String)
   case array([JSON])
@@ -21,22 +21,22 @@ public indirect enum JSON: Hashable, Sendable {
     }
   }
 
-  /// The deepest nesting of arrays and objects, including the outermost one.
+  /// The maximum nesting depth of arrays and objects, including the outermost one.
   public static let depthLimit = 64
 
   /// An error in the syntax of a text, with its position.
   public struct SyntaxError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// From 1; columns count bytes.
+    /// The line number, counting from 1. Columns also count from 1, in bytes.
     public var line: Int
     public var column: Int
-    /// In bytes, from 0.
+    /// The offset in bytes, counting from 0.
     public var offset: Int
-    /// `expected ',' or '}', found 'x'`
+    /// A description of the error, such as `expected ',' or '}', found 'x'`.
     public var what: String
 
     public var description: String { "line \(line), column \(column): \(what)" }
 
-    /// INVALID_ARGUMENT, `JSON_SYNTAX`.
+    /// Returns the error as an INVALID_ARGUMENT failure with the reason `JSON_SYNTAX`.
     public func failure(field: String) -> Failure { .field(field, .jsonSyntax, description) }
   }
 
@@ -58,7 +58,7 @@ public indirect enum JSON: Hashable, Sendable {
     try checker.checkDocument()
   }
 
-  /// The value of an object's member.
+  /// Returns the value of an object's member, or nil if there is no such member.
   public subscript(key: String) -> JSON? {
     guard case .object(let members) = self else { return nil }
     return members.first { $0.key == key }?.value
@@ -69,7 +69,8 @@ public indirect enum JSON: Hashable, Sendable {
     return elements[place]
   }
 
-  /// The value at a JSON pointer (RFC 6901); nil if there is none or the pointer is malformed.
+  /// Returns the value at a JSON pointer (RFC 6901), or nil if there is none or the pointer is
+  /// malformed.
   public func value(at pointer: String) -> JSON? {
     if pointer.isEmpty { return self }
     guard pointer.utf8.first == UInt8(ascii: "/") else { return nil }
@@ -111,7 +112,7 @@ public indirect enum JSON: Hashable, Sendable {
     return String(validating: bytes, as: UTF8.self)
   }
 
-  /// The value of a number that is an integer in range.
+  /// The value as an integer, or nil if it is not an integer in the range of `Int64`.
   public var integer: Int64? {
     guard case .number(let text) = self else { return nil }
     return Int64(text)

@@ -1,6 +1,7 @@
 internal import Units
 
-/// A recursive descent parser for the grammar of RFC 8259.
+/// A recursive descent parser for the grammar of RFC 8259. Early machine versions store its error
+/// messages, so their wording must not change.
 struct JSONParser {
   private let bytes: ArraySlice<UInt8>
   private var position: Int
@@ -228,7 +229,7 @@ struct JSONParser {
   /// control character. Most of a large payload is text, and the check runs on the node's event
   /// loop. Returns whether any skipped byte was not ASCII.
   private mutating func skipText() -> Bool {
-    /// A byte of 1 in each place; `topBits` has the top bit of each byte.
+    /// A word in which every byte is 1. In `topBits`, the top bit of every byte is set.
     let ones: UInt64 = 0x0101_0101_0101_0101
     let topBits = ones << 7
     let quotes = ones &* UInt64(UInt8(ascii: "\""))

@@ -1,7 +1,7 @@
 public import Units
 
-/// Builds one JSON text. The caller has to follow the grammar: a key before each value of an
-/// object.
+/// Builds one JSON text. The caller must follow the grammar, for example by writing a key before
+/// each value in an object.
 public struct JSONWriter: Sendable {
   public private(set) var bytes = Bytes()
   /// Whether the next key or element needs a comma before it.
@@ -46,11 +46,11 @@ public struct JSONWriter: Sendable {
   public mutating func value(_ value: Int32) { raw(String(value)) }
   public mutating func value(_ value: UInt32) { raw(String(value)) }
 
-  /// In quotes, as proto3 JSON writes 64-bit numbers.
+  /// Writes the number in quotes, as proto3 JSON does for 64-bit numbers.
   public mutating func value(_ value: Int64) { self.value(String(value)) }
   public mutating func value(_ value: UInt64) { self.value(String(value)) }
 
-  /// A number as text, written unchanged.
+  /// Writes the text of a number unchanged.
   public mutating func number(_ text: String) { raw(text) }
 
   public mutating func value(_ text: String) {
@@ -58,7 +58,7 @@ public struct JSONWriter: Sendable {
     JSONString.append(text, to: &bytes)
   }
 
-  /// Base64 with padding.
+  /// Writes the bytes as base64 with padding.
   public mutating func value(_ blob: Bytes) {
     separate()
     bytes.append(UInt8(ascii: "\""))
@@ -66,11 +66,11 @@ public struct JSONWriter: Sendable {
     bytes.append(UInt8(ascii: "\""))
   }
 
-  /// RFC 3339 in UTC, with 0, 3 or 6 decimals.
+  /// Writes the time as RFC 3339 in UTC, with 0, 3 or 6 decimals.
   public mutating func value(_ instant: Instant) {
     let text = instant.description
     let fraction = text.utf8.suffix(8)
-    precondition(fraction.first == UInt8(ascii: "."), "\(text) has not six decimals")
+    precondition(fraction.first == UInt8(ascii: "."), "\(text) does not have six decimals")
     let digits = fraction.dropFirst().dropLast()
     let isWhole = digits.allSatisfy { $0 == UInt8(ascii: "0") }
     let isMillis = digits.suffix(3).allSatisfy { $0 == UInt8(ascii: "0") }
@@ -78,10 +78,10 @@ public struct JSONWriter: Sendable {
     value(String(text.dropLast(cut)) + "Z")
   }
 
-  /// Seconds, with 0, 3 or 6 decimals: `"1.500s"`.
+  /// Writes the duration in seconds with 0, 3 or 6 decimals, such as `"1.500s"`.
   public mutating func value(_ timeout: TimeSpan) { value(JSONWriter.seconds(timeout)) }
 
-  /// By name; an unknown value by number.
+  /// Writes the name of the value, or its number if the value is unknown.
   public mutating func value<Value: WireEnum>(_ value: Value) {
     if let name = value.protoName { self.value(name) } else { self.value(value.rawValue) }
   }
@@ -201,7 +201,7 @@ extension JSONWriter {
     endObject()
   }
 
-  /// As proto3 JSON writes a FieldMask: paths in lowerCamelCase, separated by commas.
+  /// Writes a FieldMask as proto3 JSON does, with comma-separated paths in lowerCamelCase.
   @inline(never) mutating func field(_ key: String, mask: [String]) {
     if mask.isEmpty { return }
     present(key, mask.map(JSONWriter.lowerCamel).joined(separator: ","))

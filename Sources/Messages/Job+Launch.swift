@@ -1,10 +1,10 @@
 extension Job {
-  /// The `schedule` that stands for `at_boot`.
+  /// The value of `schedule` that means `at_boot`.
   public static let bootSchedule = "@reboot"
 
   public var isCommand: Bool { !command.isEmpty }
 
-  /// How its process starts; nil if the job says nothing about that.
+  /// The settings for starting the job's process, or nil if the job has none.
   public var launch: Launch? {
     let launch = Launch(
       command: command, shell: isCommand ? shell : "", input: isCommand ? input : "",
@@ -15,7 +15,8 @@ extension Job {
   }
 }
 
-/// As people type it: `NAME`, `NAME=VARIABLE`, `NAME=file:VARIABLE` or `NAME=fd:5`.
+/// Converts a reference to and from its text form: `NAME`, `NAME=VARIABLE`, `NAME=file:VARIABLE` or
+/// `NAME=fd:5`.
 extension SecretReference {
   public static let textForms = "NAME, NAME=VARIABLE, NAME=file:VARIABLE or NAME=fd:5"
 

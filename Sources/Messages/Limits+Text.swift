@@ -1,7 +1,7 @@
 import Units
 
 extension RateLimit {
-  /// Reads `10/s`, `1/m`, `100/5m`.
+  /// Parses a rate such as `10/s`, `1/m` or `100/5m`.
   public init?(text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2, let permits = UInt32(parts[0]), permits > 0,
@@ -11,21 +11,21 @@ extension RateLimit {
     self.init(permits: permits, period: period)
   }
 
-  /// Its permits and period, as they are typed.
+  /// The permits and period, in the form that `init(text:)` parses.
   public var text: String {
     let duration = (period ?? .seconds(1)).exactText
     return "\(permits)/\(duration.dropFirst(duration.count == 2 && duration.first == "1" ? 1 : 0))"
   }
 
-  /// All of it, for people.
+  /// A human-readable description, which includes the burst and the key.
   public var summary: String {
-    text + (burst == 0 ? "" : ", \(burst) at once")
-      + (keyPointer.isEmpty ? "" : ", for each \(keyPointer)")
+    text + (burst == 0 ? "" : ", burst \(burst)")
+      + (keyPointer.isEmpty ? "" : ", per value of \(keyPointer)")
   }
 }
 
 extension PoolClaim {
-  /// Reads `database` or `database=2`.
+  /// Parses a claim such as `database` or `database=2`.
   public init?(text: String) {
     guard let (pool, units) = namedNumber(text.contains("=") ? text : text + "=1"), !pool.isEmpty
     else { return nil }
@@ -36,7 +36,7 @@ extension PoolClaim {
 }
 
 extension Queue.FairnessWeight {
-  /// Reads `acme=3`.
+  /// Parses a weight such as `acme=3`.
   public init?(text: String) {
     guard let (key, weight) = namedNumber(text) else { return nil }
     self.init(key: key, weight: weight)
@@ -45,7 +45,7 @@ extension Queue.FairnessWeight {
   public var text: String { "\(key)=\(weight)" }
 }
 
-/// The name may contain `=` itself, and the number is at least 1.
+/// Parses `NAME=NUMBER`. The name may itself contain `=`, and the number must be at least 1.
 private func namedNumber(_ text: String) -> (String, UInt32)? {
   guard let sign = text.lastIndex(of: "="), let number = UInt32(text[sign...].dropFirst()),
     number > 0

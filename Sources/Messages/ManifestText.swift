@@ -1,9 +1,10 @@
 public import Units
 
-/// Turns a manifest as people write it into the strict JSON that is logged and stored.
+/// Converts a hand-written manifest to the strict JSON that is logged and stored.
 public enum ManifestText {
-  /// The text without comments and last commas, and with `name` if it has none. Every value keeps
-  /// its line and column. A text that is no JSON object is left for its reader to refuse.
+  /// Removes comments and trailing commas, and adds `name` if the manifest has none. Every value
+  /// keeps its line and column. A text that is not a JSON object is left for the manifest's parser
+  /// to reject.
   public static func strict(_ text: Bytes, name: String = "") -> Bytes {
     var result = JSONComments.strict(text)
     guard !name.isEmpty, case .object(let members)? = try? JSON(parsing: result),
@@ -15,7 +16,8 @@ public enum ManifestText {
     return result
   }
 
-  /// The name of the module in a folder: `vm-tools` for `VM Tools`. Empty if nothing of it is usable.
+  /// Derives a module's name from its directory, such as `vm-tools` from `VM Tools`. Returns an
+  /// empty string if the directory's name has no usable characters.
   public static func moduleName(ofFolder folder: String) -> String {
     func isPlain(_ byte: UInt8) -> Bool {
       (0x61...0x7A).contains(byte) || (0x30...0x39).contains(byte)

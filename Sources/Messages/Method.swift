@@ -1,12 +1,13 @@
 /// One method of a service.
 public struct Method: Hashable, Sendable {
-  /// `/carillon.v1.JobService/GetJob`
+  /// The gRPC path, such as `/carillon.v1.JobService/GetJob`.
   public let path: String
-  /// The lowest role that may call it; `unspecified` if the service is not one of Carillon's.
+  /// The minimum role that is required to call the method, or `unspecified` if the service is not
+  /// one of Carillon's.
   public let role: Access.Role
   public let isClientStreaming: Bool
   public let isServerStreaming: Bool
-  /// Full names of its messages, as in `Registry`.
+  /// The full names of the request and response types, as in `Registry`.
   public let request: String
   public let response: String
   /// The routes from `google.api.http`, main route first.
@@ -36,10 +37,10 @@ public struct Method: Hashable, Sendable {
 
   public var isUnary: Bool { !isClientStreaming && !isServerStreaming }
 
-  /// `carillon.v1.JobService`
+  /// The full name of the service, such as `carillon.v1.JobService`.
   public var service: Substring { path.dropFirst().prefix { $0 != "/" } }
 
-  /// `GetJob`
+  /// The name of the method without its service, such as `GetJob`.
   public var name: Substring { path.dropFirst(service.utf8.count + 2) }
 }
 
@@ -53,9 +54,10 @@ public struct HTTPRoute: Hashable, Sendable {
     case patch = "PATCH"
   }
   public let verb: Verb
-  /// `/api/v1/jobs/{job}`: a segment in braces is a field of the request.
+  /// The path pattern, such as `/api/v1/jobs/{job}`. A segment in braces is a field of the request.
   public let pattern: String
-  /// The field of the request that the body contains, `*` for the whole request, empty for none.
+  /// The request field that the body contains. It is `*` for the whole request, and empty if there
+  /// is no body.
   public let body: String
 
   public init(_ verb: Verb, _ pattern: String, body: String) {

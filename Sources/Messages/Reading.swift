@@ -119,7 +119,7 @@ enum Reading {
     return instants
   }
 
-  /// Accepts 0001-01-01 to 9999-12-31. Anything finer than a microsecond is cut off.
+  /// Converts a timestamp from 0001-01-01 to 9999-12-31, truncating it to microseconds.
   @inline(never)
   static func instant(
     _ time: UnsafeMutablePointer<Google__Protobuf__Timestamp>?, _ field: StaticString
@@ -135,7 +135,7 @@ enum Reading {
     return Instant(microseconds: seconds * 1_000_000 + Int64(nanos) / 1_000)
   }
 
-  /// Accepts up to 10,000 years in either direction. Anything finer than a microsecond is cut off.
+  /// Converts a duration of up to 10,000 years in either direction, truncating it to microseconds.
   @inline(never)
   static func timeout(
     _ duration: UnsafeMutablePointer<Google__Protobuf__Duration>?, _ field: StaticString
@@ -162,7 +162,8 @@ enum Reading {
     return try unsafe texts(mask.pointee.n_paths, mask.pointee.paths, field)
   }
 
-  /// Sorted by the bytes of the keys. If a key repeats, the last entry counts.
+  /// Returns the entries of a map, sorted by the bytes of their keys. If a key is repeated, its
+  /// last entry is kept.
   static func labels(
     _ count: Int, _ field: StaticString,
     _ entry: (Int) -> (key: ProtobufCBinaryData?, value: ProtobufCBinaryData?)

@@ -1,10 +1,11 @@
 extension Access.Role {
-  /// Whether this role includes `minimum`. Publishers and workers are programs, which get nothing but
-  /// their own methods. Apply decides by it, so a change needs a machine version.
+  /// Returns whether this role includes the permissions of `minimum`. The roles of publishers and
+  /// workers include only their own methods. Apply depends on this function, so a change needs a
+  /// new machine version.
   public func covers(_ minimum: Access.Role) -> Bool {
     switch (self, minimum) {
-    // Health, reflection and the calls between nodes have no role: who cannot prove anything yet
-    // has to reach them. Nodes check each other's handshake.
+    // Health checks, reflection and calls between nodes require no role, because callers without
+    // credentials must reach them. Nodes verify each other in their handshake.
     case (_, .unspecified), (.admin, _): true
     case (.unspecified, _): false
     case (_, .anyone): true
@@ -14,10 +15,10 @@ extension Access.Role {
     }
   }
 
-  /// The roles that a binding can give, the strongest first.
+  /// The roles that a binding can grant, from the most to the least powerful.
   public static let grantable: [Access.Role] = [.admin, .operator, .worker, .publisher, .viewer]
 
-  /// `operator`.
+  /// The role's name in lower case, such as `operator`.
   public var name: String {
     self == .unspecified ? "none" : protoName?.lowercased() ?? "\(rawValue)"
   }

@@ -1,27 +1,28 @@
 public import Units
 
-/// A message of `proto/` as a value. `init(decoding:)` guarantees that its size is limited, its
-/// text is valid UTF-8 and its times are in range, so no other code checks that again.
+/// A message of `proto/` as a Swift value. `init(decoding:)` guarantees that its size is limited,
+/// its text is valid UTF-8 and its times are in range, so no other code checks that again.
 public protocol WireMessage: Hashable, Sendable {
-  /// `carillon.v1.Job`
+  /// The full name of the message, such as `carillon.v1.Job`.
   static var typeName: String { get }
-  /// The rules for which machine version supports which of its fields.
+  /// The rules that say which of the message's fields each machine version supports.
   static var rules: MessageRules { get }
 
   init()
 
-  /// - Throws: `MESSAGE_MALFORMED` if the bytes are not such a message, nest deeper than
-  ///   `Codec.depthLimit`, or exceed a size limit; `FIELD_INVALID` with the field's path if a
-  ///   string is not UTF-8 or contains a NUL, or if a time is out of range. Unknown fields are
-  ///   skipped.
+  /// Decodes a message, skipping unknown fields.
+  ///
+  /// - Throws: `MESSAGE_MALFORMED` if the bytes are not a valid message, nest deeper than
+  ///   `Codec.depthLimit`, or exceed a size limit. `FIELD_INVALID` with the field's path if a
+  ///   string is not UTF-8 or contains a NUL, or if a time is out of range.
   init(decoding bytes: ArraySlice<UInt8>) throws(Failure)
   init(decoding bytes: Bytes) throws(Failure)
 
-  /// The canonical encoding: fields in the order of their numbers, without defaults.
+  /// Returns the canonical encoding, which orders the fields by number and omits default values.
   func encoded() -> Bytes
 
-  /// Canonical proto3 JSON. Fields marked `json` are written as JSON, and fields marked `sealed`
-  /// are omitted.
+  /// Writes canonical proto3 JSON. Fields marked `json` are written as JSON, and fields marked
+  /// `sealed` are omitted.
   func write(to writer: inout JSONWriter)
 }
 
@@ -29,7 +30,7 @@ extension WireMessage {
   /// The rules for a package without machine versions.
   public static var rules: MessageRules { MessageRules(0) }
 
-  /// Canonical proto3 JSON on one line.
+  /// The message as canonical proto3 JSON, on one line.
   public var json: String {
     var writer = JSONWriter()
     write(to: &writer)
@@ -41,12 +42,13 @@ extension WireMessage {
 public protocol WireEnum: RawRepresentable, Hashable, Sendable, CaseIterable
 where RawValue == Int32 {
   init(rawValue: Int32)
-  /// The name in the proto, nil for an unknown value.
+  /// The value's name in the proto, or nil for an unknown value.
   var protoName: String? { get }
 }
 
 extension WireEnum {
-  /// Finds a value by its name in the proto, as in filters and on command lines: `PENDING`.
+  /// Finds a value by its name in the proto, such as `PENDING`. Filters and command lines use these
+  /// names.
   public init?(protoName: some StringProtocol) {
     guard let found = Self.allCases.first(where: { $0.protoName == String(protoName) }) else {
       return nil
@@ -78,11 +80,12 @@ final class Box<Value: Hashable & Sendable>: Hashable, Sendable {
   func hash(into hasher: inout Hasher) { hasher.combine(value) }
 }
 
-/// `carillon.internal.v1`: messages between nodes.
+/// The namespace of `carillon.internal.v1`, which has the messages between nodes.
 public enum Internal {}
-/// `google.rpc` and the messages that it needs.
+/// The namespace of `google.rpc` and the messages that it needs.
 public enum Google {}
-/// `grpc.health.v1`
+/// The namespace of `grpc.health.v1`.
 public enum Health {}
-/// `grpc.reflection.v1`; `v1alpha` has the same bytes.
+/// The namespace of `grpc.reflection.v1`, whose messages have the same encoding as those of
+/// `v1alpha`.
 public enum Reflection {}

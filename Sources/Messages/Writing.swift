@@ -5,7 +5,7 @@ internal import Units
 /// Converts Swift values to protobuf-c's members in the arena. They are valid until the codec's
 /// call ends.
 enum Writing {
-  /// Uninitialised memory for `count` values.
+  /// Allocates uninitialized memory for `count` values.
   static func allocate<Value>(_ count: Int) -> UnsafeMutablePointer<Value> {
     let memory = unsafe carillon_arena_allocate(count * MemoryLayout<Value>.stride)
     guard let memory = unsafe memory else { preconditionFailure("out of memory") }
@@ -80,7 +80,7 @@ enum Writing {
     return unsafe memory
   }
 
-  /// A time outside the range of a Timestamp becomes the nearest one inside it.
+  /// Converts a time to a Timestamp, clamping it to the valid range.
   @inline(never)
   static func instant(_ instant: Instant) -> UnsafeMutablePointer<Google__Protobuf__Timestamp> {
     let time: UnsafeMutablePointer<Google__Protobuf__Timestamp> = unsafe allocate(1)
@@ -105,7 +105,7 @@ enum Writing {
     return unsafe memory
   }
 
-  /// A span outside the range of a Duration becomes the nearest one inside it.
+  /// Converts a duration to a Duration, clamping it to the valid range.
   @inline(never)
   static func timeout(_ timeout: TimeSpan) -> UnsafeMutablePointer<Google__Protobuf__Duration> {
     let duration: UnsafeMutablePointer<Google__Protobuf__Duration> = unsafe allocate(1)

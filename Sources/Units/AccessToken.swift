@@ -1,11 +1,12 @@
-/// A bearer token: `cl_`, 128 random bits and a checksum, in lower-case Crockford base32. The
-/// checksum tells a mistyped token from a revoked one.
+/// A bearer token, which consists of `cl_`, 128 random bits and a checksum in lower-case Crockford
+/// base32. The checksum distinguishes a mistyped token from a revoked one.
 public struct AccessToken: Hashable, Sendable {
   public static let prefix = "cl_"
   public static let length = 36
   private static let checkLength = 7
 
-  /// What is wrong with a text. It never has a part of that text, which may be nearly a secret.
+  /// The reason why a text is not a valid token. It never contains any part of the text, which may
+  /// be a nearly correct secret.
   public enum Malformed: Error, Hashable, Sendable, CustomStringConvertible {
     case prefix
     case length(Int)
@@ -13,17 +14,19 @@ public struct AccessToken: Hashable, Sendable {
 
     public var description: String {
       switch self {
-      case .prefix: "the token does not begin with '\(AccessToken.prefix)': copy all of it"
+      case .prefix: "the token does not begin with '\(AccessToken.prefix)': copy the whole token"
       case .length(let count):
-        "the token has \(count) characters, and tokens have \(AccessToken.length): copy it again"
-      case .checksum: "the token is mistyped, since its checksum does not fit: copy it again"
+        "the token has \(count) characters instead of \(AccessToken.length): copy it again"
+      case .checksum: "the token is mistyped (its checksum does not match): copy it again"
       }
     }
   }
 
   public let secret: String
 
-  /// - Parameter generator: has to be cryptographically secure.
+  /// Generates a new token.
+  ///
+  /// - Parameter generator: A cryptographically secure random number generator.
   public init(using generator: inout some RandomNumberGenerator) {
     let random = RecordID(generator.next()).text + RecordID(generator.next()).text
     secret = AccessToken.withChecksum(AccessToken.prefix + random.lowercased())
@@ -38,7 +41,8 @@ public struct AccessToken: Hashable, Sendable {
     secret = text
   }
 
-  /// What the cluster stores. So many random bits need neither a salt nor a slow hash.
+  /// The hash that the cluster stores. A secret with 128 random bits needs neither a salt nor a
+  /// slow hash.
   public var hash: ContentHash { ContentHash(of: Bytes(secret.utf8)) }
 
   private static func withChecksum(_ body: String) -> String {
@@ -46,7 +50,7 @@ public struct AccessToken: Hashable, Sendable {
   }
 }
 
-/// Keeps the secret out of whatever prints a token, or a value that has one.
+/// Hides the secret when a token, or a value that contains one, is printed.
 extension AccessToken: CustomStringConvertible, CustomReflectable {
   public var description: String { AccessToken.prefix + "…" }
   public var customMirror: Mirror { Mirror(self, children: []) }

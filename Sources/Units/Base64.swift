@@ -3,7 +3,7 @@ public enum Base64 {
   private static let alphabet = Bytes(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
 
-  /// The value of each digit; 64 for a byte that is none.
+  /// Maps each byte to its value as a digit, or to 64 if it is not a digit.
   private static let standardDigits: Bytes = {
     var table = Bytes(repeating: 64, count: 256)
     for (value, letter) in alphabet.enumerated() { table[Int(letter)] = UInt8(value) }
@@ -42,9 +42,10 @@ public enum Base64 {
     }
   }
 
-  /// Reads a text with or without padding. Nil if a byte is no digit or the length is impossible.
+  /// Decodes a text with or without padding. Returns nil if it has an invalid character or an
+  /// impossible length.
   ///
-  /// - Parameter allowsURLDigits: whether `-` and `_` may stand for `+` and `/`.
+  /// - Parameter allowsURLDigits: Whether `-` and `_` are accepted in place of `+` and `/`.
   public static func decode(_ text: ArraySlice<UInt8>, allowsURLDigits: Bool = false) -> Bytes? {
     var text = text
     if text.count % 4 == 0 {

@@ -1,17 +1,19 @@
-/// Calls `body` with each entry of a bundle. `piece` returns the next bytes of a file, none at its end.
+/// Calls `body` with each entry of a bundle. `piece` returns the next bytes of the entry's file,
+/// and no bytes at its end.
 ///
-/// A worker gets it as a value, so that programs whose handlers are closures need no libarchive.
+/// The unpacker is passed to a worker as a value, so that programs whose handlers are closures do
+/// not need libarchive.
 public typealias BundleUnpacker =
   @Sendable (
     _ bundle: Bytes, _ body: (BundleEntry, _ piece: () throws -> Bytes) throws -> Void
   ) throws -> Void
 
 public struct BundleEntry: Hashable, Sendable {
-  /// Relative, without `.` and `..`.
+  /// The entry's relative path, which contains neither `.` nor `..`.
   public var path: String
   public var isDirectory: Bool
   public var isExecutable: Bool
-  /// Whether an earlier entry had this path. The last one counts, as in tar.
+  /// Whether an earlier entry had the same path. As in tar, the last entry wins.
   public var replacesOther: Bool
 
   public init(path: String, isDirectory: Bool, isExecutable: Bool, replacesOther: Bool = false) {

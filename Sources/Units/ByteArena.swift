@@ -1,15 +1,17 @@
-/// Bytes that grow only at their end, and are read by offset. Many small records share one arena
-/// instead of having an array each, and an append costs a fraction of an array's.
+/// An append-only byte buffer that is read by offset. Many small records share one arena instead of
+/// each having an array, and appending is much cheaper than for an array.
 ///
-/// It has value semantics: copies share their memory until one of them changes. `@unchecked`, `@safe`:
-/// shared memory is never written, `storage` keeps `base` alive, and every access checks its bounds.
+/// The arena has value semantics: copies share their memory until one of them changes. It is
+/// `@unchecked Sendable` and `@safe` because shared memory is never written, `storage` keeps `base`
+/// alive, and every access checks its bounds.
 @safe public struct ByteArena: @unchecked Sendable {
   @usableFromInline var storage: ManagedBuffer<Void, UInt8>
   @usableFromInline var base: UnsafeMutableRawPointer
   @usableFromInline var limit: Int
   @usableFromInline var end = 0
 
-  /// Bytes behind the capacity, so that a whole word can be loaded at any offset.
+  /// The number of extra bytes after the capacity, so that a whole word can be loaded at any
+  /// offset.
   private static let padding = 8
 
   public init(capacity: Int) {
@@ -27,7 +29,7 @@
   @inlinable public var count: Int { end }
   @inlinable public var capacity: Int { limit }
 
-  /// A copy that has no spare capacity.
+  /// Returns a copy that has no spare capacity.
   public func trimmed() -> ByteArena {
     var copy = ByteArena(capacity: end)
     copy.append(self)
@@ -36,10 +38,10 @@
 
   // MARK: Appending
 
-  /// Keeps the memory.
+  /// Removes all bytes, but keeps the allocated memory.
   @inlinable public mutating func removeAll() { end = 0 }
 
-  /// Makes room for `size` bytes in memory that no copy shares, and returns where they go.
+  /// Reserves `size` bytes in memory that no copy shares, and returns their address.
   @inlinable @inline(__always)
   mutating func reserve(_ size: Int) -> UnsafeMutableRawPointer {
     if size > limit &- end || !isKnownUniquelyReferenced(&storage) { reallocate(adding: size) }
@@ -68,7 +70,7 @@
   @inlinable @inline(__always)
   public mutating func append(bigEndian value: UInt64) { append(littleEndian: value.byteSwapped) }
 
-  /// LEB128: seven bits to a byte, the lowest first.
+  /// Appends the value as LEB128, with seven bits in each byte and the lowest bits first.
   public mutating func append(varint value: UInt64) {
     let target = unsafe reserve(10)
     var (rest, size) = (value, 0)
@@ -107,12 +109,12 @@
 
   // MARK: Reading
 
-  /// The buffer is valid during the call only.
+  /// Calls `body` with the bytes in `range`. The buffer is valid only during the call.
   @inlinable @inline(__always)
   public func withBytes<Value>(in range: Range<Int>, _ body: (UnsafeRawBufferPointer) -> Value)
     -> Value
   {
-    precondition(range.lowerBound >= 0 && range.upperBound <= end, "a range outside of the arena")
+    precondition(range.lowerBound >= 0 && range.upperBound <= end, "the range is outside the arena")
     defer { extendLifetime(storage) }
     return unsafe body(
       UnsafeRawBufferPointer(
@@ -130,7 +132,8 @@
     unsafe withBytes(in: offset..<offset + 1) { unsafe $0[0] }
   }
 
-  /// Up to eight bytes from `offset` as a big-endian number, with zeros for those from `bound` on.
+  /// Returns up to eight bytes from `offset` as a big-endian number. Bytes at or after `bound` are
+  /// read as zeros.
   @inlinable @inline(__always)
   public func word(at offset: Int, before bound: Int) -> UInt64 {
     guard offset < bound else { return 0 }
@@ -145,8 +148,8 @@
     unsafe withBytes(in: range) { unsafe Hash128(of: $0, seed: seed) }
   }
 
-  /// Below 0 if the bytes of `range` come first, 0 if both are equal. A prefix comes before what is
-  /// longer.
+  /// Compares two ranges lexicographically. Returns a negative number if `range` comes first, and 0
+  /// if they are equal. A prefix comes before a longer sequence.
   public func compare(_ range: Range<Int>, with other: ByteArena, _ otherRange: Range<Int>) -> Int {
     var (own, its) = (range.lowerBound, otherRange.lowerBound)
     while own < range.upperBound, its < otherRange.upperBound {

@@ -8,8 +8,8 @@ public struct ByteCount: Hashable, Comparable, Sendable, CustomStringConvertible
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
   public init(_ count: Int) { self.rawValue = UInt64(count) }
 
-  /// Parses `500`, `500KiB`, `20 MiB` or `1G`; nil for anything else, and for what is too large.
-  /// Apply reads manifests with it, so it looks at bytes and uses no Unicode tables.
+  /// Parses a size such as `500`, `500KiB`, `20 MiB` or `1G`. Returns nil for any other text, and
+  /// on overflow. Apply uses it to read manifests, so it works on bytes and uses no Unicode tables.
   public init?(text: String) {
     let plain = text.utf8.filter { $0 != UInt8(ascii: " ") }
     let digits = plain.prefix { (48...57).contains($0) }
@@ -38,7 +38,7 @@ public struct ByteCount: Hashable, Comparable, Sendable, CustomStringConvertible
     ByteCount(left.rawValue - right.rawValue)
   }
 
-  /// `36 MiB`, rounded to the nearest unit.
+  /// The size rounded to a whole number of units, such as `36 MiB`.
   public var description: String {
     var value = rawValue
     for unit in ["B", "KiB", "MiB", "GiB"] {
@@ -88,7 +88,7 @@ public struct ByteReader: Sendable {
 
   @inlinable public var remaining: Int { bytes.endIndex - position }
 
-  /// The next value in little-endian order. If bytes are missing, returns nil and consumes nothing.
+  /// Reads a little-endian value. If too few bytes are left, it returns nil and consumes nothing.
   @inlinable @inline(__always)
   public mutating func littleEndian<Value: FixedWidthInteger>(_ type: Value.Type) -> Value? {
     let width = Value.bitWidth / 8
@@ -100,7 +100,7 @@ public struct ByteReader: Sendable {
     }
   }
 
-  /// The next value in big-endian order. If bytes are missing, returns nil and consumes nothing.
+  /// Reads a big-endian value. If too few bytes are left, it returns nil and consumes nothing.
   @inlinable
   public mutating func bigEndian<Value: FixedWidthInteger>(_ type: Value.Type) -> Value? {
     littleEndian(type)?.byteSwapped
@@ -114,7 +114,7 @@ public struct ByteReader: Sendable {
     return offset - count..<offset
   }
 
-  /// The next `count` bytes. If fewer are left, returns nil and consumes nothing.
+  /// Reads `count` bytes. If fewer are left, it returns nil and consumes nothing.
   public mutating func take(_ count: Int) -> ArraySlice<UInt8>? {
     skip(count).map { bytes[$0] }
   }

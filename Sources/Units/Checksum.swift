@@ -6,7 +6,7 @@ public struct CRC32C: Hashable, Sendable {
 
   public init() {}
 
-  /// Continues a checksum that ended as `value`, for chains.
+  /// Resumes a checksum from an earlier `value`, for chained records.
   public init(continuing value: UInt32) { self.value = value }
 
   public init(_ bytes: borrowing Bytes) { update(bytes) }
@@ -19,7 +19,7 @@ public struct CRC32C: Hashable, Sendable {
     unsafe bytes.withUnsafeBytes { buffer in unsafe update(buffer) }
   }
 
-  /// Continues over `buffer`, which is only read during the call.
+  /// Adds `buffer` to the checksum. The buffer is read only during the call.
   public mutating func update(_ buffer: UnsafeRawBufferPointer) {
     value = unsafe carillon_crc32c(value, buffer.baseAddress, buffer.count)
   }
@@ -56,7 +56,7 @@ public struct Hash128: Hashable, Comparable, Sendable, CustomStringConvertible {
     (left.high, left.low) < (right.high, right.low)
   }
 
-  /// 32 lower-case hexadecimal digits.
+  /// The hash as 32 lower-case hexadecimal digits.
   public var description: String {
     func hex(_ value: UInt64) -> String {
       let digits = String(value, radix: 16)

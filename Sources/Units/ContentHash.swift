@@ -1,8 +1,8 @@
 internal import CChecksums
 
-/// A bundle's name: the SHA-256 (FIPS 180-4) of its bytes.
+/// A SHA-256 digest (FIPS 180-4). A bundle is identified by the digest of its bytes.
 public struct ContentHash: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// The digest's eight words, the first one first.
+  /// The digest's eight words, in order.
   public var words: Words
 
   public struct Words: Hashable, Sendable {
@@ -36,14 +36,14 @@ public struct ContentHash: Hashable, Comparable, Sendable, CustomStringConvertib
 
   public static let zero = ContentHash(words: Words())
 
-  /// The hash of `bytes`.
+  /// Computes the hash of `bytes`.
   public init(of bytes: Bytes) {
     var hash = SHA256()
     hash.update(bytes[...])
     self = hash.finish()
   }
 
-  /// Reads 64 hexadecimal digits in either case; nil for anything else.
+  /// Parses 64 hexadecimal digits in either case. Returns nil for any other text.
   public init?(text: String) {
     guard text.utf8.count == 64 else { return nil }
     var bytes: Bytes = []
@@ -81,7 +81,7 @@ public struct ContentHash: Hashable, Comparable, Sendable, CustomStringConvertib
     left.words.all.lexicographicallyPrecedes(right.words.all)
   }
 
-  /// 64 lower-case hexadecimal digits.
+  /// The hash as 64 lower-case hexadecimal digits.
   public var description: String {
     var text = ""
     for byte in bytes {
@@ -92,8 +92,8 @@ public struct ContentHash: Hashable, Comparable, Sendable, CustomStringConvertib
   }
 }
 
-/// SHA-256 over bytes that arrive in pieces. Between whole blocks its state is eight words and a
-/// count, which a bundle's record stores.
+/// Computes SHA-256 incrementally. At a block boundary, its state is only eight words and a count,
+/// which a bundle's record stores.
 public struct SHA256: Sendable {
   public private(set) var state: ContentHash.Words
   public private(set) var count: UInt64
@@ -108,9 +108,9 @@ public struct SHA256: Sendable {
     count = 0
   }
 
-  /// Continues from a state between two blocks.
+  /// Resumes from a state that was saved at a block boundary.
   public init(state: ContentHash.Words, count: UInt64) {
-    precondition(count % 64 == 0, "\(count) bytes do not end between two blocks")
+    precondition(count % 64 == 0, "\(count) bytes are not a whole number of blocks")
     self.state = state
     self.count = count
   }
@@ -143,7 +143,7 @@ public struct SHA256: Sendable {
     return ContentHash(words: state)
   }
 
-  /// `blocks` has whole blocks only.
+  /// Processes `blocks`, which must consist of whole blocks.
   private mutating func compress(_ blocks: ArraySlice<UInt8>) {
     var words = state.all
     unsafe blocks.withUnsafeBytes { buffer in

@@ -1,7 +1,8 @@
-/// Patterns over dotted names.
+/// Matches dotted event names against patterns.
 public enum EventPattern {
-  /// `*` stands for one part, `**` at the end for one or more. The time depends only on the length of
-  /// the name, however long a client's pattern is.
+  /// Returns whether `name` matches `pattern`, in which `*` matches one part and a final `**`
+  /// matches one or more parts. The time depends only on the length of the name, however long the
+  /// pattern is.
   public static func matches(_ pattern: String, _ name: String) -> Bool {
     if pattern == name || pattern == "**" { return true }
     let dot = UInt8(ascii: ".")

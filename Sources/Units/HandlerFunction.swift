@@ -1,4 +1,4 @@
-/// What a worker needs to call a function. The raw values are those of the API.
+/// The runtime that a worker needs to call a function. The raw values are those of the API.
 public enum HandlerRuntime: String, Hashable, Sendable, CaseIterable {
   case typescript, javascript, python
 
@@ -12,16 +12,17 @@ public enum HandlerRuntime: String, Hashable, Sendable, CaseIterable {
   }
 }
 
-/// A handler that is a function in a file, and no program.
+/// A handler that is a function in a file, as opposed to a program.
 ///
-/// Apply reads handlers with it, so a change of what it recognizes needs a machine version.
+/// Apply uses this type to parse handlers, so a change to what it recognizes needs a new machine
+/// version.
 public struct HandlerFunction: Hashable, Sendable {
   public var file: String
-  /// `default` for the default export.
+  /// The name of the function, or `default` for the default export.
   public var name: String
   public var runtime: HandlerRuntime
 
-  /// The function that `file#name` names; nil for any other text.
+  /// Parses `file#name`. Returns nil for any other text.
   public init?(named handler: String) {
     let bytes = handler.utf8
     guard let mark = bytes.lastIndex(of: UInt8(ascii: "#")) else { return nil }
@@ -34,8 +35,8 @@ public struct HandlerFunction: Hashable, Sendable {
     self.runtime = runtime
   }
 
-  /// The default export of a `.ts`, `.mts` or `.mjs` file. It is the handler unless the file
-  /// `isScript`.
+  /// Creates the default export of a `.ts`, `.mts` or `.mjs` file, which is the handler unless
+  /// `isScript` is true for the file.
   public init?(defaultOf file: String) {
     guard [".ts", ".mts", ".mjs"].contains(where: { HandlerFunction.has($0, file) }),
       let runtime = HandlerFunction.runtime(ofFile: file)
@@ -43,12 +44,12 @@ public struct HandlerFunction: Hashable, Sendable {
     (self.file, name, self.runtime) = (file, "default", runtime)
   }
 
-  /// Whether the system starts a file by its first line.
+  /// Returns whether the system runs a file with the interpreter in its `#!` line.
   public static func isScript(isExecutable: Bool, head: some Sequence<UInt8>) -> Bool {
     isExecutable && head.starts(with: "#!".utf8)
   }
 
-  /// The runtime that calls the functions of a file with this ending.
+  /// Returns the runtime for the file's extension, or nil if there is none.
   public static func runtime(ofFile file: String) -> HandlerRuntime? {
     if [".ts", ".mts", ".cts"].contains(where: { has($0, file) }) { return .typescript }
     if [".js", ".mjs", ".cjs"].contains(where: { has($0, file) }) { return .javascript }

@@ -1,13 +1,14 @@
-/// An HMAC-SHA256 of a hook's body, with its HTTP header. Only the leader knows which header a route
-/// wants, so a gateway passes on all that look like one, as `header:value` with commas between.
+/// The HMAC-SHA256 of a hook's body, with the HTTP header that carried it. Only the leader knows
+/// which header a route expects. So the gateway forwards every header that looks like a signature,
+/// as a comma-separated list of `header:value`.
 public struct HookSignature: Hashable, Sendable {
   public static let metadataKey = "hook-signature"
-  /// GitHub's.
+  /// The header that GitHub uses.
   public static let defaultHeader = "X-Hub-Signature-256"
   public static let maxHeaderBytes = 64
   private static let maxCount = 8
 
-  /// In lower case.
+  /// The name of the header, in lower case.
   public let header: String
   public let code: Bytes
 
@@ -16,7 +17,7 @@ public struct HookSignature: Hashable, Sendable {
     self.code = code
   }
 
-  /// - Parameter value: 32 bytes in hexadecimal or base64, with or without `sha256=` before them.
+  /// - Parameter value: 32 bytes in hexadecimal or base64, with an optional `sha256=` prefix.
   public init?(header: String, value: String) {
     let text = Bytes(value.utf8.dropFirst(value.hasPrefix("sha256=") ? 7 : 0).prefix(65))
     let digits = text.compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
@@ -28,7 +29,7 @@ public struct HookSignature: Hashable, Sendable {
     self.init(header: header, code: code)
   }
 
-  /// The signature that the metadata has for a header.
+  /// Finds the signature for `header` in a call's metadata.
   public init?(header: String, in metadata: String) {
     let start = header.lowercased() + ":"
     let items = metadata.split(separator: ",", maxSplits: HookSignature.maxCount)

@@ -6,10 +6,11 @@ public struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   public static func < (left: NodeID, right: NodeID) -> Bool { left.rawValue < right.rawValue }
 
-  /// The form that operators see: `#2`. Never `n2`, which may be the name of another node.
+  /// The form that operators see, such as `#2`. It is not `n2`, which may be the name of another
+  /// node.
   public var description: String { "#\(rawValue)" }
 
-  /// Reads what `description` writes; nil for anything else.
+  /// Parses the form that `description` returns. Returns nil for any other text.
   public init?(text: String) {
     guard text.utf8.first == UInt8(ascii: "#"), let number = UInt64(text.dropFirst()) else {
       return nil
@@ -18,8 +19,8 @@ public struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
   }
 }
 
-/// One Raft group of a node. All state is in `GroupID.main`; every message contains the number, so
-/// that more than one group stays possible.
+/// Identifies a Raft group. All state is in `GroupID.main`, but every message contains the ID so
+/// that more groups can be added.
 public struct GroupID: Hashable, Sendable {
   public var rawValue: UInt32
 
@@ -28,7 +29,8 @@ public struct GroupID: Hashable, Sendable {
   public static let main = GroupID(1)
 }
 
-/// Drawn at random when a cluster is founded. A node refuses to talk to nodes of another cluster.
+/// A random ID that is chosen when a cluster is founded. A node refuses to communicate with the
+/// nodes of another cluster.
 public struct ClusterID: Hashable, Sendable, CustomStringConvertible {
   public var high: UInt64
   public var low: UInt64
@@ -43,8 +45,8 @@ public struct ClusterID: Hashable, Sendable, CustomStringConvertible {
   public var description: String { RecordID(high).text + RecordID(low).text }
 }
 
-/// Drawn at random when a data directory is created. A wiped node returns with a new one, and may
-/// neither vote nor acknowledge under its old number.
+/// A random ID that is chosen when a data directory is created. A wiped node returns with a new
+/// incarnation, and may neither vote nor acknowledge entries under its old node ID.
 public struct Incarnation: Hashable, Sendable, CustomStringConvertible {
   public var rawValue: UInt64
 

@@ -1,6 +1,6 @@
 extension Instant {
-  /// Reads RFC 3339: `2027-01-01T00:00:00Z` or `2027-01-01T01:00:00.5+01:00`. Digits beyond
-  /// microseconds are dropped.
+  /// Parses an RFC 3339 time, such as `2027-01-01T00:00:00Z` or `2027-01-01T01:00:00.5+01:00`.
+  /// Digits beyond microseconds are dropped.
   public init?(rfc3339 text: String) {
     let bytes = Bytes(text.utf8)
     guard bytes.count >= 20 else { return nil }

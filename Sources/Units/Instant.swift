@@ -1,7 +1,8 @@
-/// A time stamp: microseconds since 1970-01-01T00:00:00Z, as the leader wrote it into an entry.
+/// A timestamp in microseconds since 1970-01-01T00:00:00Z, such as the one that the leader writes
+/// into each entry.
 ///
-/// Replicated state is compared with this time only. Pure targets never read it from a clock;
-/// sessions and timers use `Monotonic`.
+/// Replicated state is compared only with the time in entries, and pure targets never read it from
+/// a clock. Sessions and timers use `Monotonic`.
 public struct Instant: Hashable, Comparable, Sendable, CustomStringConvertible {
   /// Microseconds since the Unix epoch.
   public var microseconds: Int64
@@ -22,7 +23,7 @@ public struct Instant: Hashable, Comparable, Sendable, CustomStringConvertible {
     left.microseconds < right.microseconds
   }
 
-  /// Saturates at both ends of the range.
+  /// Adds a duration, saturating on overflow.
   public static func + (left: Instant, right: TimeSpan) -> Instant {
     let (sum, overflow) = left.microseconds.addingReportingOverflow(right.microseconds)
     return overflow ? .distantFuture : Instant(microseconds: sum)
@@ -37,7 +38,8 @@ public struct Instant: Hashable, Comparable, Sendable, CustomStringConvertible {
     TimeSpan(microseconds: left.microseconds - right.microseconds)
   }
 
-  /// RFC 3339 in UTC with microseconds, the form of all machine-readable output.
+  /// The time as RFC 3339 in UTC with microseconds, which is the form in all machine-readable
+  /// output.
   public var description: String {
     let day = seconds.flooredQuotient(dividingBy: 86_400)
     let second = seconds - day * 86_400
@@ -56,9 +58,9 @@ public struct Instant: Hashable, Comparable, Sendable, CustomStringConvertible {
 /// A day of the proleptic Gregorian calendar.
 public struct CivilDate: Hashable, Sendable {
   public var year: Int64
-  /// 1 to 12.
+  /// The month, from 1 to 12.
   public var month: Int
-  /// 1 to 31.
+  /// The day of the month, from 1 to 31.
   public var day: Int
 
   public init(year: Int64, month: Int, day: Int) {
@@ -93,7 +95,7 @@ public struct CivilDate: Hashable, Sendable {
     return era * 146_097 + dayOfEra - 719_468
   }
 
-  /// 0 for Sunday to 6 for Saturday.
+  /// The day of the week, from 0 for Sunday to 6 for Saturday.
   public var weekday: Int {
     let shifted = daysSinceEpoch + 4
     return Int(shifted - shifted.flooredQuotient(dividingBy: 7) * 7)
@@ -101,9 +103,9 @@ public struct CivilDate: Hashable, Sendable {
 }
 
 extension Int64 {
-  /// Division that rounds towards negative infinity; `divisor` must be positive.
+  /// Divides and rounds towards negative infinity. `divisor` must be positive.
   public func flooredQuotient(dividingBy divisor: Int64) -> Int64 {
-    precondition(divisor > 0, "the divisor must be positive, it is \(divisor)")
+    precondition(divisor > 0, "the divisor must be positive, but is \(divisor)")
     let quotient = self / divisor
     return self % divisor < 0 ? quotient - 1 : quotient
   }

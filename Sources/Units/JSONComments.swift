@@ -1,11 +1,11 @@
-/// What people add to JSON that they write by hand: comments, and a comma after the last element.
-/// Both become spaces, so that everything else keeps its line and column.
+/// Removes the comments and trailing commas that people add to hand-written JSON. Both are replaced
+/// by spaces, so that everything else keeps its line and column.
 public enum JSONComments {
   private static let (space, quote) = (UInt8(ascii: " "), UInt8(ascii: "\""))
   private static let (slash, star) = (UInt8(ascii: "/"), UInt8(ascii: "*"))
 
-  /// The text without `//` and `/* */` comments. One that is never closed stays, for the parser to
-  /// refuse.
+  /// Returns the text with its `//` and `/* */` comments replaced by spaces. An unterminated
+  /// comment is kept, so that the parser rejects it.
   public static func blanked(_ text: Bytes) -> Bytes {
     var result = text
     var index = 0
@@ -27,7 +27,7 @@ public enum JSONComments {
     return result
   }
 
-  /// The text without comments and last commas.
+  /// Returns the text with its comments and trailing commas replaced by spaces.
   public static func strict(_ text: Bytes) -> Bytes {
     var result = blanked(text)
     var (index, previous, comma) = (0, UInt8(ascii: ","), Int?.none)
@@ -35,7 +35,7 @@ public enum JSONComments {
       let byte = result[index]
       if byte > space {
         if let comma, "]}".utf8.contains(byte) { result[comma] = space }
-        // A comma that follows no value is a mistake, and stays.
+        // A comma that does not follow a value is a syntax error, so it is kept.
         comma = byte == UInt8(ascii: ",") && !"[{,:".utf8.contains(previous) ? index : nil
         previous = byte
       }
@@ -44,8 +44,8 @@ public enum JSONComments {
     return result
   }
 
-  /// The index after the string that begins at `start`, or after any other byte. A string that is
-  /// not closed is an error of its own line.
+  /// Returns the index after the string that begins at `start`, or after any other single byte. An
+  /// unterminated string ends with its line, so that the error is reported there.
   private static func endOfToken(at start: Int, in text: Bytes) -> Int {
     var index = start + 1
     guard text[start] == quote else { return index }

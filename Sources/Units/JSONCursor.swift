@@ -1,5 +1,5 @@
-/// Walks over a JSON text without building a tree. On bytes that are no JSON it finds nothing or
-/// something arbitrary, but it ends. Apply reads labels with it, so what it finds must never change.
+/// Navigates a JSON text without building a tree. On invalid JSON its results are arbitrary, but it
+/// always terminates. Apply uses it to extract labels, so its results must never change.
 public struct JSONCursor: Sendable {
   private let bytes: Bytes
   public private(set) var position: Int
@@ -9,7 +9,7 @@ public struct JSONCursor: Sendable {
     self.position = position
   }
 
-  /// The keys and indices of a JSON pointer (RFC 6901), for `enter`.
+  /// Splits a JSON pointer (RFC 6901) into the keys and indexes that `enter` takes.
   public static func steps(ofPointer text: String) -> [Bytes] {
     Bytes(text.utf8).split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
       .dropFirst().map(unescaped)
@@ -29,7 +29,8 @@ public struct JSONCursor: Sendable {
     return plain
   }
 
-  /// Moves to a member of the object, or an element of the array, that begins here.
+  /// Moves into the object or array at the current position, to the member or element that `step`
+  /// names. Returns false if there is none.
   public mutating func enter(_ step: Bytes) -> Bool {
     if consume("{") {
       repeat {
@@ -51,7 +52,8 @@ public struct JSONCursor: Sendable {
     return true
   }
 
-  /// Compares while it unescapes: a payload may have a hundred thousand keys with escapes.
+  /// Compares a key while unescaping it. This avoids allocations, because a payload may have a
+  /// hundred thousand keys with escapes.
   private static func isKey(_ quoted: ArraySlice<UInt8>, _ wanted: Bytes) -> Bool {
     var (rest, wanted) = (quoted.dropFirst().dropLast(), wanted[...])
     while let byte = rest.popFirst() {
@@ -87,7 +89,7 @@ public struct JSONCursor: Sendable {
     return UInt32(String(decoding: rest.prefix(4), as: UTF8.self), radix: 16)
   }
 
-  /// Moves past a value or a key, and returns where it is. The range is empty at a closing bracket.
+  /// Moves past a value or a key, and returns its range. The range is empty at a closing bracket.
   public mutating func skipValue() -> Range<Int> {
     skipSpace()
     let start = position

@@ -6,8 +6,8 @@ public enum JSONString {
     case standard
     /// Escapes only what JSON requires, and every control character as `\u00XX`.
     case minimal
-    /// Like `standard`, and escapes U+0080 to U+009F, U+2028 and U+2029. Some readers of logs end a
-    /// line at these, or take them for commands.
+    /// Like `standard`, but also escapes U+0080 to U+009F, U+2028 and U+2029, which some log
+    /// readers treat as line breaks or control sequences.
     case logLine
   }
 
@@ -29,7 +29,7 @@ public enum JSONString {
     arena.append(UInt8(ascii: "\""))
   }
 
-  /// Whether every style leaves the byte as it is.
+  /// Returns whether every style leaves the byte unescaped.
   private static func isPlain(_ byte: UInt8) -> Bool {
     byte >= 0x20 && byte < 0x7F && byte != 0x22 && byte != 0x5C
   }
@@ -45,7 +45,8 @@ public enum JSONString {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Few texts have a character to escape, so the runs between such characters are copied whole.
+  /// Appends the text in quotes. Few characters need escaping, so the runs between them are copied
+  /// in bulk.
   private static func append(
     buffer text: UnsafeBufferPointer<UInt8>, _ style: Style, to bytes: inout Bytes
   ) {

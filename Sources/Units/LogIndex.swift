@@ -1,4 +1,5 @@
-/// The index of an entry in the replicated log. The first entry has 1; 0 is the position before it.
+/// The index of an entry in the replicated log. The first entry has index 1, and 0 is the position
+/// before it.
 public struct LogIndex: Hashable, Comparable, Sendable, CustomStringConvertible {
   public var rawValue: UInt64
 
@@ -8,12 +9,13 @@ public struct LogIndex: Hashable, Comparable, Sendable, CustomStringConvertible 
 
   public func next() -> LogIndex { LogIndex(rawValue + 1) }
 
-  /// The index before this one; zero stays zero.
+  /// Returns the index before this one, or zero if this index is zero.
   public func previous() -> LogIndex { LogIndex(rawValue == 0 ? 0 : rawValue - 1) }
 
   public func advanced(by count: Int) -> LogIndex { LogIndex(rawValue + UInt64(count)) }
 
-  /// The number of entries in `other + 1 ... self`; negative if `self` is before `other`.
+  /// Returns the number of entries in `other + 1 ... self`, which is negative if `self` is before
+  /// `other`.
   public func distance(from other: LogIndex) -> Int {
     Int(Int64(bitPattern: rawValue &- other.rawValue))
   }

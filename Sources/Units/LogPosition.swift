@@ -9,9 +9,9 @@ public struct LogPosition: Hashable, Sendable, CustomStringConvertible {
     self.index = index
   }
 
-  /// Before the first entry.
+  /// The position before the first entry.
   public static let zero = LogPosition(term: .zero, index: .zero)
 
-  /// `index/term`, as scripts and logs show it.
+  /// The position as `index/term`, which is the form in scripts and logs.
   public var description: String { "\(index)/\(term)" }
 }

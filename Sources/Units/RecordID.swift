@@ -1,19 +1,20 @@
-/// The id of a replicated record: 48 bits of log index above 16 bits of position in the entry, so
-/// that ids sort by age and are equal on every node. Shown as 13 characters of Crockford base32.
+/// The ID of a replicated record. Its upper 48 bits are a log index, and its lower 16 bits are a
+/// position within that entry, so IDs sort by age and are the same on every node. It is displayed
+/// as 13 characters of Crockford base32.
 public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible {
   public var rawValue: UInt64
 
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-  /// The id of the record at `position` among those that the entry at `index` created. `index` must
-  /// be below 2^48, which at a million entries a second lasts nine years.
+  /// Creates the ID of the record at `position` among those that the entry at `index` created.
+  /// `index` must be below 2^48, which lasts nine years at a million entries a second.
   public init(index: LogIndex, position: UInt16) {
     precondition(index.rawValue < 1 << 48, "log index \(index) does not fit into an id")
     self.rawValue = index.rawValue << 16 | UInt64(position)
   }
 
-  /// Reads 13 characters, in either case, with Crockford's aliases (I and L are 1, O is 0).
-  /// Nil for anything else.
+  /// Parses 13 characters in either case, accepting Crockford's aliases (I and L for 1, O for 0).
+  /// Returns nil for any other text.
   public init?(text: String) {
     guard text.utf8.count == 13 else { return nil }
     var text = text
@@ -36,7 +37,7 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
   public var index: LogIndex { LogIndex(rawValue >> 16) }
   public var position: UInt16 { UInt16(truncatingIfNeeded: rawValue) }
 
-  /// The 13 characters.
+  /// The ID as 13 characters of Crockford base32.
   public var text: String {
     unsafe String(unsafeUninitializedCapacity: 13) { buffer in
       for index in 0..<13 {
@@ -52,7 +53,7 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
   public var description: String { text }
 
   private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ".utf8)
-  /// By byte; 255 for one that is no digit.
+  /// Maps each byte to its value as a digit, or to 255 if it is not a digit.
   private static let digits = (0...UInt8.max).map { digit($0) ?? .max }
 
   private static func digit(_ byte: UInt8) -> UInt8? {

@@ -11,6 +11,7 @@ public enum Release {
       + "For production and benchmarks, use the package or 'tools/quickstart --release'."
   }
 
-  /// A function of its own, because the compiler warns of a condition that it sees to be constant.
+  /// This is a separate function because the compiler warns about a condition that it knows to be
+  /// constant.
   private static func isUnoptimized() -> Bool { _isDebugAssertConfiguration() }
 }

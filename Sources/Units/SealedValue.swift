@@ -1,4 +1,5 @@
-/// Names a key that seals secrets, and tells nothing about it. It is printed as 16 hexadecimal digits.
+/// Identifies a key that encrypts secrets, without revealing anything about the key. It is printed
+/// as 16 hexadecimal digits.
 public struct KeyID: Hashable, Comparable, Sendable, CustomStringConvertible {
   public let rawValue: UInt64
 
@@ -16,15 +17,16 @@ public struct KeyID: Hashable, Comparable, Sendable, CustomStringConvertible {
   public static func < (left: KeyID, right: KeyID) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// A secret's value as the log and the store have it: a format byte, the key's id, and the box.
+/// An encrypted secret value, as the log and the store contain it: a format byte, the key's ID and
+/// the sealed box.
 public struct SealedValue: Hashable, Sendable {
-  /// Before it is sealed.
+  /// The maximum size of a value before encryption, in bytes.
   public static let maxValueBytes = 64 << 10
   private static let headerBytes = 9
   private static let nonceAndTagBytes = 12 + 16
 
   public let key: KeyID
-  /// Nonce, ciphertext and tag.
+  /// The nonce, the ciphertext and the authentication tag.
   public let box: Bytes
 
   public init(key: KeyID, box: Bytes) {

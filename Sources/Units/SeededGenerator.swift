@@ -28,11 +28,11 @@ public struct SeededGenerator: RandomNumberGenerator, Hashable, Sendable {
     return result
   }
 
-  /// A number in `0 ..< bound` without bias (Lemire's multiply-shift with rejection); `bound` must
-  /// be positive. Implemented here because the standard library's method may change between
-  /// releases.
+  /// Returns an unbiased number in `0 ..< bound`, using Lemire's multiply-shift method with
+  /// rejection. `bound` must be positive. The standard library's method is not used, because its
+  /// results may change between releases.
   public mutating func below(_ bound: UInt64) -> UInt64 {
-    precondition(bound > 0, "a bound of 0 leaves nothing to draw")
+    precondition(bound > 0, "the bound must be positive")
     var product = next().multipliedFullWidth(by: bound)
     if product.low < bound {
       let threshold = (0 &- bound) % bound

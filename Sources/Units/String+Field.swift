@@ -1,6 +1,6 @@
-/// Prepares text from outside for a field of a message.
+/// Prepares external text for use in a field of a message.
 extension String {
-  /// A text field with a NUL character cannot be decoded.
+  /// Whether the text contains a NUL character, which the decoder rejects in a string field.
   public var containsNUL: Bool { utf8.contains(0) }
 
   /// The text with U+FFFD in place of each NUL character.
@@ -9,8 +9,9 @@ extension String {
     return String(UnicodeScalarView(unicodeScalars.map { $0.value == 0 ? "\u{FFFD}" : $0 }))
   }
 
-  /// The longest prefix of at most `maximum` bytes that ends with a whole Unicode scalar. Where a
-  /// `Character` ends depends on the toolchain's Unicode tables, and replicated state must not.
+  /// Returns the longest prefix of at most `maximum` bytes that ends at a Unicode scalar boundary.
+  /// It does not use `Character` boundaries, because they depend on the toolchain's Unicode tables,
+  /// and replicated state must not.
   public func prefix(bytes maximum: Int) -> String {
     guard utf8.count > maximum else { return self }
     var end = utf8.index(utf8.startIndex, offsetBy: maximum)

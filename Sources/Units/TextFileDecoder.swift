@@ -4,9 +4,9 @@
 /// UTF-16 is recognized by its byte order mark or, without one, by the first character, which is
 /// ASCII in every format that is read here. Line ends stay as they are.
 public enum TextFileDecoder {
-  /// Why a file cannot be read as text, and how to fix it.
+  /// The reason why a file cannot be read as text, and how to fix it.
   public struct Unreadable: Error, Hashable, Sendable, CustomStringConvertible {
-    /// From 1.
+    /// The line number, counting from 1.
     public var line: Int
     public var what: String
     public var hint: String
@@ -14,7 +14,7 @@ public enum TextFileDecoder {
     public var description: String { "line \(line): \(what); \(hint)" }
   }
 
-  /// The text as UTF-8 without a byte order mark.
+  /// Returns the text as UTF-8 without a byte order mark.
   public static func utf8(_ bytes: Bytes) throws(Unreadable) -> Bytes {
     switch encoding(of: bytes) {
     case .utf8(let mark):
@@ -24,12 +24,13 @@ public enum TextFileDecoder {
     case .utf16(let mark, let isBigEndian):
       guard let text = utf16(bytes[mark...], isBigEndian: isBigEndian) else {
         throw Unreadable(
-          line: 1, what: "the file begins as UTF-16 and does not go on as such",
-          hint: "save it as UTF-8")
+          line: 1, what: "the file begins as UTF-16, but contains invalid UTF-16",
+          hint: "save the file as UTF-8")
       }
       return text
     case .utf32:
-      throw Unreadable(line: 1, what: "the file is UTF-32", hint: "save it as UTF-8")
+      throw Unreadable(
+        line: 1, what: "the file is encoded as UTF-32", hint: "save the file as UTF-8")
     }
   }
 
@@ -69,10 +70,11 @@ public enum TextFileDecoder {
       if scalar == "\n" { line += 1 }
       index += UTF8.width(scalar)
     }
-    let byte = index < text.count ? "the byte 0x\(String(text[index], radix: 16))" : "its end"
+    let byte =
+      index < text.count ? "the byte 0x\(String(text[index], radix: 16))" : "the end of the file"
     return Unreadable(
       line: line,
-      what: "\(byte) is not UTF-8, as in files saved in a code page such as Windows-1252",
+      what: "\(byte) is not UTF-8; the file may use a code page such as Windows-1252",
       hint: "save the file as UTF-8")
   }
 }

@@ -32,7 +32,8 @@ extension TimeSpan {
     self = total
   }
 
-  /// As `init(text:)` reads it, without rounding: `1h30m`. Not for negative spans.
+  /// The duration without rounding, in the form that `init(text:)` parses, such as `1h30m`. The
+  /// duration must not be negative.
   public var exactText: String {
     let units: [(name: String, size: TimeSpan)] = [
       ("d", .hours(24)), ("h", .hours(1)), ("m", .minutes(1)), ("s", .seconds(1)),

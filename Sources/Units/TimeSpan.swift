@@ -20,10 +20,10 @@ public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible 
     TimeSpan(microseconds: saturating(count, 3_600_000_000))
   }
 
-  /// Whole milliseconds, rounded towards zero.
+  /// The duration in whole milliseconds, rounded towards zero.
   public var milliseconds: Int64 { microseconds / 1_000 }
 
-  /// Nanoseconds, saturating.
+  /// The duration in nanoseconds, saturating on overflow.
   public var nanoseconds: Int64 { TimeSpan.saturating(microseconds, 1_000) }
 
   public static func < (left: TimeSpan, right: TimeSpan) -> Bool {
@@ -40,7 +40,7 @@ public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible 
     return TimeSpan(microseconds: overflow ? (right.microseconds < 0 ? .max : .min) : difference)
   }
 
-  /// Saturates.
+  /// Multiplies a duration, saturating on overflow.
   public static func * (left: TimeSpan, right: Int64) -> TimeSpan {
     TimeSpan(microseconds: saturating(left.microseconds, right))
   }
@@ -50,7 +50,7 @@ public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible 
     return overflow ? ((left < 0) == (right < 0) ? .max : .min) : product
   }
 
-  /// `1.5s`, `20ms`, `70µs`.
+  /// A short, rounded form, such as `1.5s`, `20ms` or `70µs`.
   public var description: String {
     if microseconds % 1_000 != 0 && microseconds.magnitude < 1_000_000 {
       return "\(microseconds)µs"
@@ -61,8 +61,9 @@ public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible 
   }
 }
 
-/// A reading of a monotonic clock that counts suspend (CLOCK_BOOTTIME), in nanoseconds since an
-/// arbitrary start. Only differences mean anything, and only on the machine that read it.
+/// A reading of a monotonic clock that includes time spent in suspend (CLOCK_BOOTTIME), in
+/// nanoseconds since an arbitrary start. Only differences between readings on the same machine are
+/// meaningful.
 public struct Monotonic: Hashable, Comparable, Sendable {
   public var nanoseconds: UInt64
 
@@ -75,7 +76,7 @@ public struct Monotonic: Hashable, Comparable, Sendable {
     left.nanoseconds < right.nanoseconds
   }
 
-  /// Saturates at both ends of the range.
+  /// Adds a duration, saturating at both ends of the range.
   public static func + (left: Monotonic, right: TimeSpan) -> Monotonic {
     let duration = right.nanoseconds
     if duration >= 0 {
@@ -86,11 +87,8 @@ public struct Monotonic: Hashable, Comparable, Sendable {
     return overflow ? .zero : Monotonic(nanoseconds: difference)
   }
 
-  /// The time from `right` to `left`; negative if `left` is earlier.
+  /// Returns the time from `right` to `left`, which is negative if `left` is earlier.
   public static func - (left: Monotonic, right: Monotonic) -> TimeSpan {
     TimeSpan(microseconds: Int64(bitPattern: left.nanoseconds &- right.nanoseconds) / 1_000)
   }
 }
-
-/// The earlier name of `TimeSpan`, which programs that use the library may still use.
-public typealias Timeout = TimeSpan

@@ -1,17 +1,17 @@
-/// What a job may need of a worker beside a runtime. The raw values are those of
+/// A feature other than a runtime that a job may require of a worker. The raw values are those of
 /// `Capabilities.features`.
 public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case commands
-  /// It sets the environment, the directory and the user that a job names.
+  /// The worker sets the environment, the directory and the user that a job specifies.
   case launch
   case secrets
   case masking
   case sandbox
-  /// It can leave a job's background processes running after the attempt.
+  /// The worker can leave a job's background processes running after the attempt.
   case keepBackground = "keep-background"
   case successExitCodes = "success-exit-codes"
 
-  // Limits that its host enforces.
+  // The resource limits that the worker's host enforces.
   case memory
   case processes
   case cpu

@@ -98,40 +98,41 @@ import Units
     (#"POST /jobs {"retry":{"tries":1}}"#, "retry.tries: RetryPolicy has no such field"),
     (
       #"POST /jobs {"timeout":1,"timeouts":{"attempt":"1s"}}"#,
-      "timeouts.attempt: it contradicts timeout"
+      "timeouts.attempt: this value contradicts timeout"
     ),
-    (#"POST /jobs {"module":"","moduleId":"m"}"#, "moduleId: it contradicts module"),
-    (#"POST /jobs {"name":"a","name":"a"}"#, "name: it comes twice"),
-    (#"POST /jobs {"labels":{"a":"1","a":"1"}}"#, "labels.a: it comes twice"),
+    (#"POST /jobs {"module":"","moduleId":"m"}"#, "moduleId: this value contradicts module"),
+    (#"POST /jobs {"name":"a","name":"a"}"#, "name: the field is given more than once"),
+    (#"POST /jobs {"labels":{"a":"1","a":"1"}}"#, "labels.a: the key is given more than once"),
     (#"POST /jobs {"labels":{"a":1}}"#, "labels.a: expected a string, found a number"),
     (#"POST /jobs {"priority":4294967296}"#, "priority: '4294967296' is not a whole number"),
     (#"POST /jobs {"priority":1.5}"#, "priority: '1.5' is not"),
     (#"POST /jobs {"timeout":-1}"#, "timeout: '-1' is not"),
     (#"POST /jobs {"name":"a",}"#, "body: line 1, column 13"),
-    ("POST /jobs []", "body: expected an object"), ("PUT /jobs/a", "body: it is empty"),
-    (#"PUT /jobs/a {"name":"b"}"#, "the path's job.name: it contradicts name"),
+    ("POST /jobs []", "body: expected an object"),
+    ("PUT /jobs/a", "body: the request body is empty"),
+    (#"PUT /jobs/a {"name":"b"}"#, "the path's job.name: this value contradicts name"),
     (
       #"POST /schedules {"cron":"x","atTime":"2027-01-01T00:00:00Z"}"#,
-      "atTime: it contradicts cron"
+      "atTime: this value contradicts cron"
     ),
     (
       #"POST /schedules {"atTime":"2027-02-29T00:00:00Z"}"#, "atTime: '2027-02-29T00:00:00Z' is not"
     ),
-    (#"POST /events {"events":[],"name":"a"}"#, "name: it contradicts events"),
-    (#"POST /events {"name":"a","events":[{}]}"#, "events: it contradicts name"),
+    (#"POST /events {"events":[],"name":"a"}"#, "name: this value contradicts events"),
+    (#"POST /events {"name":"a","events":[{}]}"#, "events: this value contradicts name"),
     (#"POST /executions:batch {"requests":[{},{"delay":"1m"}]}"#, "requests[1].delay: '1m' is not"),
     (#"POST /executions:batch {"requests":[null]}"#, "requests[0]: expected an object"),
-    (#"POST /secrets {"value":"hunter2!"}"#, "value: the value is not a string in base64"),
-    ("GET /jobs?size=1", "size: there is no such parameter; this request has pageSize, pageToken"),
-    ("GET /jobs?pageSize=1&pageSize=1", "pageSize: it comes twice"),
+    (#"POST /secrets {"value":"hunter2!"}"#, "value: the value is not a base64-encoded string"),
+    ("GET /jobs?size=1", "size: unknown query parameter; valid parameters: pageSize, pageToken"),
+    ("GET /jobs?pageSize=1&pageSize=1", "pageSize: the parameter is given more than once"),
     ("GET /jobs?pageSize=%2B1", "pageSize: '+1' is not"),
-    ("GET /jobs?filter=%F", "filter: a % needs"),
-    ("GET /jobs/%FF", "the path's job: it is not UTF-8"),
-    ("GET /jobs/a?job=b", "job: there is no such parameter"),
-    ("GET /executions?state=FAILED&status=RUNNING", "status: it contradicts state"),
-    ("POST /jobs?job.name=a {}", "job.name: there is no such parameter"),
+    ("GET /jobs?filter=%F", "filter: a % must be followed"),
+    ("GET /jobs/%FF", "the path's job: the text is not valid UTF-8"),
+    ("GET /jobs/a?job=b", "job: unknown query parameter"),
+    ("GET /executions?state=FAILED&status=RUNNING", "status: this value contradicts state"),
+    ("POST /jobs?job.name=a {}", "job.name: unknown query parameter"),
     (
-      "POST /executions?job=a", "job: there is no such parameter; the fields of this request belong"
+      "POST /executions?job=a", "job: unknown query parameter; this request takes its fields"
     ),
   ])
   func refusalNamesThePlace(_ line: String, _ start: String) {

@@ -168,7 +168,7 @@ import Units
       let first = try await Socket(gateway.address, "GET /jobs/a")
       try await first.wait(for: "from a client")
       let second = try await Socket(gateway.address, "GET /jobs/a")
-      #expect(try await second.wait(for: "1 connections").hasPrefix("HTTP/1.1 503"))
+      #expect(try await second.wait(for: "1 concurrent connections").hasPrefix("HTTP/1.1 503"))
       try await second.waitForClose()
       #expect(first.channel.isActive)
     }

@@ -54,6 +54,6 @@ import Units
 
   @Test func weakTagIsNamed() {
     let problem = #expect(throws: HTTPProblem.self) { try EntityTag.version(in: #"W/"17-5c""#) }
-    #expect(problem?.status.code == 412 && problem?.failure.message.contains("a weak tag") == true)
+    #expect(problem?.status.code == 412 && problem?.failure.message.contains("a weak ETag") == true)
   }
 }

@@ -13,7 +13,7 @@ struct FieldCountTests {
   }
 
   @Test func longListIsNamedByItsPath() {
-    let what = "too many are given: a message has at most 32768 fields and list elements"
+    let what = "too many values: a message may have at most 32768 fields and list elements"
     func subscribe(_ count: Int) -> String? {
       let filter = EventFilter(names: Array(repeating: "a.b", count: count))
       return Self.refusal(SubscribeRequest.rules, SubscribeRequest(filter: filter).encoded())
@@ -34,7 +34,7 @@ struct FieldCountTests {
   @Test(arguments: [GetJobRequest.rules, Methods.Health.check.requestRules])
   func unknownFieldsCount(_ rules: MessageRules) {
     let bytes = Bytes((0...Self.maximum).flatMap { _ in [15 << 3, 1] })
-    #expect(Self.refusal(rules, bytes)?.hasPrefix("15: too many are given") == true)
+    #expect(Self.refusal(rules, bytes)?.hasPrefix("15: too many values") == true)
   }
 
   /// protobuf-c takes both tags for those of unknown fields.
@@ -42,7 +42,7 @@ struct FieldCountTests {
   func invalidTagDoesNotHideWhatFollows(_ field: Bytes) {
     let filter = EventFilter(names: Array(repeating: "a.b", count: Self.maximum + 1))
     let bytes = field + SubscribeRequest(filter: filter).encoded()
-    #expect(Self.refusal(SubscribeRequest.rules, bytes)?.hasSuffix("no valid field") == true)
+    #expect(Self.refusal(SubscribeRequest.rules, bytes)?.contains("invalid field at byte") == true)
   }
 
   @Test func manyShortListsCountTogether() {
@@ -50,7 +50,7 @@ struct FieldCountTests {
     event.headers = (0..<1_000).map { Label("k\($0)", "v") }
     let bytes = PublishEventsRequest(events: [event]).encoded()
     let refusal = Self.refusal(PublishEventsRequest.rules, Bytes((0..<200).flatMap { _ in bytes }))
-    #expect(refusal?.hasPrefix("events.headers: too many are given: a request has") == true)
+    #expect(refusal?.hasPrefix("events.headers: too many values: a request may have") == true)
   }
 
   @Test func largestValidRequestsPass() {

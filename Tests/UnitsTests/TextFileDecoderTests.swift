@@ -49,7 +49,7 @@ import Units
     func problem(_ head: Bytes) -> String? { ScriptStart.problem(of: head)?.what }
     #expect(
       problem(Bytes("#!/bin/sh\r\necho\r\n".utf8))
-        == "has Windows line ends: its first line asks for '/bin/sh\\r'")
+        == "has Windows line endings, so its #! line names the interpreter '/bin/sh\\r'")
     #expect(
       problem([0xEF, 0xBB, 0xBF] + Bytes("#!/bin/sh\n".utf8))?.contains("byte order mark") == true)
     #expect(
@@ -58,7 +58,7 @@ import Units
     #expect(
       problem(TextFileDecoderTests.utf16("#!/bin/sh\n", isBigEndian: true))?.contains("UTF-16")
         == true)
-    #expect(problem(Bytes("#!/bin/sh\recho\r".utf8))?.contains("Macintosh") == true)
+    #expect(problem(Bytes("#!/bin/sh\recho\r".utf8))?.contains("classic Mac OS") == true)
     for fine in ["#!/bin/sh\necho\r\n", "echo\r\n", "#!/bin/sh", "", "\u{7F}ELF\u{2}\u{1}\u{1}\0"] {
       #expect(problem(Bytes(fine.utf8)) == nil, "\(fine)")
     }

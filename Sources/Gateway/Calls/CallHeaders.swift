@@ -17,7 +17,7 @@ extension HTTPField.Name {
 
   package static func named(_ name: String) -> HTTPField.Name {
     guard let name = HTTPField.Name(name) else {
-      preconditionFailure("\(name) is no header's name")
+      preconditionFailure("'\(name)' is not a valid header name")
     }
     return name
   }
@@ -35,11 +35,13 @@ extension HTTPFields {
     }
   }
 
-  /// The value of a header that may come only once.
+  /// Returns the value of a header that must not be repeated.
   func single(_ name: HTTPField.Name) throws(Failure) -> String? {
     var found: String?
     for field in self where field.name == name {
-      guard found == nil else { throw .field(name.rawName, .fieldInvalid, "it comes twice") }
+      guard found == nil else {
+        throw .field(name.rawName, .fieldInvalid, "the header is given more than once")
+      }
       found = field.value
     }
     return found
@@ -49,24 +51,26 @@ extension HTTPFields {
 extension CallOptions {
   static let defaultTimeout = TimeSpan.seconds(30)
   static let maxTimeout = TimeSpan.hours(1)
-  /// Nothing else reaches the node: the other fields of a call are what nodes say about its caller.
+  /// The headers that are forwarded to the node. No others are, because nodes use the remaining
+  /// metadata to tell each other who the caller is.
   private static let passed: [HTTPField.Name] = [
     .authorization, .read, .minIndex, .traceparent, .idempotencyTTL,
   ]
 
-  /// The options of a call to the gateway's own node.
+  /// Creates the options for a call to the gateway's own node.
   package init(gatewayRead isRead: Bool) {
     self.init()
     self.isRead = isRead
     followsLeader = false
     endsWithTask = true
-    // The node waits for a leader and forwards by itself. The second attempt is for a lost connection.
+    // The node itself waits for a leader and forwards the call. The second attempt covers a lost
+    // connection.
     retry.attempts = 2
     retry.hedge = nil
     retry.waitsForQuota = false
   }
 
-  /// The options of a call on behalf of whoever sent these headers.
+  /// Creates the options for a call on behalf of the client that sent these headers.
   init(passing headers: HTTPFields, isRead: Bool) throws(Failure) {
     self.init(gatewayRead: isRead)
     for name in CallOptions.passed {
@@ -80,7 +84,10 @@ extension CallOptions {
     else {
       throw .field(
         HTTPField.Name.timeout.rawName, .fieldInvalid,
-        "'\(text.prefix(bytes: 40))' is not a span such as 90s, of at most an hour")
+        """
+        invalid duration '\(text.prefix(bytes: 40))': use a number and a unit, such as 90s, up \
+        to 1h
+        """)
     }
     timeout = duration
   }
@@ -96,7 +103,9 @@ extension CallOptions {
   ) throws(Failure) -> String? {
     guard let value = try headers.single(name) else { return nil }
     guard value.utf8.count <= 1_024, Metadata.isLegal(value: value) else {
-      throw .field(name.rawName, .fieldInvalid, "it must be printable ASCII, at most 1,024 bytes")
+      throw .field(
+        name.rawName, .fieldInvalid,
+        "the value must be printable ASCII and at most 1,024 bytes long")
     }
     return value
   }

@@ -3,21 +3,22 @@ import HTTPTypes
 import Messages
 import Units
 
-/// `"17-5c1f09a2b3d4e6f7"`: a resource's version, which `If-Match` compares, and a hash of the answer,
-/// which `If-None-Match` compares. Counts and times change while the version stays, so the version
-/// alone would hide a change behind a 304.
+/// Creates and parses ETags such as `"17-5c1f09a2b3d4e6f7"`. A tag consists of the resource's
+/// version, which `If-Match` compares, and a hash of the response, which `If-None-Match` compares.
+/// Counts and times change within a version, so the version alone would hide such changes behind a
+/// 304.
 enum EntityTag {
   static func of(_ answer: Bytes, version: Field?) -> String {
     let number = version.map { WireView(answer).number($0.number) } ?? 0
     return "\"\(number)-\(String(Hash128(of: answer).low, radix: 16))\""
   }
 
-  /// Whether `If-None-Match` names the tag (RFC 9110, 13.1.2: the weak comparison).
+  /// Returns whether `If-None-Match` lists the tag, using the weak comparison of RFC 9110, 13.1.2.
   static func isAmong(_ tag: String, _ header: String) -> Bool {
     list(header).contains { $0 == "*" || $0 == tag || $0 == "W/" + tag }
   }
 
-  /// The version that `If-Match` asks for, also as a plain `"17"`; nil for `*`.
+  /// Returns the version that `If-Match` requires, or nil for `*`. A plain `"17"` is accepted too.
   static func version(in header: String) throws(HTTPProblem) -> UInt64? {
     let tags = list(header)
     if tags == ["*"] { return nil }
@@ -25,17 +26,19 @@ enum EntityTag {
       tag.hasPrefix("\"") || tag.hasPrefix("W/\"")
     else {
       throw HTTPProblem(
-        .field("If-Match", .fieldInvalid, "expected one ETag with its quotes, such as \"17\""))
+        .field("If-Match", .fieldInvalid, "expected a single ETag in quotes, such as \"17\""))
     }
     guard !tag.hasPrefix("W/") else {
       throw mismatch(
-        "If-Match: \(tag.prefix(60)) is a weak tag, which never matches: leave out the W/ that a "
-          + "compressing proxy has added")
+        """
+        If-Match: \(tag.prefix(60)) is a weak ETag, which never matches: remove the W/ prefix, \
+        which a compressing proxy may have added
+        """)
     }
     let digits = String(tag.dropFirst().dropLast().prefix { $0 != "-" })
-    // Version 0 would switch the node's check off.
+    // Version 0 would disable the node's check.
     guard let version = ScalarText.integer(digits, as: UInt64.self), version > 0 else {
-      throw mismatch("If-Match: \(tag.prefix(60)) is not the ETag of any version")
+      throw mismatch("If-Match: \(tag.prefix(60)) is not the ETag of any version of this resource")
     }
     return version
   }

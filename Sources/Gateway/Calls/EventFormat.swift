@@ -2,9 +2,10 @@ import APISchema
 import Client
 import Units
 
-/// How the responses of a stream are written: as server-sent events, or as lines of JSON.
+/// Formats the responses of a stream as server-sent events or as lines of JSON.
 struct EventFormat {
-  /// The id of the event that ends a stream. EventSource reconnects even then, and sends it back.
+  /// The ID of the event that ends a stream. EventSource reconnects even after that event, and
+  /// sends this ID back.
   static let endID = "end"
   static let eventStream = "text/event-stream"
   static let lines = "application/x-ndjson"
@@ -14,14 +15,16 @@ struct EventFormat {
 
   var contentType: String { isEventStream ? EventFormat.eventStream : EventFormat.lines }
 
-  /// Sent in silence, so that proxies keep the connection and a lost client is noticed.
+  /// The bytes that are sent on an idle stream, so that proxies keep the connection open and a
+  /// disconnected client is detected.
   var heartbeat: Bytes { Bytes(isEventStream ? ":\n\n".utf8 : "{}\n".utf8) }
 
   var end: Bytes {
     isEventStream ? Bytes("event: end\nid: \(EventFormat.endID)\ndata: {}\n\n".utf8) : []
   }
 
-  /// The event is not named `error`, which EventSource uses for a lost connection.
+  /// Returns the last item of a failed stream. The event is not named `error`, because EventSource
+  /// uses that name for a lost connection.
   func failure(_ problem: HTTPProblem) -> Bytes {
     guard isEventStream else { return problem.json + "\n".utf8 }
     return Bytes("event: failure\ndata: ".utf8) + problem.json + "\n\n".utf8

@@ -7,12 +7,12 @@ package import Messages
 import NIOCore
 import Units
 
-/// A refusal, by the node or by the gateway, as HTTP shows it.
+/// An error from the node or the gateway, with its HTTP status and headers.
 package struct HTTPProblem: Error {
   package var status: HTTPResponse.Status
   package var failure: Failure
   var headers = HTTPFields()
-  /// The node's own details, which may hold more than `failure` does.
+  /// The error details that the node sent, which may contain more than `failure` does.
   private var details: [Google.AnyMessage]?
 
   init(_ failure: Failure) {
@@ -20,13 +20,14 @@ package struct HTTPProblem: Error {
     status = HTTPProblem.status(of: failure)
   }
 
-  /// A refusal for which HTTP has a more exact status than gRPC.
+  /// Creates a problem for which HTTP has a more specific status than gRPC.
   package init(_ status: HTTPResponse.Status, _ failure: Failure) {
     self.status = status
     self.failure = failure
   }
 
-  /// Throws `error` again if it is no refusal, such as a cancellation or a lost connection.
+  /// Converts an error to a problem. Rethrows errors that have no HTTP response, such as a
+  /// cancellation or a lost connection.
   package init(any error: any Error) throws {
     switch error {
     case let problem as HTTPProblem: self = problem
@@ -36,13 +37,14 @@ package struct HTTPProblem: Error {
     }
   }
 
-  /// - Parameter isWrite: whether the call may have changed something if its answer was lost.
+  /// - Parameter isWrite: Whether the call may have changed something even though its response was
+  ///   lost.
   init(_ error: CallError, isWrite: Bool = false) {
     let code = StatusCode(rawValue: error.status.code.rawValue) ?? .unknown
     var failure = Failure(code: code, message: error.status.message, details: error.status.details)
     if !error.isFromServer, code == .unavailable || code == .deadlineExceeded {
       failure.reason = code == .unavailable ? .notReady : .expired
-      failure.message = "the node has not answered: \(error.status.message)"
+      failure.message = "the node did not respond: \(error.status.message)"
       if isWrite {
         failure.message += "; the write may have taken effect"
         failure.metadata.append(HTTPProblem.unknownOutcome)
@@ -58,9 +60,11 @@ package struct HTTPProblem: Error {
   private static let unknownOutcome = Failure.Entry("outcome", "unknown")
 
   static let shuttingDown = HTTPProblem(
-    Failure(.unavailable, .shuttingDown, "this node is stopping: ask another one"))
+    Failure(
+      .unavailable, .shuttingDown, "this node is shutting down: send the request to another node"))
 
-  /// The mapping of google/rpc/code.proto, except for 413 and two cases of 400.
+  /// Returns the HTTP status for a failure. It follows google/rpc/code.proto, except for 413 and
+  /// two cases of 400.
   private static func status(of failure: Failure) -> HTTPResponse.Status {
     if failure.reason == .payloadTooLarge || failure.reason == .resultTooLarge {
       return .contentTooLarge
@@ -81,13 +85,13 @@ package struct HTTPProblem: Error {
     case .unimplemented: .notImplemented
     case .unavailable: .serviceUnavailable
     case .deadlineExceeded: .gatewayTimeout
-    // Bytes that do not match their hash are the caller's.
+    // An upload that does not match its hash is the caller's mistake.
     case .dataLoss where failure.reason == .bundleCorrupt: .badRequest
     case .ok, .unknown, .internal, .dataLoss: .internalServerError
     }
   }
 
-  /// The same problem for a request whose body stays unread.
+  /// The same problem with `Connection: close`, for a request whose body is not read.
   var closing: HTTPProblem {
     var problem = self
     problem.headers[.connection] = "close"
@@ -115,7 +119,8 @@ package struct HTTPProblem: Error {
 
   var response: Response {
     var headers = headers
-    // Clients repeat what has `Retry-After`.
+    // Clients retry a response with `Retry-After`, so a write with an unknown outcome must not get
+    // it.
     let mayRepeat =
       status == .serviceUnavailable && !failure.metadata.contains(HTTPProblem.unknownOutcome)
     if let wait = failure.retryAfter ?? (mayRepeat ? .seconds(1) : nil) {

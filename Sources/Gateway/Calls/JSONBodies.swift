@@ -5,8 +5,8 @@ import NIOCore
 import Synchronization
 import Units
 
-/// Reads the bodies of requests, within bounds on each and on all together: they arrive before anybody
-/// is authenticated.
+/// Reads request bodies. It limits both the size of each body and their total size, because bodies
+/// arrive before the caller is authenticated.
 final class JSONBodies: Sendable {
   private let limits: GatewayLimits
   private let held = Atomic(0)
@@ -17,7 +17,8 @@ final class JSONBodies: Sendable {
     guard head.hasBody else { return }
     if case .none = route.body {
       throw HTTPProblem(
-        .field("body", .fieldInvalid, "this request has none; its fields belong in the query"))
+        .field(
+          "body", .fieldInvalid, "this request takes no body: pass its fields as query parameters"))
     }
     if head.contentLength ?? 0 > limits.body { throw JSONBodies.tooLarge(limits.body) }
     let accepted = ["application/json"] + (route.verb == .patch ? [MergePatch.contentType] : [])
@@ -25,17 +26,20 @@ final class JSONBodies: Sendable {
       let type = head.headerFields[.contentType] ?? ""
       throw JSONBodies.unsupported(
         "Content-Type",
-        "'\(type.prefix(bytes: 80))' is not \(accepted.joined(separator: " or ")) in UTF-8")
+        """
+        unsupported content type '\(type.prefix(bytes: 80))': use \
+        \(accepted.joined(separator: " or ")), encoded as UTF-8
+        """)
     }
     try JSONBodies.checkIsPlain(head)
   }
 
   static func checkIsPlain(_ head: HTTPRequest) throws(HTTPProblem) {
     guard let coding = head.headerFields[.contentEncoding], coding != "identity" else { return }
-    throw unsupported("Content-Encoding", "compressed bodies are not read")
+    throw unsupported("Content-Encoding", "compressed request bodies are not supported")
   }
 
-  /// The body, which counts as held until it is given to `release`.
+  /// Reads the body. It counts against the total limit until it is passed to `release`.
   func read(_ request: Request, maximum: Int? = nil) async throws -> Bytes {
     let maximum = maximum ?? limits.body
     guard request.head.contentLength ?? 0 <= maximum else {
@@ -50,14 +54,14 @@ final class JSONBodies: Sendable {
         let all = held.add(part.readableBytes, ordering: .relaxed).newValue
         guard body.count <= maximum else { throw JSONBodies.tooLarge(maximum).closing }
         guard all <= limits.allBodies else {
-          throw RESTAPI.full("bytes of requests", limits.allBodies).closing
+          throw RESTAPI.full("request bytes", limits.allBodies).closing
         }
         guard NIODeadline.now() < deadline else {
-          let message = "the body did not arrive within \(limits.bodyTime)"
+          let message = "the request body did not arrive within \(limits.bodyTime)"
           throw HTTPProblem(.requestTimeout, Failure(.deadlineExceeded, .expired, message)).closing
         }
       }
-      // The sequence also ends when the connection does.
+      // The sequence also ends if the connection closes early.
       guard body.count == request.head.contentLength ?? body.count else {
         throw CancellationError()
       }
@@ -71,10 +75,11 @@ final class JSONBodies: Sendable {
   func release(_ body: Bytes) { held.subtract(body.count, ordering: .relaxed) }
 
   private static func tooLarge(_ maximum: Int) -> HTTPProblem {
-    HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(maximum) bytes"))
+    HTTPProblem(
+      .field("body", .payloadTooLarge, "the request body exceeds the limit of \(maximum) bytes"))
   }
 
-  /// The content type without its parameters; nil if its charset is not UTF-8.
+  /// Returns the content type without its parameters, or nil if its charset is not UTF-8.
   static func mediaType(of head: HTTPRequest) -> String? {
     let type = head.headerFields[.contentType] ?? ""
     if type == "application/json" { return type }

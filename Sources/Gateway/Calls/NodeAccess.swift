@@ -5,7 +5,8 @@ package import Messages
 package import NIOCore
 package import Units
 
-/// The way to the node, and the bounds on it, which the REST API and the pages share.
+/// The connections to the node and the limits on their use, which the REST API and the console
+/// share.
 package struct NodeAccess: Sendable {
   package static let uploadTime = TimeSpan.minutes(10)
   private static let chunkBytes = 256 << 10
@@ -15,7 +16,7 @@ package struct NodeAccess: Sendable {
   let bodies: JSONBodies
   private let calls: NodeConnections
 
-  /// The longest silence on an event stream.
+  /// The maximum idle time on an event stream before a heartbeat is sent.
   package var heartbeat: TimeSpan { limits.heartbeat }
 
   init(calls: NodeConnections, streams: OpenStreams, limits: GatewayLimits) {
@@ -25,7 +26,8 @@ package struct NodeAccess: Sendable {
     bodies = JSONBodies(limits)
   }
 
-  /// Reads the body, which counts against the bound on all bodies until `use` returns.
+  /// Reads the body and passes it to `use`. The body counts against the total limit until `use`
+  /// returns.
   package func withBody<Value>(
     of request: Request, maximum: Int? = nil, _ use: (Bytes) async throws -> Value
   ) async throws -> Value {
@@ -52,9 +54,9 @@ package struct NodeAccess: Sendable {
     try streams.open(cursor, options)
   }
 
-  /// Sends `parts` as the bundle that `first` names.
+  /// Uploads `parts` as the bundle that `first` describes.
   ///
-  /// - Returns: the node's answer, and whether it wanted all parts.
+  /// - Returns: The node's response, and whether the node read all parts.
   package func upload<Parts: AsyncSequence>(
     _ parts: Parts, as first: UploadBundleRequest, _ options: CallOptions
   ) async throws -> (answer: Bytes, isWanted: Bool) where Parts.Element == ByteBuffer {
@@ -69,13 +71,13 @@ package struct NodeAccess: Sendable {
       next.offset &+= UInt64(next.data.count)
       next.data = []
     }
-    // An empty first message lets the node refuse caller, hash and size before any bytes are sent.
+    // An empty first message lets the node check the caller, hash and size before any data is sent.
     stream.send(next.encoded())
     var isWanted = true
     for try await part in parts {
       next.data.append(contentsOf: part.readableBytesView)
       if next.data.count >= NodeAccess.chunkBytes { flush() }
-      // After each part, so that a refusal or the deadline also ends an upload that trickles.
+      // Check after each part, so that an error or the deadline also ends a very slow upload.
       isWanted = await stream.waitUntilWritable()
       if !isWanted { break }
     }

@@ -4,10 +4,10 @@ import NIOCore
 import Synchronization
 import Units
 
-/// A bounded number of calls, spread over as few connections to the node as its limits for one
-/// connection allow. A connection is opened when it is first needed.
+/// A pool of connections to the node, for a limited number of concurrent calls. It uses as few
+/// connections as the node's limits per connection allow, and opens each when it is first needed.
 final class NodeConnections: Sendable {
-  /// The right to one call, until the object is released.
+  /// A reservation for one call, which lasts until this object is released.
   final class Slot: Sendable {
     let client: Client
     private let owner: NodeConnections
@@ -37,7 +37,7 @@ final class NodeConnections: Sendable {
     room = Mutex(shares)
   }
 
-  /// Nil if all slots are taken.
+  /// Reserves a slot, or returns nil if all slots are taken.
   func take() -> Slot? {
     let index = room.withLock { room -> Int? in
       guard let index = room.firstIndex(where: { $0 > 0 }) else { return nil }

@@ -3,9 +3,9 @@ import GRPC
 import Synchronization
 package import Units
 
-/// The streams that are open, so that there is a bound on them and a shutdown can end them.
+/// Tracks the open streams, in order to limit their number and to end them at shutdown.
 package final class OpenStreams: Sendable {
-  /// A stream that is counted until the object is released.
+  /// A stream that counts against the limit until this object is released.
   package final class Stream: Sendable {
     private let responses: ResumingStream
     private let slot: NodeConnections.Slot
@@ -24,7 +24,7 @@ package final class OpenStreams: Sendable {
       owner.state.withLock { $0.open[id] = nil }
     }
 
-    /// As `ResumingStream.next`.
+    /// Returns the next items, like `ResumingStream.next`.
     package func next(within wait: TimeSpan?) async throws(HTTPProblem) -> [ResumingStream.Item]? {
       do {
         return try await responses.next(within: wait)
@@ -39,7 +39,8 @@ package final class OpenStreams: Sendable {
     var isStopping = false
   }
 
-  /// Longer than a cluster needs to get a leader, also when several nodes restart.
+  /// How long a stream keeps trying to resume. It exceeds the time that an election takes, even if
+  /// several nodes restart.
   private static let patience = TimeSpan.seconds(60)
 
   private let connections: NodeConnections

@@ -6,7 +6,7 @@ import Messages
 import NIOCore
 import Units
 
-/// Bundles travel as plain bytes, as `curl -T` and `curl -O` move files.
+/// Transfers bundles as raw bytes, so that `curl -T` and `curl -O` work.
 extension RESTAPI {
   func upload(_ request: Request, _ call: Call) async throws -> Response {
     do {
@@ -22,7 +22,10 @@ extension RESTAPI {
     if next.size == 0 {
       guard let length = request.head.hasBody ? request.head.contentLength : 0 else {
         throw HTTPProblem(
-          .lengthRequired, .field("Content-Length", .fieldInvalid, "send it, or the parameter size")
+          .lengthRequired,
+          .field(
+            "Content-Length", .fieldInvalid,
+            "an upload needs this header or the query parameter 'size'")
         )
       }
       next.size = next.offset &+ UInt64(length)
@@ -45,7 +48,7 @@ extension RESTAPI {
         .deadlineExceeded, .expired, "the node sent nothing within \(call.options.timeout)")
     }
     let start = try DownloadBundleResponse(decoding: item.message)
-    // An error after this ends the connection, and the client sees that bytes are missing.
+    // An error after this point closes the connection, so the client sees a truncated body.
     let length = Int(clamping: start.size - min(start.offset, start.size))
     let body = ResponseBody(contentLength: length) { writer in
       var next: [ResumingStream.Item]? = first

@@ -6,10 +6,10 @@ import Messages
 import NIOCore
 import Units
 
-/// Server streams.
+/// Serves the methods that stream their responses.
 extension RESTAPI {
-  /// A refusal that comes within this time gets its HTTP status. A stream may be silent for good, so
-  /// its head cannot wait for a response.
+  /// How long the HTTP status is delayed, so that an early error can still set it. The head cannot
+  /// wait for the first item, because a stream may stay idle indefinitely.
   private static let refusalTime = TimeSpan.seconds(1)
 
   func events(_ request: Request, _ call: Call, body: Bytes) async throws -> Response {
@@ -19,7 +19,7 @@ extension RESTAPI {
     var query = call.target.parameters
     var position = try request.headers.single(.lastEventID)
     if call.route.hasPositions, let index = query.firstIndex(where: { $0.name == "position" }) {
-      // EventSource keeps its URL when it reconnects, so the header is the newer one.
+      // The header takes precedence, because EventSource reconnects with its original URL.
       let given = query.remove(at: index).value
       position = position ?? given
     }
@@ -31,13 +31,14 @@ extension RESTAPI {
     let heartbeat = limits.heartbeat
     return Response(
       status: .ok,
-      // The second header keeps nginx from holding events back.
+      // The second header prevents nginx from buffering the events.
       headers: [.contentType: format.contentType, .named("X-Accel-Buffering"): "no"],
       body: ResponseBody { writer in
         do {
           var next = first
           while let items = next {
-            // While the client does not read, this waits, and flow control stops the node.
+            // This write waits while the client is not reading, and flow control then pauses the
+            // node.
             try await writer.write(
               ByteBuffer(bytes: items.isEmpty ? format.heartbeat : format.text(of: items)))
             next = try await stream.next(within: heartbeat)
@@ -58,13 +59,16 @@ extension RESTAPI {
       let offset = ScalarText.integer(position, as: UInt64.self)
       guard offset != nil || position.isEmpty else {
         throw .field(
-          "position", .pageTokenInvalid, "'\(position.prefix(bytes: 40))' is no offset of an event")
+          "position", .pageTokenInvalid,
+          "'\(position.prefix(bytes: 40))' is not a valid event offset")
       }
       return EventCursor(try SubscribeRequest(decoding: message), after: offset)
     case Methods.ExecutionService.followExecution:
-      // It comes back in `id:`, where a line end would begin another field.
+      // The position is echoed in `id:`, where a line break would inject another field.
       guard Metadata.isLegal(value: position) else {
-        throw .field("position", .pageTokenInvalid, "it is no position of a follow stream")
+        throw .field(
+          "position", .pageTokenInvalid,
+          "the value is not a valid stream position: use the position of an earlier item")
       }
       var request = try FollowExecutionRequest(decoding: message)
       request.position = position
@@ -75,7 +79,7 @@ extension RESTAPI {
 }
 
 extension Route {
-  /// Whether its stream can be continued with `position` or `Last-Event-ID`.
+  /// Whether the route's stream can be resumed with `position` or `Last-Event-ID`.
   var hasPositions: Bool {
     method == Methods.EventService.subscribe || method == Methods.ExecutionService.followExecution
   }

@@ -6,12 +6,15 @@ import HummingbirdCore
 import Messages
 import Units
 
-/// A merge patch with objects to merge: a read, and a write that expects the version that was read.
+/// Applies a merge patch that contains nested objects. It reads the resource, merges the patch, and
+/// writes the result on condition that the version has not changed.
 extension RESTAPI {
-  /// After this many changes by others in between, the caller gets the conflict.
+  /// The maximum number of tries. If other clients keep changing the resource, the caller gets the
+  /// conflict.
   private static let maxMergeTries = 8
 
-  /// Nil if the request needs no read.
+  /// Returns the request's merge patch, or nil if the request can be applied without reading the
+  /// resource.
   func mergePatch(in body: Bytes, _ head: HTTPRequest, _ call: Call) -> MergePatch? {
     guard call.route.verb == .patch, JSONBodies.mediaType(of: head) == MergePatch.contentType,
       let patch = try? JSONSlice(validating: body)
@@ -25,11 +28,15 @@ extension RESTAPI {
       || call.target.parameters.contains {
         call.route.request.spellings[$0.name]?.field === call.route.expectedVersion
       }
-    // A repeat would read another version, and the node would take it for another request.
+    // A retry could read a different version, and the node would then treat it as a different
+    // request.
     guard hasVersion || !head.headerFields.contains(.idempotencyKey) else {
       throw Failure.field(
         "Idempotency-Key", .fieldInvalid,
-        "a merge patch that merges an object can only be repeated with If-Match: send that too")
+        """
+        a merge patch with nested objects can use an idempotency key only if it also has an \
+        If-Match header
+        """)
     }
     var tries = 0
     while true {
@@ -49,14 +56,15 @@ extension RESTAPI {
     }
   }
 
-  /// Nil and 0 if the resource does not exist: the update says so, or makes the queue.
+  /// Returns the resource and its version. Returns nil and 0 if the resource does not exist, in
+  /// which case the update reports that, or creates the queue.
   private func read(before call: Call, _ head: HTTPRequest) async throws -> (JSONSlice?, UInt64) {
     guard let route = call.resource.routes.first(where: { $0.verb == .get }) else {
       preconditionFailure("\(call.route.pattern) has PATCH without GET")
     }
     let builder = RequestBuilder(route, in: schema)
     try builder.add(path: call.values)
-    // Without `Carillon-Read`, which could make the read stale.
+    // Omit `Carillon-Read`, which could make the read stale.
     let headers = head.headerFields.filter {
       [.authorization, .traceparent, .timeout].contains($0.name)
     }
@@ -70,7 +78,11 @@ extension RESTAPI {
       return (nil, 0)
     } catch let error as JSON.SyntaxError {
       throw Failure.field(
-        "body", .fieldInvalid, "the resource is \(error.what): replace it with application/json")
+        "body", .fieldInvalid,
+        """
+        the patch cannot be merged because the resource is \(error.what): send it as \
+        application/json to replace the fields instead
+        """)
     }
   }
 }

@@ -6,9 +6,9 @@ import HummingbirdCore
 import Messages
 import Units
 
-/// Answers the requests under `/api/`, each with a call to the node in the caller's name.
+/// Serves the requests under `/api/`, each by calling the node on behalf of the client.
 final class RESTAPI: Sendable {
-  /// What the head of a request asks for.
+  /// The action that a request's method, path and headers ask for.
   enum Plan {
     case document
     case call(Call)
@@ -23,7 +23,7 @@ final class RESTAPI: Sendable {
   }
 
   static let documentPath = RouteTable.prefix + "openapi.json"
-  /// The node's limit for a request.
+  /// The node's limit on the size of a request, in bytes.
   static let maxRequest = 4 << 20
 
   let schema = Schema.api
@@ -40,13 +40,13 @@ final class RESTAPI: Sendable {
     self.node = node
   }
 
-  /// The path and query of a request, without the base path if it has that.
+  /// Returns the path and query of a request, without the base path.
   func target(of head: HTTPRequest) -> String {
     let target = head.path ?? ""
     return base.removed(from: target) ?? target
   }
 
-  /// Refuses what can be refused before the body is read.
+  /// Routes a request, and throws any error that can be detected before the body is read.
   func plan(_ head: HTTPRequest) throws -> Plan {
     let target = try RequestTarget(self.target(of: head))
     if target.path.elementsEqual(RESTAPI.documentPath.utf8) {
@@ -55,7 +55,7 @@ final class RESTAPI: Sendable {
     }
     guard let (resource, values) = routes.find(target.path) else { throw RESTAPI.notFound(target) }
     guard let route = resource.routes.first(where: { $0.answers(head.method) }) else {
-      // What looked like a name with a colon is an unknown verb.
+      // The last segment matched as a name with a colon, but is really an unknown verb.
       if resource.template.verb.isEmpty, values.last?.contains(UInt8(ascii: ":")) == true {
         throw RESTAPI.notFound(target)
       }
@@ -90,7 +90,7 @@ final class RESTAPI: Sendable {
     }
   }
 
-  /// The request of the call's method.
+  /// Returns the encoded gRPC request for the call.
   func encode(
     _ call: Call, _ head: HTTPRequest, body: Bytes? = nil, query: [RequestTarget.Parameter]? = nil
   ) throws -> Bytes {
@@ -103,24 +103,30 @@ final class RESTAPI: Sendable {
     guard message.count <= RESTAPI.maxRequest else {
       throw Failure.field(
         "body", .payloadTooLarge,
-        "it makes a request of \(message.count) bytes, the most is \(RESTAPI.maxRequest)")
+        """
+        the encoded request is \(message.count) bytes, which exceeds the limit of \
+        \(RESTAPI.maxRequest)
+        """)
     }
     return message
   }
 
-  /// A condition that cannot be checked is refused: the write must not happen without it.
+  /// Translates `If-Match` to the expected version. A precondition that cannot be checked is
+  /// rejected, because the write must not happen unconditionally.
   private func addPreconditions(_ headers: HTTPFields, _ route: Route, to builder: RequestBuilder)
     throws
   {
     guard headers[.ifNoneMatch] == nil else {
-      throw Failure.field("If-None-Match", .fieldInvalid, "only GET and HEAD take it")
+      throw Failure.field(
+        "If-None-Match", .fieldInvalid, "this header is supported only for GET and HEAD")
     }
     guard let header = headers[.ifMatch], let version = try EntityTag.version(in: header) else {
       return
     }
     guard let field = route.expectedVersion else {
       throw Failure.field(
-        "If-Match", .fieldInvalid, "\(route.method.name) cannot compare versions: leave it out")
+        "If-Match", .fieldInvalid,
+        "\(route.method.name) does not support version checks: remove this header")
     }
     try builder.add(version, to: field, header: "If-Match")
   }
@@ -137,7 +143,8 @@ final class RESTAPI: Sendable {
         problem.status = .preconditionFailed
       }
       if call.route.verb == .put, problem.failure.violations.first?.field == "job.handler" {
-        problem.failure.message += "; PUT replaces the whole job, and PATCH changes single fields"
+        problem.failure.message +=
+          "; PUT replaces the whole job, so use PATCH to change individual fields"
       }
       throw problem
     }
@@ -157,7 +164,8 @@ final class RESTAPI: Sendable {
       if route.verb == .get, let header = head.headerFields[.ifMatch],
         let version = try EntityTag.version(in: header), !tag.hasPrefix("\"\(version)-")
       {
-        throw EntityTag.mismatch("If-Match: the ETag is \(tag)")
+        throw EntityTag.mismatch(
+          "If-Match: the precondition failed because the current ETag is \(tag)")
       }
       if let header = head.headerFields[.ifNoneMatch], EntityTag.isAmong(tag, header) {
         var response = Response(status: .notModified, headers: headers)
@@ -175,21 +183,26 @@ final class RESTAPI: Sendable {
       json: AnswerWriter.json(answer.message, as: route.response, in: schema), headers: headers)
   }
 
-  // MARK: Refusals
+  // MARK: Errors
 
   static func full(_ what: String, _ maximum: Int) -> HTTPProblem {
     HTTPProblem(
       .serviceUnavailable,
       Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(maximum) \(what) are open at this node, as many as it takes: try again, or ask another node",
+        """
+        this node is at its limit of \(maximum) concurrent \(what): try again later, or use \
+        another node
+        """,
         retryAfter: .seconds(1)))
   }
 
   static func notFound(_ target: RequestTarget) -> HTTPProblem {
     let path = String(decoding: target.path.prefix(200), as: UTF8.self)
     return HTTPProblem(
-      Failure(.notFound, .notFound, "there is nothing at \(path); \(documentPath) lists the routes")
+      Failure(
+        .notFound, .notFound, "no route matches \(path); see \(documentPath) for the list of routes"
+      )
     )
   }
 
@@ -198,7 +211,8 @@ final class RESTAPI: Sendable {
     var problem = HTTPProblem(
       .methodNotAllowed,
       Failure(
-        .unimplemented, .unimplemented, "this path takes \(list), not \(head.method.rawValue)"))
+        .unimplemented, .unimplemented,
+        "method \(head.method.rawValue) is not allowed for this path: use \(list)"))
     problem.headers[.allow] = list
     return problem
   }
@@ -206,11 +220,15 @@ final class RESTAPI: Sendable {
   private static func needsGRPC(_ route: Route) -> HTTPProblem {
     let instead =
       route.method == Methods.WorkerService.work
-      ? "POST /api/v1/sessions and its :lease" : "a consumer's :fetch and :acknowledge"
+      ? "POST /api/v1/sessions and the session's :lease route"
+      : "the consumer's :fetch and :acknowledge routes"
     return HTTPProblem(
       Failure(
         .unimplemented, .unimplemented,
-        "\(route.method.name) streams in both directions, which needs gRPC; over HTTP use \(instead)"
+        """
+        \(route.method.name) is a bidirectional stream, which requires gRPC; over HTTP, use \
+        \(instead)
+        """
       ))
   }
 }

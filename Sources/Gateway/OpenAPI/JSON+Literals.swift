@@ -1,7 +1,7 @@
 import Messages
 
 extension JSON {
-  /// An object without the members whose value is nil.
+  /// Returns an object with these members, omitting those whose value is nil.
   static func of(_ members: KeyValuePairs<String, JSON?>) -> JSON {
     .object(members.compactMap { key, value in value.map { Member(key, $0) } })
   }
@@ -13,7 +13,7 @@ extension JSON {
     .of(["$ref": .string("#/components/\(kind)/\(name)")])
   }
 
-  /// This object with further members.
+  /// Returns this object with additional members.
   func adding(_ more: KeyValuePairs<String, JSON?>) -> JSON {
     guard case .object(let own) = self, case .object(let added) = JSON.of(more) else { return self }
     return .object(own + added)

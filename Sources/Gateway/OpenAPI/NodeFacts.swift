@@ -1,10 +1,10 @@
 import APISchema
 import Messages
 
-/// What the node does and `proto/` does not say. Tests/InteropTests/rest/test_document.py compares it
-/// with a running node.
+/// Facts about the node's behaviour that `proto/` does not express.
+/// Tests/InteropTests/rest/test_document.py checks them against a running node.
 enum NodeFacts {
-  /// By message, the fields without which every request is refused. The path gives further ones.
+  /// Maps each message to the fields that every request must set, in addition to those in the path.
   private static let required: [String: [String]] = [
     "CheckAccessRequest": ["method"], "SignInRequest": ["secret_hash"],
     "CreateTokenRequest": ["token"], "Token": ["principal"],
@@ -23,7 +23,7 @@ enum NodeFacts {
     "TestNoticeRequest": ["recipient"], "DiscardNoticesRequest": ["recipient"],
   ]
 
-  /// By method, the fields of its resource that it needs and other methods do not.
+  /// Maps a method to the fields of its resource that only this method requires.
   private static let requiredInResource: [Substring: [String]] = [
     "CreateJob": ["name"], "CreateSchedule": ["job"], "CreateCalendar": ["name"],
     "CreatePool": ["name", "units"],

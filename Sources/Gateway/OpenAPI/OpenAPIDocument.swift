@@ -2,9 +2,9 @@ import APISchema
 import Messages
 import Units
 
-/// The OpenAPI 3.1 description of the routes, from the same tables that serve them.
+/// Builds the OpenAPI 3.1 document from the same tables that serve the routes.
 struct OpenAPIDocument {
-  /// Made when it is first asked for.
+  /// The encoded document, which is built on first use.
   static let json: Bytes = {
     let routes = (try? RouteTable(in: .api))?.routes ?? []
     var document = OpenAPIDocument(.api, routes: routes)
@@ -36,7 +36,7 @@ struct OpenAPIDocument {
     return .of([
       "openapi": .string("3.1.0"),
       "info": .of(["title": .string("Carillon"), "version": .string("v1")]),
-      // The empty alternative: without access control no token is needed.
+      // The empty alternative says that no token is needed while access control is off.
       "security": .array([.of(["token": .array([])]), .of([:])]),
       "tags": .array(
         services.map {
@@ -57,7 +57,8 @@ struct OpenAPIDocument {
     ])
   }
 
-  /// `{job.name}` and `{schedule=**}` become `{job}` and `{schedule}`.
+  /// Returns the route's OpenAPI path, in which `{job.name}` and `{schedule=**}` become `{job}` and
+  /// `{schedule}`.
   private static func path(of route: Route) -> String {
     route.pattern.split(separator: "/", omittingEmptySubsequences: false).map { part in
       guard part.hasPrefix("{"), let end = part.firstIndex(of: "}") else { return String(part) }
@@ -70,14 +71,16 @@ struct OpenAPIDocument {
     let isMain = method.routes.first?.pattern == route.pattern
     let suffix = route.variables.map { "By" + $0.name.prefix(1).uppercased() + $0.name.dropFirst() }
     let comment = catalog.comment(on: "\(method.service).\(method.name)")?.text
-    let role = "Role: \(method.role.protoName?.lowercased() ?? "none")."
+    let role = "Required role: \(method.role.protoName?.lowercased() ?? "none")."
     var note: String?
     var name = String(method.name) + (isMain ? "" : suffix.joined())
     if route.verb == .patch {
       name = name.replacing("Update", with: "Patch")
       note =
-        "Changes the fields that the body names; `null` resets one. "
-        + "As `\(MergePatch.contentType)` the body also merges labels, configuration and payload."
+        """
+        PATCH changes only the fields in the body, and `null` resets a field. With the content \
+        type `\(MergePatch.contentType)`, it also merges labels, configuration and payload.
+        """
     }
     return .of([
       "operationId": .string(name),
@@ -137,7 +140,8 @@ struct OpenAPIDocument {
       ])
     case .field(let field):
       guard let type = schema.type(of: field) else { return nil }
-      // Beside the reference, so that a generated client has one type for creating and updating.
+      // The required fields are listed next to the reference, so that a generated client uses one
+      // type for both creating and updating.
       let object = SchemaCatalog.requiring(
         NodeFacts.requiredFields(of: type, in: route), of: type,
         in: catalog.reference(to: type, .body))
@@ -154,28 +158,32 @@ struct OpenAPIDocument {
       "204": route.transfer == .events
         ? .of(["description": .string("The stream has ended.")]) : nil,
       "304": isCached
-        ? .of(["description": .string("The answer is the one of `If-None-Match`.")]) : nil,
+        ? .of([
+          "description": .string("The response has not changed since the ETag in `If-None-Match`.")
+        ]) : nil,
       "4XX": error, "5XX": error,
     ])
   }
 
   private mutating func success(_ route: Route, hasTag: Bool) -> JSON {
     if route.transfer == .download {
-      return .of(["description": .string("The bundle."), "content": SharedParts.bytes])
+      return .of(["description": .string("The bundle's archive."), "content": SharedParts.bytes])
     }
     let message = catalog.reference(to: route.response, .answer)
     guard route.transfer == .events else {
       return .of([
         "description": .string(route.response.shortName),
         "headers": .of([
-          "ETag": hasTag ? SharedParts.header("The version, and a hash of the answer.") : nil,
-          "Link": route.nextPageToken.map { _ in SharedParts.header("The next page.") },
-          "Carillon-Index": SharedParts.header("The log index that the answer reflects."),
+          "ETag": hasTag
+            ? SharedParts.header("The resource's version and a hash of the response.") : nil,
+          "Link": route.nextPageToken.map { _ in SharedParts.header("The URL of the next page.") },
+          "Carillon-Index": SharedParts.header("The log index that the response reflects."),
         ]), "content": SharedParts.content("application/json", message),
       ])
     }
     return .of([
-      "description": .string("A \(route.response.shortName) in each event, or in each line."),
+      "description": .string(
+        "A stream in which each event or line holds one \(route.response.shortName)."),
       "content": .of([
         EventFormat.lines: .of(["schema": catalog.line(of: route), "x-itemSchema": message]),
         EventFormat.eventStream: .of([

@@ -1,14 +1,15 @@
 import APISchema
 import Messages
 
-/// The JSON Schemas of the messages that the routes use. A message has one schema for answers and one,
-/// named `…Input`, for requests, which may use null and either form of a 64-bit number.
+/// The JSON Schemas of the messages that the routes use. Each message has one schema for responses,
+/// and one named `…Input` for requests, which also accepts null and both forms of a 64-bit number.
 struct SchemaCatalog {
   enum Use { case body, parameter, answer }
 
   private let schema: Schema
   private var made: [String: JSON] = [:]
-  /// The messages in the requests of writes, where the option `since` says what is served.
+  /// The messages that occur in write requests. In these, the option `since` determines which
+  /// fields are supported.
   private var written: Set<String> = []
 
   init(_ schema: Schema, routes: [Route]) {
@@ -29,7 +30,8 @@ struct SchemaCatalog {
     return paragraphs.isEmpty ? nil : .string(paragraphs.joined(separator: " "))
   }
 
-  /// The description of a field in a request, and a mark if the node refuses the field.
+  /// Adds a field's description to its schema, with a note if the node rejects the field or some of
+  /// its values.
   func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {
     if field.options.isDeprecated {
       return value.adding(["description": text, "deprecated": .bool(true)])
@@ -38,13 +40,14 @@ struct SchemaCatalog {
     guard case .enumeration(let index) = field.kind,
       case let names = schema.enums[index].valuesWithoutSince, !names.isEmpty
     else { return value.adding(["description": text]) }
-    let note = "Refused: \(names.joined(separator: ", "))."
+    let note = "Unsupported values: \(names.joined(separator: ", "))."
     return value.adding([
       "description": .string([text?.text, note].compactMap { $0 }.joined(separator: " "))
     ])
   }
 
-  /// A field with a short name is only required if that is absent, which takes a condition.
+  /// Marks fields as required. A field that has a short name is required only if the short name is
+  /// absent, which needs a conditional schema.
   static func requiring(_ fields: [Field], of type: MessageType, in object: JSON) -> JSON {
     func alias(_ field: Field) -> Spelling? {
       type.aliases.first { $0.parents.first ?? $0.field === field }
@@ -59,7 +62,8 @@ struct SchemaCatalog {
     ])
   }
 
-  /// A line of a stream: a response with its position, a heartbeat without members, or an error.
+  /// Returns the schema of one line of a stream: a response with its position, an empty heartbeat,
+  /// or an error.
   mutating func line(of route: Route) -> JSON {
     let name = route.response.shortName + "Line"
     let addsPosition = route.hasPositions && route.response["position"] == nil
@@ -75,7 +79,7 @@ struct SchemaCatalog {
   mutating func reference(to type: MessageType, _ use: Use) -> JSON {
     let name = type.shortName + (use == .answer ? "" : "Input")
     if made[name] == nil {
-      // A message may contain itself.
+      // Insert a placeholder first, because a message may contain itself.
       made[name] = .null
       let definition = object(type, use)
       made[name] = definition
@@ -83,7 +87,7 @@ struct SchemaCatalog {
     return .reference("schemas", name)
   }
 
-  /// - Parameter omitted: the fields that the path gives.
+  /// - Parameter omitted: The fields that are taken from the path.
   mutating func object(_ type: MessageType, _ use: Use, without omitted: [Field] = []) -> JSON {
     var properties: [JSON.Member] = []
     for field in type.fields where !omitted.contains(where: { $0 === field }) {
@@ -95,14 +99,18 @@ struct SchemaCatalog {
     }
     for alias in type.aliases {
       let path = (alias.parents + [alias.field]).map(\.jsonName).joined(separator: ".")
-      let text = "The same as `\(path)`" + (alias.isMilliseconds ? ", in milliseconds." : ".")
+      let text = "An alias for `\(path)`" + (alias.isMilliseconds ? ", in milliseconds." : ".")
       let isOwn = alias.name == path
       properties.append(
         JSON.Member(
-          alias.name, property(alias, of: type, use, .string(isOwn ? "In milliseconds." : text))))
+          alias.name,
+          property(alias, of: type, use, .string(isOwn ? "The duration in milliseconds." : text))))
     }
     if type.hasReadValues {
-      let text = "Send it back as it was read: it tells which spelling of a field you have changed."
+      let text = """
+        An opaque value to send back unchanged in an update. It lets the server detect whether \
+        you changed a field or its alias.
+        """
       let types = use == .answer ? JSON.string("string") : .strings(["string", "null"])
       properties.append(
         JSON.Member(ReadValues.name, .of(["type": types, "description": .string(text)])))
@@ -136,7 +144,7 @@ struct SchemaCatalog {
     guard field.options.isOutputOnly else {
       return describe(value, as: field, of: type, description)
     }
-    let note = "Only the cluster sets it; it may be sent back as it was read."
+    let note = "Output only. A request may send the value back unchanged."
     return value.adding(["description": .string(note)])
   }
 
@@ -169,7 +177,7 @@ struct SchemaCatalog {
     case .enumeration(let index):
       let type = schema.enums[index]
       let name = Schema.shortName(type.name)
-      let note = "Deprecated: \(type.deprecatedValues.joined(separator: ", "))."
+      let note = "Deprecated values: \(type.deprecatedValues.joined(separator: ", "))."
       made[name] = string.adding([
         "enum": .strings(type.values.map(\.name)),
         "description": type.deprecatedValues.isEmpty ? nil : .string(note),
@@ -183,7 +191,8 @@ struct SchemaCatalog {
     .of(["type": .string("integer"), "minimum": .whole(minimum), "maximum": .whole(maximum)])
   }
 
-  /// Answers have 64-bit numbers as strings, because JavaScript would round them.
+  /// Returns the schema of a 64-bit number. Responses use strings, because JavaScript would round
+  /// large numbers.
   private static func long<Value: BinaryInteger>(_ minimum: Value, _ maximum: Value, _ use: Use)
     -> JSON
   {

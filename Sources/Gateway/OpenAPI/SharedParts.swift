@@ -17,33 +17,65 @@ enum SharedParts {
 
   static let headers: [JSON.Member] = [
     parameter(
-      "Carillon-Read", "How fresh a read has to be; `at-least` needs `Carillon-Min-Index`.",
+      "Carillon-Read",
+      """
+      The consistency of the read: `linearizable` (the default), `stale`, or `at-least`, \
+      which requires `Carillon-Min-Index`.
+      """,
       string.adding(["examples": .strings(["linearizable", "stale", "at-least"])])),
-    parameter("Carillon-Min-Index", "The `Carillon-Index` of an earlier answer."),
-    parameter("Carillon-Timeout", "How long the call may take, such as `90s`: 30s, at most 1h."),
-    parameter("Idempotency-Key", "1 to 128 printable characters. A repeat gets the first answer."),
-    parameter("Idempotency-TTL", "For how long the key is needed, such as `5m`; else a day."),
-    parameter("If-Match", "The `ETag` that was read. Another version is refused with 412."),
-    parameter("If-None-Match", "The `ETag` that was read. The same answer is a 304."),
-    parameter("Last-Event-ID", "As `position`, and counts before it."),
     parameter(
-      "position", "The position of the last item seen. The stream goes on after it.", in: "query"),
+      "Carillon-Min-Index",
+      """
+      The log index that an `at-least` read waits for, taken from the `Carillon-Index` header \
+      of an earlier response.
+      """),
+    parameter(
+      "Carillon-Timeout",
+      "The timeout of the call, such as `90s`. The default is 30s, and the maximum is 1h."),
+    parameter(
+      "Idempotency-Key",
+      """
+      A key of 1 to 128 printable characters. Repeating a request with the same key returns the \
+      first response and changes nothing.
+      """),
+    parameter(
+      "Idempotency-TTL",
+      "How long the idempotency key must be kept, such as `5m`. The default is one day."),
+    parameter(
+      "If-Match",
+      """
+      The `ETag` of an earlier response. The request fails with 412 if the resource's version \
+      has changed.
+      """),
+    parameter(
+      "If-None-Match",
+      "The `ETag` of an earlier response. The status is 304 if the response has not changed."),
+    parameter(
+      "Last-Event-ID", "The same as the parameter `position`, over which it takes precedence."),
+    parameter(
+      "position",
+      """
+      The position of the last item that the client received. The stream resumes after that \
+      item.
+      """, in: "query"),
   ]
 
   static let errorResponse = JSON.of([
-    "description": .string("The call was refused, or has failed."),
-    "headers": .of(["Retry-After": header("Seconds until another try may succeed.")]),
+    "description": .string("The request was rejected or failed."),
+    "headers": .of(["Retry-After": header("The number of seconds to wait before retrying.")]),
     "content": content("application/json", .reference("schemas", "Error")),
   ])
 
   static let error = object([
     "error": object([
-      "code": .of(["type": .string("integer"), "description": .string("The HTTP status.")]),
-      "status": string.adding(["description": .string("The gRPC code, such as NOT_FOUND.")]),
+      "code": .of(["type": .string("integer"), "description": .string("The HTTP status code.")]),
+      "status": string.adding([
+        "description": .string("The name of the gRPC status code, such as NOT_FOUND.")
+      ]),
       "message": string,
       "details": .of([
         "type": .string("array"), "items": object(["@type": string]),
-        "description": .string("Messages of google/rpc/error_details.proto."),
+        "description": .string("Error details, as defined in google/rpc/error_details.proto."),
       ]),
     ])
   ])

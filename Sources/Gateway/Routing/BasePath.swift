@@ -1,16 +1,21 @@
-/// The path under which a gateway serves, for a proxy that shares its name with other sites.
+/// The path prefix under which a gateway is served, for a proxy whose host name also serves other
+/// sites.
 public struct BasePath: Hashable, Sendable {
   public static let root = BasePath()
   public static let rule =
-    "a path such as /carillon, of at most \(maxBytes) letters, digits, '-', '_' and '/', outside /api"
+    """
+    a valid path prefix: use a path such as /carillon that is outside /api and has at most \
+    \(maxBytes) letters, digits, '-', '_' and '/'
+    """
   private static let maxBytes = 128
 
-  /// Such as `/ops/carillon`; empty for the root. It needs no escaping in markup, JSON or a header.
+  /// The prefix, such as `/ops/carillon`, or an empty string for the root. It needs no escaping in
+  /// markup, JSON or a header.
   public let text: String
 
   private init() { text = "" }
 
-  /// Nil unless it follows `rule`.
+  /// Returns nil unless the path satisfies `rule`.
   public init?(_ path: String) {
     guard path.isEmpty || path.hasPrefix("/"), path.utf8.count <= BasePath.maxBytes,
       path.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-_/".contains($0)) }),
@@ -19,7 +24,7 @@ public struct BasePath: Hashable, Sendable {
     text = path.hasSuffix("/") ? String(path.dropLast()) : path
   }
 
-  /// A request's target without this path; nil if it lies outside.
+  /// Returns a request's target without this prefix, or nil if the target is not under the prefix.
   package func removed(from target: String) -> String? {
     guard !text.isEmpty else { return target }
     guard target.utf8.starts(with: text.utf8) else { return nil }

@@ -1,21 +1,21 @@
 import Units
 
-/// The pattern of a route, such as `/api/v1/schedules/{schedule=**}:pause`. It has the part of the
-/// grammar of `google.api.http` that the API uses.
+/// The path pattern of a route, such as `/api/v1/schedules/{schedule=**}:pause`. It supports the
+/// subset of the `google.api.http` grammar that the API uses.
 struct PathTemplate: Hashable {
   enum Segment: Hashable {
     case literal(Bytes)
-    /// One segment.
+    /// Matches one segment.
     case variable
-    /// All further segments, at least one.
+    /// Matches all remaining segments, of which there must be at least one.
     case rest
   }
 
   let segments: [Segment]
-  /// With its colon; empty if there is none.
+  /// The custom verb including its colon. It is empty if the route has none.
   let verb: Bytes
 
-  /// - Parameter variables: receives the paths of the fields in braces.
+  /// - Parameter variables: Receives the field paths that appear in braces.
   init(_ pattern: String, variables: inout [String]) {
     let colon = pattern.firstIndex(of: ":") ?? pattern.endIndex
     verb = Bytes(pattern[colon...].utf8)
@@ -31,7 +31,7 @@ struct PathTemplate: Hashable {
     self.segments = segments
   }
 
-  /// The values of the variables, still percent-encoded; nil if the path is another one.
+  /// Returns the percent-encoded values of the variables, or nil if the path does not match.
   func match(_ path: ArraySlice<UInt8>) -> [ArraySlice<UInt8>]? {
     guard path.suffix(verb.count).elementsEqual(verb) else { return nil }
     var rest = path.dropLast(verb.count)

@@ -10,7 +10,7 @@ package struct RequestTarget {
 
   static let maxParameters = 256
 
-  /// Still percent-encoded.
+  /// The path, which is still percent-encoded.
   let path: ArraySlice<UInt8>
   package let parameters: [Parameter]
 
@@ -21,20 +21,20 @@ package struct RequestTarget {
     parameters = try RequestTarget.parameters(bytes[mark...].dropFirst())
   }
 
-  /// The decoded parts of the path.
+  /// Returns the decoded segments of the path.
   package func segments() throws(Failure) -> [String] {
     try path.split(separator: UInt8(ascii: "/")).map { segment throws(Failure) in
       try RequestTarget.decode(segment, at: Place(name: "path"))
     }
   }
 
-  /// Reads a query, or the body of a form.
+  /// Parses a query string or the body of a form.
   package static func parameters(_ query: ArraySlice<UInt8>) throws(Failure) -> [Parameter] {
     let pairs = query.split(separator: UInt8(ascii: "&"), maxSplits: 4 * maxParameters)
     guard pairs.count <= RequestTarget.maxParameters else {
       throw .field(
         "query", .fieldInvalid,
-        "it has too many parameters, at most \(RequestTarget.maxParameters) are read")
+        "too many parameters: the limit is \(RequestTarget.maxParameters)")
     }
     var parameters: [Parameter] = []
     for pair in pairs {
@@ -56,17 +56,18 @@ package struct RequestTarget {
         continue
       }
       guard let high = hexDigit(rest.popFirst()), let low = hexDigit(rest.popFirst()) else {
-        throw place.failure("a % needs two hexadecimal digits after it; write %25 for the sign")
+        throw place.failure(
+          "a % must be followed by two hexadecimal digits; write %25 for a literal %")
       }
       bytes.append(high << 4 | low)
     }
     guard let text = String(validating: bytes, as: UTF8.self) else {
-      throw place.failure("it is not UTF-8")
+      throw place.failure("the text is not valid UTF-8")
     }
     return text
   }
 
-  /// The same request for another page.
+  /// Returns the URL of the same request for another page.
   func link(toPage token: String) -> String {
     let kept = parameters.filter { $0.name != "pageToken" && $0.name != "page_token" }
     let query = (kept + [Parameter(name: "pageToken", value: token)]).map {

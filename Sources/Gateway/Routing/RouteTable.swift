@@ -2,7 +2,7 @@ import APISchema
 import Messages
 import Units
 
-/// A route of a method, with its fields looked up.
+/// An HTTP route of a method, with its fields resolved against the schema.
 final class Route: Sendable {
   enum Body {
     case none
@@ -10,16 +10,17 @@ final class Route: Sendable {
     case field(Field)
   }
 
-  /// How the messages of the method travel over HTTP.
+  /// The way in which the method's messages are transferred over HTTP.
   enum Transfer {
     case unary
-    /// Server-sent events or lines of JSON.
+    /// The response is a stream of server-sent events or lines of JSON.
     case events
-    /// The body of the request is the bytes of a bundle.
+    /// The request body is the raw bytes of a bundle.
     case upload
-    /// The body of the answer is the bytes of a bundle.
+    /// The response body is the raw bytes of a bundle.
     case download
-    /// A stream of requests, which HTTP/1.1 clients cannot send while they read.
+    /// The method streams requests, which HTTP/1.1 clients cannot send while they read the
+    /// response.
     case unavailable
   }
 
@@ -36,7 +37,7 @@ final class Route: Sendable {
   let version: Field?
   let nextPageToken: Field?
 
-  /// The field that takes the body as it is, whatever JSON that is.
+  /// The field that receives the body unchanged, whatever JSON value it is.
   var jsonBody: Field? {
     if case .field(let field) = body, field.kind == .json { field } else { nil }
   }
@@ -46,16 +47,20 @@ final class Route: Sendable {
       RouteTable.Mistake(description: "\(method.path), \(route.pattern): \(what)")
     }
     guard let request = schema[method.request], let response = schema[method.response] else {
-      throw mistake("its messages are not part of the API")
+      throw mistake("the request or response type is not part of the API")
     }
     var names: [String] = []
     template = PathTemplate(route.pattern, variables: &names)
     variables = names.compactMap { schema.spelling(of: $0, in: request) }
-    guard variables.count == names.count else { throw mistake("a variable is no field") }
+    guard variables.count == names.count else {
+      throw mistake("a path variable is not a field of the request")
+    }
     if let field = request[route.body] {
       body = .field(field)
     } else {
-      guard route.body == "*" || route.body.isEmpty else { throw mistake("the body is no field") }
+      guard route.body == "*" || route.body.isEmpty else {
+        throw mistake("the body is not a field of the request")
+      }
       body = route.body.isEmpty ? .none : .whole
     }
     self.method = method
@@ -75,7 +80,7 @@ final class Route: Sendable {
   }
 }
 
-/// Finds the route of a request. All routes come from the annotations `google.api.http`.
+/// Finds the route of a request. All routes come from the `google.api.http` annotations.
 final class RouteTable: Sendable {
   struct Mistake: Error, CustomStringConvertible {
     var description: String
@@ -90,8 +95,8 @@ final class RouteTable: Sendable {
   static let prefix = "/api/v1/"
 
   let routes: [Route]
-  /// By the first word after the prefix. Those with a verb come first, because a variable also
-  /// matches a value with a colon.
+  /// The resources, indexed by the first segment after the prefix. Resources with a verb come
+  /// first, because a variable also matches a value that contains a colon.
   private let resources: [String: [Resource]]
 
   static var annotated: [(HTTPRoute, Method)] {
@@ -112,7 +117,7 @@ final class RouteTable: Sendable {
     self.resources = resources
   }
 
-  /// The resource at a path, and the values of its variables.
+  /// Returns the resource at a path, and the values of its variables.
   func find(_ path: ArraySlice<UInt8>) -> (resource: Resource, values: [ArraySlice<UInt8>])? {
     let hasColon = path.contains(UInt8(ascii: ":"))
     for resource in resources[RouteTable.word(of: path)] ?? []
@@ -143,7 +148,7 @@ final class RouteTable: Sendable {
     }
   }
 
-  /// Whether a path could match both.
+  /// Returns whether some path could match both templates.
   private static func overlap(_ left: PathTemplate, _ right: PathTemplate) -> Bool {
     guard left.verb == right.verb else { return false }
     for (one, other) in zip(left.segments, right.segments) {
@@ -155,7 +160,7 @@ final class RouteTable: Sendable {
 }
 
 extension Schema {
-  /// The field that a name with dots stands for, such as `filter.names`.
+  /// Resolves a dotted name, such as `filter.names`, to its field.
   func spelling(of name: String, in message: MessageType) -> Spelling? {
     if let own = message.spellings[name] { return own }
     var type: MessageType? = message
@@ -171,7 +176,8 @@ extension Schema {
     return Spelling(name, parents: fields, field: field, isMilliseconds: isMilliseconds)
   }
 
-  /// The query parameters of a route: the fields that neither its path nor its body holds.
+  /// Returns the query parameters of a route, which are the fields that are in neither its path nor
+  /// its body.
   func parameters(of route: Route) -> [Spelling] {
     func leaves(_ type: MessageType, _ parents: [Field]) -> [Spelling] {
       let own = type.fields.map { Spelling($0.jsonName, field: $0) } + type.aliases

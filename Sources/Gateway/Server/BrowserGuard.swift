@@ -3,8 +3,8 @@ import HTTPTypes
 import Messages
 import Units
 
-/// Keeps the pages of other sites from using the API through a visitor's browser, which reaches
-/// loopback too.
+/// Prevents pages of other sites from using the API through a visitor's browser, which can also
+/// reach loopback addresses.
 struct BrowserGuard: Sendable {
   private let hosts: Set<String>
   private let certificate: ServerCertificate?
@@ -13,7 +13,7 @@ struct BrowserGuard: Sendable {
     HTTPField(name: .xContentTypeOptions, value: "nosniff"),
     HTTPField(name: .crossOriginResourcePolicy, value: "same-origin"),
   ]
-  /// Those that a page may set otherwise.
+  /// The headers that a page may override.
   private static let defaults: [HTTPField] = [
     HTTPField(name: .contentSecurityPolicy, value: "default-src 'none'; frame-ancestors 'none'"),
     HTTPField(name: .named("Referrer-Policy"), value: "no-referrer"),
@@ -27,26 +27,30 @@ struct BrowserGuard: Sendable {
 
   func check(_ head: HTTPRequest) throws(HTTPProblem) {
     let authority = head.authority ?? ""
-    // DNS rebinding: a foreign name that resolves to this machine makes its site our origin. The port
-    // is not compared, since it differs behind a port forward.
+    // Prevent DNS rebinding, in which another site's name resolves to this machine and so shares
+    // its origin. The port is not compared, because port forwarding changes it.
     let host = BrowserGuard.host(of: authority)
     guard
       hosts.contains(host) || Address(host: host, port: 0).isLoopback
         || certificate?.covers(host: host) == true
     else {
       throw BrowserGuard.refusal(
-        "Host: '\(host.prefix(bytes: 100))' is not a name of this node; add it to consoleHosts")
+        """
+        Host: '\(host.prefix(bytes: 100))' is not a name of this node; to allow it, add it to \
+        the setting consoleHosts
+        """)
     }
     guard !head.isRead else { return }
     if let site = head.headerFields[.fetchSite], site != "same-origin", site != "none" {
-      throw BrowserGuard.refusal("Sec-Fetch-Site: pages of other sites may not change anything")
+      throw BrowserGuard.refusal(
+        "Sec-Fetch-Site: cross-site requests are not allowed to make changes")
     }
-    // Either scheme, since a proxy may end TLS in front of this port.
+    // Accept either scheme, because a proxy may terminate TLS in front of this port.
     if let origin = head.headerFields[.origin]?.lowercased(),
       !["http://", "https://"].contains(where: { origin == $0 + authority.lowercased() })
     {
       throw BrowserGuard.refusal(
-        "Origin: pages of '\(origin.prefix(bytes: 100))' may not change anything")
+        "Origin: requests from '\(origin.prefix(bytes: 100))' are not allowed to make changes")
     }
   }
 

@@ -1,11 +1,12 @@
 import NIOCore
 
-/// Closes a connection whose client has gone or reads nothing. That cancels its request, so a stream or
-/// a long poll does not outlive its client.
+/// Closes a connection whose client has disconnected or stopped reading. Closing cancels the
+/// request, so a stream or a long poll does not outlive its client.
 final class ConnectionWatch: ChannelInboundHandler {
   typealias InboundIn = NIOAny
 
-  /// A client may close its sending side and still wait for a short answer.
+  /// How long a connection stays open after a half-close, because the client may still be waiting
+  /// for a short response.
   private static let afterHalfClose = TimeAmount.seconds(2)
 
   private let stallTime: TimeAmount

@@ -9,7 +9,7 @@ import Units
 final class Connections: ServerChildChannel {
   typealias Value = HTTP1Channel.Value
 
-  /// Connections above the limit that are accepted at once to be told so.
+  /// The number of connections above the limit that are accepted only to send them a 503.
   static let spare = 64
   private static let refusalTime = TimeAmount.seconds(2)
 

@@ -3,10 +3,10 @@ import Synchronization
 import SystemClock
 import Units
 
-/// The `Date` of answers (RFC 9110, 6.6.1), made once a second.
+/// The `Date` header of responses (RFC 9110, 6.6.1), which is formatted at most once a second.
 enum DateHeader {
   private static let last = Mutex((second: 0, field: HTTPField(name: .date, value: "")))
-  /// From the first day of the epoch.
+  /// The names of the weekdays, starting with that of 1970-01-01.
   private static let days = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"]
   private static let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(
     separator: " ")

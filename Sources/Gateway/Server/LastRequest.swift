@@ -1,17 +1,19 @@
 import NIOCore
 import NIOHTTP1
 
-/// Recognizes a request after which the connection cannot go on, and makes its answer the last one.
+/// Detects a request after which the connection cannot be reused, and closes the connection after
+/// its response.
 ///
-/// SwiftNIO's decoder reads nothing after an offer of another protocol, such as the `Upgrade: h2c` of
-/// Java and curl. A client of HTTP/1.0 knows no chunks, and reads to the end of the connection.
+/// SwiftNIO's decoder stops reading after a protocol upgrade offer, such as the `Upgrade: h2c` that
+/// Java and curl send. An HTTP/1.0 client does not support chunked encoding, and reads until the
+/// connection closes.
 final class LastRequest: ChannelDuplexHandler {
   typealias InboundIn = HTTPServerRequestPart
   typealias InboundOut = HTTPServerRequestPart
   typealias OutboundIn = HTTPServerResponsePart
   typealias OutboundOut = HTTPServerResponsePart
 
-  /// Requests may be pipelined, so the last one is known by its number.
+  /// The last request. It is identified by its number because requests may be pipelined.
   private var last: (number: Int, version: HTTPVersion)?
   private var requests = 0
   private var answers = 0
@@ -25,12 +27,14 @@ final class LastRequest: ChannelDuplexHandler {
       return context.fireChannelRead(data)
     }
     last = (requests, isOld ? .http1_0 : .http1_1)
-    // Hummingbird ends the connection for exactly this value, after it has written the whole answer.
+    // Hummingbird closes the connection only for exactly this value, after writing the whole
+    // response.
     head.headers.replaceOrAdd(name: "connection", value: "close")
     if isOld {
-      // RFC 9110, 10.1.1.
+      // A server must ignore this header in an HTTP/1.0 request (RFC 9110, 10.1.1).
       head.headers.remove(name: "expect")
-      // Browsers, against which the name is checked, always send it.
+      // A default is safe, because the `Host` check protects against browsers, which always send
+      // it.
       if !head.headers.contains(name: "host") { head.headers.add(name: "host", value: "localhost") }
     }
     context.fireChannelRead(wrapInboundOut(.head(head)))
@@ -42,7 +46,7 @@ final class LastRequest: ChannelDuplexHandler {
     }
     answers += 1
     guard let last, last.number == answers else { return context.write(data, promise: promise) }
-    // The encoder chooses chunks by the version.
+    // The encoder uses the version to decide on chunked encoding.
     head.version = last.version
     head.headers.replaceOrAdd(name: "Connection", value: "close")
     context.write(wrapOutboundOut(.head(head)), promise: promise)

@@ -1,7 +1,7 @@
 import NIOCore
 
-/// Runs tasks on an event loop. A request then stays on the thread that has its socket and the
-/// connections to the node; on the global executor it would wake another thread four times.
+/// Runs tasks on an event loop. A request then stays on the thread that owns its socket and the
+/// connections to the node. On the global executor, it would wake another thread four times.
 final class LoopExecutor: TaskExecutor {
   private let loop: any EventLoop
 
@@ -9,7 +9,7 @@ final class LoopExecutor: TaskExecutor {
 
   func enqueue(_ job: consuming ExecutorJob) {
     let job = UnownedJob(job)
-    // The closure holds this executor while the job runs.
+    // The closure keeps this executor alive while the job runs.
     loop.execute { unsafe job.runSynchronously(on: self.asUnownedTaskExecutor()) }
   }
 }

@@ -4,15 +4,16 @@ import NIOCore
 import NIOSSL
 import Synchronization
 
-/// Logs clients that offer only versions of TLS below the minimum. A proxy of that kind answers 502
-/// and says little. At most one line a minute is written, since strangers could fill the log.
+/// Logs clients that offer only TLS versions below the minimum, because such a proxy returns a 502
+/// with little explanation. It writes at most one line a minute, so that unauthenticated clients
+/// cannot fill the log.
 final class RefusedHandshakes: Sendable {
-  /// Stands above the handler of TLS, and passes every error on.
+  /// Observes the errors of the TLS handler before it, and forwards all of them.
   final class Handler: ChannelInboundHandler {
     typealias InboundIn = NIOAny
 
     private let log: RefusedHandshakes
-    /// A closed socket has no address.
+    /// The peer's address, which is saved early because a closed socket has none.
     private var peer: SocketAddress?
 
     init(_ log: RefusedHandshakes) { self.log = log }
@@ -20,7 +21,7 @@ final class RefusedHandshakes: Sendable {
     func handlerAdded(context: ChannelHandlerContext) { peer = context.remoteAddress }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-      // BoringSSL's reasons reach users of NIOSSL as text only.
+      // NIOSSL exposes BoringSSL's reasons only as text.
       if case .handshakeFailed? = error as? NIOSSLError, "\(error)".contains("UNSUPPORTED_PROTOCOL")
       {
         log.note(from: peer?.ipAddress ?? "unknown", at: context.eventLoop.now)
@@ -47,9 +48,12 @@ final class RefusedHandshakes: Sendable {
     }
     guard let count else { return }
     let remedy = minimum == .v13 ? ", or start the node with --console-tls-minimum 1.2" : ""
-    let why = "it offers no TLS \(minimum.rawValue) or newer: switch that on in the client\(remedy)"
+    let why = """
+      the client does not offer TLS \(minimum.rawValue) or newer: enable it in the \
+      client\(remedy)
+      """
     logger.warning(
-      "the console refused a handshake",
+      "the console rejected a TLS handshake",
       metadata: ["from": "\(peer)", "why": "\(why)", "count": "\(count)"])
   }
 }

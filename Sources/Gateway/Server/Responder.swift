@@ -3,22 +3,23 @@ package import HummingbirdCore
 import Messages
 import NIOCore
 
-/// Answers the requests outside `/api/`. They have passed the checks of `Host` and `Origin`, and their
-/// answers get the security headers.
+/// Serves the requests outside `/api/`. They have already passed the checks of `Host` and `Origin`,
+/// and the gateway adds the security headers to their responses.
 package protocol Pages: Sendable {
   func respond(to request: Request, _ node: NodeAccess) async throws -> Response
-  /// The answer to a request that has failed those checks.
+  /// Returns the response to a request that failed those checks.
   func refusal(_ problem: HTTPProblem) -> Response
 }
 
-/// The steps of every request: the browser's guard, the API or a page, and the headers of the answer.
+/// Handles every request: it applies `BrowserGuard`, calls the API or a page, and adds the common
+/// response headers.
 struct Responder: Sendable {
   let browsers: BrowserGuard
   let api: RESTAPI
   let pages: (any Pages)?
 
-  /// How long a client that is still sending has to read its refusal. Closing at once would reset the
-  /// connection, which discards what the client has not read.
+  /// How long a client that is still sending has to read its error response. Closing immediately
+  /// would reset the connection, which discards the data that the client has not read.
   private static let lingering = TimeAmount.seconds(2)
 
   func respond(to request: Request, _ writer: consuming ResponseWriter, on channel: any Channel)

@@ -6,12 +6,12 @@ import NIOSSL
 import Synchronization
 public import Units
 
-/// What the gateway shows to its clients. It asks for no certificate in return: it could not pass that
-/// proof on to the node.
+/// The certificate that the gateway presents to its clients. The gateway does not request client
+/// certificates, because it could not prove their identity to the node.
 public final class ServerCertificate: Sendable {
   public enum Source: Sendable {
     case node(TLSCredentials)
-    /// PEM files. Their authority need not be the cluster's.
+    /// PEM files, which may come from a different certificate authority than the cluster's.
     case files(certificate: String, key: String)
   }
 
@@ -25,9 +25,10 @@ public final class ServerCertificate: Sendable {
   private let refusals: RefusedHandshakes?
   private let state: Mutex<(material: Material, context: NIOSSLContext)>
 
-  /// Reads files, and so blocks.
+  /// Loads the certificate. This reads files, so it blocks.
   ///
-  /// - Parameter logger: hears of clients that offer only older versions than `minimum`.
+  /// - Parameter logger: Receives warnings about clients that offer only versions older than
+  ///   `minimum`.
   public init(
     _ source: Source, minimum: TLSMinimum, logger: Logger? = nil
   ) throws(CertificateProblem) {
@@ -39,12 +40,12 @@ public final class ServerCertificate: Sendable {
     state = Mutex((material, context))
   }
 
-  /// Takes a renewed certificate into use for new connections, and returns whether there was one.
-  /// Blocks. After an error the present one stays.
+  /// Reloads the certificate for new connections, and returns whether it has changed. This call
+  /// blocks. If it throws, the current certificate stays in use.
   public func refresh(at now: Instant) throws(CertificateProblem) -> Bool {
     let material = try ServerCertificate.read(source)
     guard state.withLock({ $0.material != material }) else { return false }
-    // Clients accept the present one, and would refuse the new one.
+    // Keep the current certificate if it is valid and the new one is not.
     if case .files(let file, _) = source, path.allSatisfy({ $0.urgency(at: now) < .invalid }),
       let invalid = CertificateInUse.console(material.chain).first(where: {
         $0.urgency(at: now) == .invalid
@@ -57,14 +58,14 @@ public final class ServerCertificate: Sendable {
     return true
   }
 
-  /// The certificates from the console's own files. Empty if it shows those of the node, which
-  /// watches them itself.
+  /// The certificates from the console's own files. It is empty if the console uses the node's
+  /// certificates, which the node monitors itself.
   public var path: [CertificateInUse] {
     guard case .files = source else { return [] }
     return CertificateInUse.console(state.withLock { $0.material.chain })
   }
 
-  /// What a new connection needs below HTTP.
+  /// Returns the TLS handlers for a new connection.
   func handlers() -> [any ChannelHandler] {
     let tls = NIOSSLServerHandler(context: state.withLock { $0.context })
     guard let refusals else { return [tls] }
@@ -103,7 +104,10 @@ public final class ServerCertificate: Sendable {
     } catch {
       throw CertificateProblem(
         "the certificate of '\(material.chain.first?.subject ?? "nobody")' cannot be used with its key",
-        hint: "the key has to belong to it, in PEM form and without a password")
+        hint: """
+          use the private key that belongs to this certificate, in PEM format and without a \
+          password
+          """)
     }
   }
 }

@@ -2,12 +2,12 @@ import APISchema
 import Messages
 import Units
 
-/// Writes encoded messages as proto3 JSON with the short names added. Fields that this build does not
-/// know and sealed ones are left out.
+/// Writes encoded messages as proto3 JSON, with the short names added. Sealed fields and fields
+/// that this build does not know are omitted.
 struct AnswerWriter {
   var output = JSONOutput()
   private let schema: Schema
-  /// The fields of the messages that are being written, the innermost last.
+  /// A stack of the fields of the messages that are being written, with the innermost message last.
   private var records: [WireRecord] = []
 
   init(_ schema: Schema) { self.schema = schema }
@@ -46,7 +46,8 @@ struct AnswerWriter {
     var hashes: [String] = []
     for alias in type.aliases {
       guard let record = write(alias, in: message, own), type.hasReadValues,
-        // No update changes the job of a schedule, and the path may name it too.
+        // A schedule's job needs no hash, because no update changes it and the path may also name
+        // it.
         !alias.field.options.isOutputOnly, alias.field.name != "job"
       else { continue }
       hashes.append(ReadValues.hash(alias.field, record.encoded(in: message.bytes)))
@@ -56,7 +57,7 @@ struct AnswerWriter {
     output.string(hashes.joined(separator: "."))
   }
 
-  /// Puts the fields of a message on the stack, in the order of their numbers.
+  /// Pushes the fields of a message onto the stack, ordered by number, and returns their range.
   private mutating func push(_ message: WireView) -> Range<Int> {
     let start = records.count
     var (last, isSorted) = (0, true)
@@ -84,7 +85,7 @@ struct AnswerWriter {
     guard run.count > 1, let type = schema.type(of: field) else {
       return value(records[run.upperBound - 1], of: field, in: message)
     }
-    // The parts of a message that is given twice are merged.
+    // Protobuf merges the occurrences of a message field that appears more than once.
     object(WireView(records[run].flatMap { message.bytes[$0.content ?? 0..<0] }), as: type)
   }
 
@@ -117,7 +118,8 @@ struct AnswerWriter {
     output.put("}")
   }
 
-  /// Returns the field's record if it is written.
+  /// Writes a field under its short name. Returns the field's record, or nil if nothing was
+  /// written.
   private mutating func write(_ alias: Spelling, in message: WireView, _ own: Range<Int>)
     -> WireRecord?
   {
@@ -136,7 +138,7 @@ struct AnswerWriter {
       return record
     }
     let time = AnswerWriter.time(WireView(message.bytes, record.content ?? 0..<0))
-    // Beside the exact value, a rounded one would be a contradiction when both are sent back.
+    // Omit a rounded value, which would conflict with the exact one if a client sent both back.
     guard time.nanos % 1_000_000 == 0 || alias.name == alias.field.jsonName else { return nil }
     output.member(alias.key)
     output.number(signed: time.seconds &* 1_000 &+ Int64(time.nanos / 1_000_000))

@@ -5,13 +5,13 @@ import Units
 /// Reads a JSON body into a draft. A null counts as an absent field, except as a payload or a result.
 struct BodyReader {
   let encoder: FieldEncoder
-  /// In a PATCH a null resets every field.
+  /// Whether the request is a PATCH, in which null resets any field.
   var isPatch = false
 
-  /// The most elements of a list or a map. The node's own limits are lower.
+  /// The maximum number of elements in a list or a map. The node's own limits are lower.
   static let maxElements = 100_000
 
-  /// - Parameter prefix: the place of the object, with its dot.
+  /// - Parameter prefix: The path of the object, with a trailing dot.
   func read(
     _ object: JSONSlice, as type: MessageType, into draft: Draft, prefix: String = ""
   ) throws(Failure) {
@@ -25,11 +25,11 @@ struct BodyReader {
       guard let spelling = type.spellings[key] else {
         let names = type.fields.filter { !$0.options.isOutputOnly }.map(\.jsonName)
         throw place.failure(
-          "\(type.shortName) has no such field; it has "
+          "\(type.shortName) has no such field; valid fields: "
             + (names.isEmpty ? "none" : names.joined(separator: ", ")))
       }
       guard !seen.contains(where: { $0 === spelling }) else {
-        throw place.failure("it comes twice")
+        throw place.failure("the field is given more than once")
       }
       seen.append(spelling)
       guard value.kind != .null || spelling.field.options.holdsNull && !isPatch else { continue }
@@ -39,15 +39,17 @@ struct BodyReader {
         try read(value, as: spelling, into: draft.holder(of: spelling, at: place), at: place)
       }
     }
-    // Last, since the content type may follow them.
+    // Payloads are read last, because their content type may come after them.
     for (spelling, value, place) in payloads {
-      // A null does not begin the only element of a list, which the body may give in full.
+      // A null must not create the only element of a list, because the body may also give the whole
+      // list.
       if value.kind == .null, let list = spelling.parents.first, !draft.hasChild(list) { continue }
       try readPayload(value, as: spelling, into: draft.holder(of: spelling, at: place), at: place)
     }
   }
 
-  /// Read first, since it may follow the fields that it decides about.
+  /// Returns the object's `asRead` member. It is read first, because it may come after the fields
+  /// that it affects.
   private func readValues(of object: JSONSlice, prefix: String) throws(Failure) -> ReadValues {
     var parts = object.parts
     while let (key, value) = parts.nextMember() {
@@ -140,7 +142,7 @@ struct BodyReader {
     var bytes = Bytes()
     for (index, entry) in entries.enumerated() {
       guard index == 0 || !entries[index - 1].key.utf8.elementsEqual(entry.key.utf8) else {
-        throw Place(prefix: "\(place).", name: entry.key).failure("it comes twice")
+        throw Place(prefix: "\(place).", name: entry.key).failure("the key is given more than once")
       }
       var encoded = Bytes()
       if !entry.key.isEmpty { encoded.appendField(1, content: entry.key.utf8) }
@@ -158,6 +160,7 @@ struct BodyReader {
 
   private func checkCount(_ count: Int, at place: Place) throws(Failure) {
     guard count > BodyReader.maxElements else { return }
-    throw place.failure("it has more than \(BodyReader.maxElements) elements", .payloadTooLarge)
+    throw place.failure(
+      "too many elements: the limit is \(BodyReader.maxElements)", .payloadTooLarge)
   }
 }

@@ -2,9 +2,9 @@ import APISchema
 import Messages
 import Units
 
-/// Where the caller wrote a value. Its text is only made for an error.
+/// The location of a value in the request. It is formatted only when there is an error.
 struct Place: CustomStringConvertible {
-  /// What stands before the name, with its dot: `requests[3].retry.`.
+  /// The path before the name, with a trailing dot, such as `requests[3].retry.`.
   var prefix = ""
   var name: String
 
@@ -15,28 +15,30 @@ struct Place: CustomStringConvertible {
   }
 }
 
-/// A request while it is put together from path, query, headers and body. Its encoding does not depend
-/// on the order or the spelling of the fields, so a repeat with an idempotency key is recognized.
+/// A request that is being assembled from the path, query, headers and body. Its encoding does not
+/// depend on the order or spelling of the fields, so that the node recognizes a retry with an
+/// idempotency key.
 final class Draft {
   private struct Entry {
     let field: Field
     let place: Place
-    /// The field with its tag; empty for a default.
+    /// The encoded field with its tag. It is empty for a default value.
     var encoded = Bytes()
-    /// Instead, for a message that is not complete yet.
+    /// The draft of a nested message that is not complete yet, which is used instead of `encoded`.
     var child: Draft?
   }
 
   private var entries: [Entry] = []
 
-  /// Of the resource that this draft is, or is a part of.
+  /// The `asRead` hashes of the resource that this draft represents or is a part of.
   var readValues = ReadValues()
 
-  /// Gives a field its value. Giving it another value a second time is a contradiction, unless one
-  /// of the two is what the client has read.
+  /// Sets a field. Setting it again to a different value is an error, unless one of the two values
+  /// is the one that the client originally read.
   func set(_ field: Field, to encoded: Bytes, at place: Place) throws(Failure) {
     if let rival = rival(of: field) {
-      // The client has chosen another member of a oneof, and left one spelling of the former.
+      // The client has switched to another member of a oneof, but left one spelling of the old
+      // member in place.
       let isRead = readValues.contains(field, encoded)
       if isRead != readValues.contains(rival.field, rival.encoded) {
         if isRead { return }
@@ -63,7 +65,7 @@ final class Draft {
     entries[index].encoded += encoded
   }
 
-  /// The draft of the message in a field, or of the only element of a list.
+  /// Returns the draft of the message in a field, or of the only element of a list.
   func child(_ field: Field, at place: Place) throws(Failure) -> Draft {
     if let rival = rival(of: field), readValues.contains(rival.field, rival.encoded) {
       remove(rival.field)
@@ -78,7 +80,7 @@ final class Draft {
     return child
   }
 
-  /// The draft that holds the field of a spelling.
+  /// Returns the draft of the message that directly contains the spelling's field.
   func holder(of spelling: Spelling, at place: Place) throws(Failure) -> Draft {
     var draft = self
     for parent in spelling.parents { draft = try draft.child(parent, at: place) }
@@ -87,7 +89,7 @@ final class Draft {
 
   func remove(_ field: Field) { entries.removeAll { $0.field === field } }
 
-  /// Whether a field has a value other than its default.
+  /// Returns whether a field has a value other than its default.
   func has(_ field: Field) -> Bool {
     entries.contains { $0.field === field && !$0.encoded.isEmpty }
   }
@@ -118,13 +120,13 @@ final class Draft {
     return entries.first { $0.field === field }
   }
 
-  /// The entry of another member of the field's oneof.
+  /// Returns the entry of another member of the field's oneof, if one is set.
   private func rival(of field: Field) -> Entry? {
     guard let group = field.options.group else { return nil }
     return entries.first { $0.field !== field && $0.field.options.group == group }
   }
 
   private static func contradiction(_ place: Place, _ earlier: Place) -> Failure {
-    place.failure("it contradicts \(earlier): leave one of them out")
+    place.failure("this value contradicts \(earlier): remove one of them")
   }
 }

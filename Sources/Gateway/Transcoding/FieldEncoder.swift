@@ -2,13 +2,13 @@ import APISchema
 import Messages
 import Units
 
-/// Encodes the value of a field from its text, wherever in a request that stands.
+/// Encodes a field's value from its text, which may come from any part of a request.
 struct FieldEncoder {
   let schema: Schema
-  /// The message whose fields an update mask names.
+  /// The message type whose fields an update mask refers to.
   var resource: MessageType?
 
-  /// The field with its tag; nothing for a default that need not be sent.
+  /// Returns the encoded field with its tag, or no bytes for a default value that need not be sent.
   func encode(_ text: String, as spelling: Spelling, at place: Place) throws(Failure) -> Bytes {
     let field = spelling.field
     var bytes = Bytes()
@@ -30,7 +30,7 @@ struct FieldEncoder {
     return bytes
   }
 
-  /// What a value of the field looks like, for errors.
+  /// Describes the valid values of a field, for error messages.
   func expectation(_ spelling: Spelling) -> String {
     switch spelling.field.kind {
     case .bool: "true or false"
@@ -39,13 +39,13 @@ struct FieldEncoder {
     case .int64: "a whole number from \(Int64.min) to \(Int64.max)"
     case .uint64, .fixed64: "a whole number from 0 to \(UInt64.max)"
     case .string: "a string"
-    case .bytes: "a string in base64"
-    case .json: "a string in base64, since the content type is not JSON"
+    case .bytes: "a base64-encoded string"
+    case .json: "a base64-encoded string, which is required since the content type is not JSON"
     case .timestamp: "a time in the years 1 to 9999, such as 2027-01-01T00:00:00Z"
     case .duration where spelling.isMilliseconds:
       "a whole number of milliseconds from 0 to \(ScalarText.maxDurationSeconds * 1_000)"
     case .duration: "a number of seconds, such as 1.5s"
-    case .mask: "a string of field names, separated by commas"
+    case .mask: "a comma-separated list of field names"
     case .map, .message: "an object"
     case .enumeration(let place):
       "one of " + schema.enums[place].values.map(\.name).joined(separator: ", ")
@@ -89,7 +89,8 @@ struct FieldEncoder {
     }
   }
 
-  /// A path with the names of the proto. The node refuses the names that are not found here.
+  /// Converts a path to the proto's field names. Unknown names are kept, so that the node rejects
+  /// them.
   private func maskPath(_ path: Substring) -> String {
     var type = resource
     var names: [String] = []

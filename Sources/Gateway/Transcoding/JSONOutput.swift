@@ -1,7 +1,7 @@
 import Units
 
-/// Appends JSON tokens to bytes, straight from the bytes of a message. The text has no line ends, so
-/// it fits into one line of an event stream.
+/// Appends JSON tokens to a buffer, directly from the bytes of a message. The output has no line
+/// breaks, so it fits on one line of an event stream.
 struct JSONOutput {
   var bytes = Bytes()
 
@@ -16,7 +16,7 @@ struct JSONOutput {
     put(",")
   }
 
-  /// - Parameter key: with its quotes and its colon.
+  /// - Parameter key: The encoded key, including its quotes and colon.
   mutating func member(_ key: Bytes) {
     separate()
     bytes.append(contentsOf: key)
@@ -43,10 +43,11 @@ struct JSONOutput {
 
   mutating func string(_ text: String) { JSONString.append(text, to: &bytes) }
 
-  /// - Parameter text: UTF-8.
+  /// - Parameter text: Valid UTF-8.
   mutating func string(_ text: ArraySlice<UInt8>) { JSONString.append(utf8: text, to: &bytes) }
 
-  /// A valid JSON text. Its line ends can only stand between tokens, and are dropped.
+  /// Appends a valid JSON text. Its line breaks are dropped, which is safe because they can occur
+  /// only between tokens.
   mutating func json(_ text: Bytes) {
     let hasLines = text.contains { $0 == 0x0A || $0 == 0x0D }
     bytes.append(contentsOf: hasLines ? text.filter { $0 != 0x0A && $0 != 0x0D } : text)
@@ -91,7 +92,7 @@ struct JSONOutput {
     bytes.append(UInt8(ascii: "0") + UInt8(value % 10))
   }
 
-  /// 0, 3, 6 or 9 decimals.
+  /// Appends the fraction of a second with 0, 3, 6 or 9 digits.
   private mutating func fraction(_ nanos: UInt32) {
     guard nanos > 0 else { return }
     var (value, width) = (UInt64(nanos), 9)

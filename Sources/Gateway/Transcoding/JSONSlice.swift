@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// A value in a JSON text that has been validated. No tree is built, so a payload keeps its bytes and
-/// costs no more than its size.
+/// A value within a validated JSON text. No tree is built, so a payload keeps its exact bytes and
+/// needs no more memory than its size.
 struct JSONSlice {
   enum Kind: String {
     case null
@@ -40,7 +40,7 @@ struct JSONSlice {
     }
   }
 
-  /// The content of a string, or any other value as it is written.
+  /// The unescaped content of a string, or the source text of any other value.
   var content: String {
     guard kind == .string else { return String(decoding: bytes, as: UTF8.self) }
     let inner = bytes.dropFirst().dropLast()
@@ -48,7 +48,7 @@ struct JSONSlice {
     return (try? JSON(parsing: Bytes(bytes)))?.text ?? ""
   }
 
-  /// The elements of an array; of an object, its keys and values in turn.
+  /// The elements of an array, or the alternating keys and values of an object.
   var parts: Parts { Parts(text: text, cursor: JSONCursor(text, at: range.lowerBound + 1)) }
 
   struct Parts {

@@ -2,9 +2,9 @@ import APISchema
 import Messages
 import Units
 
-/// A body in `application/merge-patch+json` (RFC 7396). It merges objects at every depth, while the
-/// node replaces each field of a mask as a whole. So the objects in such a field are merged here, with
-/// those of the resource as it was read.
+/// A body of type `application/merge-patch+json` (RFC 7396). A merge patch merges objects at every
+/// depth, whereas the node replaces each field in an update mask as a whole. So this type merges
+/// the objects in such fields with the resource's current values.
 struct MergePatch {
   static let contentType = "application/merge-patch+json"
 
@@ -12,13 +12,13 @@ struct MergePatch {
   private let type: MessageType
   private let schema: Schema
 
-  /// Nil if the body has no object to merge, and so means the same as a plain PATCH.
+  /// Returns nil if the body has no object to merge, and so is equivalent to a plain PATCH.
   init?(_ patch: JSONSlice, of type: MessageType, in schema: Schema) {
     (self.patch, self.type, self.schema) = (patch, type, schema)
     guard patch.kind == .object, hasObject(patch, as: type) else { return nil }
   }
 
-  /// The body of a plain PATCH with the same effect on `resource`.
+  /// Returns the body of a plain PATCH that has the same effect on `resource`.
   func applied(to resource: JSONSlice?) -> Bytes {
     var output = JSONOutput()
     writeMasked(patch, over: resource, as: type, to: &output)
@@ -32,7 +32,8 @@ struct MergePatch {
     }
   }
 
-  /// A level whose members the mask names: it has only those of the patch, and keeps its nulls.
+  /// Writes an object whose members the update mask names individually. It contains only the
+  /// patch's members, including nulls.
   private func writeMasked(
     _ patch: JSONSlice, over old: JSONSlice?, as type: MessageType, to output: inout JSONOutput
   ) {
@@ -49,7 +50,8 @@ struct MergePatch {
     output.put("}")
   }
 
-  /// The algorithm of RFC 7396, section 2. Members keep their order, so a repeat has the same bytes.
+  /// Implements the algorithm of RFC 7396, section 2. Members keep their order, so a retry produces
+  /// the same bytes.
   private func writeMerged(_ patch: Member, over old: JSONSlice?, to output: inout JSONOutput) {
     guard patch.value.kind == .object else {
       output.bytes += patch.value.bytes
@@ -79,10 +81,11 @@ struct MergePatch {
   }
 
   private struct Member {
-    /// Bytes, because Swift takes differently composed texts as equal. A field has its JSON name.
+    /// The key, or the JSON name for a field. It is stored as bytes because Swift treats
+    /// canonically equivalent strings as equal.
     var key: Bytes
     var value: JSONSlice
-    /// Nil unless it is a field that holds a message.
+    /// The member's message type, or nil if it is not a field that holds a message.
     var type: MessageType?
   }
 

@@ -1,14 +1,17 @@
 import APISchema
 import Messages
 
-/// The update mask of a PATCH: the fields that its body names.
+/// Derives the update mask of a PATCH from the fields in its body.
 enum PatchMask {
-  /// Only a job has messages whose members can change one by one.
+  /// Returns whether a mask may name the members of nested messages individually, which is true
+  /// only for a job.
   static func namesMembers(in type: MessageType) -> Bool { type.name == Job.typeName }
 
-  /// The paths in the names of the proto, sorted. `BodyReader` has accepted the body.
+  /// Returns the sorted paths, with the proto's field names. `BodyReader` must have accepted the
+  /// body.
   static func paths(of body: JSONSlice, as type: MessageType, in schema: Schema) -> [String] {
-    // An empty mask would replace the whole resource, and this path changes nothing.
+    // An empty mask would replace the whole resource, so always include this path, which changes
+    // nothing.
     var paths: Set<String> = ["name"]
     var parts = body.parts
     while let (key, value) = parts.nextMember() {

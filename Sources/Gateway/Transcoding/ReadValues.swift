@@ -1,11 +1,12 @@
 import APISchema
 import Units
 
-/// Lets a client change one spelling of a field in a resource that it has read, and write the whole
-/// back. An answer has a hash of each such field in its member `asRead`. If the two spellings then
-/// differ, the one that is still as it was read gives way.
+/// Lets a client read a resource, change a field under only one of its two names, and write the
+/// whole resource back. A response has a hash of each such field in its member `asRead`. If the two
+/// names then have different values, the unchanged value is ignored.
 ///
-/// The request alone decides, and not the stored resource, so a repeat of it means the same.
+/// The result depends only on the request and not on the stored resource, so a retry has the same
+/// meaning.
 struct ReadValues {
   static let name = "asRead"
   static let key = Bytes("\"\(name)\":".utf8)
@@ -16,7 +17,7 @@ struct ReadValues {
 
   init(_ text: String) { hashes = text.prefix(bytes: 256).split(separator: ".") }
 
-  /// - Parameter encoded: the field with its tag.
+  /// - Parameter encoded: The encoded field, including its tag.
   func contains(_ field: Field, _ encoded: Bytes) -> Bool {
     hashes.contains(ReadValues.hash(field, encoded)[...])
   }

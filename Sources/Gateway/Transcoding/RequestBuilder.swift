@@ -2,12 +2,12 @@ import APISchema
 import Messages
 import Units
 
-/// Puts the request of a method together from the parts of an HTTP request.
+/// Assembles the gRPC request of a method from the parts of an HTTP request.
 struct RequestBuilder {
   private let route: Route
   private let encoder: FieldEncoder
   private let draft = Draft()
-  /// The fields that the body of a PATCH names.
+  /// The paths of the fields in the body of a PATCH.
   private var patched: [String] = []
 
   init(_ route: Route, in schema: Schema) {
@@ -25,7 +25,8 @@ struct RequestBuilder {
     if case .field(let field) = route.body, let resource = encoder.resource {
       // An update without a body would clear the resource.
       guard !body.isEmpty else {
-        throw place.failure("it is empty: send the \(resource.shortName) as a JSON object")
+        throw place.failure(
+          "the request body is empty: send the \(resource.shortName) as a JSON object")
       }
       (type, target) = (resource, try draft.child(field, at: place))
     }
@@ -45,7 +46,7 @@ struct RequestBuilder {
     if route.verb == .patch { patched = PatchMask.paths(of: object, as: type, in: encoder.schema) }
   }
 
-  /// Call it after `add(body:)`.
+  /// Adds the values of the path's variables. It must be called after `add(body:)`.
   func add(path values: [ArraySlice<UInt8>]) throws(Failure) {
     for (variable, value) in zip(route.variables, values) {
       let place = Place(prefix: "the path's ", name: variable.name)
@@ -57,14 +58,14 @@ struct RequestBuilder {
         try holder.set(variable.field, to: value, at: place)
       } catch {
         var failure = error
-        if route.verb == .patch { failure.message += "; a name cannot be changed" }
+        if route.verb == .patch { failure.message += "; resources cannot be renamed" }
         throw failure
       }
     }
   }
 
-  /// The path of an update may name its resource by id, or a schedule as `job/name`, while the body
-  /// has the plain name. Returns whether it does.
+  /// Handles an update whose path identifies the resource by ID, or a schedule as `job/name`, while
+  /// the body has the plain name. Returns whether the path has one of these forms.
   private func setReference(_ text: String, in resource: Draft, at place: Place) throws(Failure)
     -> Bool
   {
@@ -76,7 +77,8 @@ struct RequestBuilder {
     }
     let job = type.name == Schedule.typeName ? type["job"] : nil
     let isID = RecordID(text: text)?.text == text
-    // The node prefers a schedule's id to its name, but it is the path that says which one is meant.
+    // The node prefers a schedule's ID to its name, but the path must determine which schedule is
+    // updated.
     if job != nil, !isID, let id = type["id"] { resource.remove(id) }
     if let job, let slash = text.firstIndex(of: "/") {
       try set(job, text[..<slash])
@@ -86,7 +88,8 @@ struct RequestBuilder {
     guard job != nil || type.name == Job.typeName, isID, let id = type["id"]
     else { return false }
     try set(id, text)
-    // The node would look the resource up by these, and an update cannot change them.
+    // Remove these fields, because the node would use them to find the resource, and an update
+    // cannot change them.
     resource.remove(name)
     if let job { resource.remove(job) }
     return true
@@ -97,13 +100,13 @@ struct RequestBuilder {
       let place = Place(name: parameter.name)
       guard let spelling = encoder.schema.spelling(of: parameter.name, in: route.request),
         route.isInQuery(spelling)
-      else { throw place.failure("there is no such parameter; \(knownParameters)") }
+      else { throw place.failure("unknown query parameter; \(knownParameters)") }
       let value = try encoder.encode(parameter.value, as: spelling, at: place)
       let holder = try draft.holder(of: spelling, at: place)
       if spelling.field.options.isRepeated {
         try holder.append(value, to: spelling.field, at: place)
       } else if parameters[..<index].contains(where: { $0.name == parameter.name }) {
-        throw place.failure("it comes twice")
+        throw place.failure("the parameter is given more than once")
       } else {
         try holder.set(spelling.field, to: value, at: place)
       }
@@ -111,7 +114,7 @@ struct RequestBuilder {
     try addPatchMask()
   }
 
-  /// A mask in the query wins over the body's.
+  /// Adds the update mask that the body implies, unless the query has an explicit mask.
   private func addPatchMask() throws(Failure) {
     guard !patched.isEmpty, let mask = route.request.spellings["update_mask"],
       !draft.has(mask.field)
@@ -123,7 +126,7 @@ struct RequestBuilder {
     )
   }
 
-  /// Sets a number that a header gives.
+  /// Sets a numeric field from a header.
   func add(_ value: UInt64, to field: Field, header: String) throws(Failure) {
     var bytes = Bytes()
     bytes.appendField(field.number, varint: value)
@@ -131,8 +134,9 @@ struct RequestBuilder {
   }
 
   private var knownParameters: String {
-    if case .whole = route.body { return "the fields of this request belong in its body" }
+    if case .whole = route.body { return "this request takes its fields in the body" }
     let names = encoder.schema.parameters(of: route).map(\.name)
-    return "this request has " + (names.isEmpty ? "none" : names.joined(separator: ", "))
+    return "valid parameters: "
+      + (names.isEmpty ? "none" : names.joined(separator: ", "))
   }
 }

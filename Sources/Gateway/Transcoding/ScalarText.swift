@@ -1,6 +1,6 @@
 import Units
 
-/// Reads the text forms that proto3 JSON gives to numbers, times and bytes.
+/// Parses the proto3 JSON forms of numbers, timestamps and durations.
 enum ScalarText {
   /// The fields of `Timestamp` and `Duration`.
   struct Time: Hashable {
@@ -18,7 +18,7 @@ enum ScalarText {
   static let maxDurationSeconds: Int64 = 315_576_000_000
   static let timestampSeconds: ClosedRange<Int64> = -62_135_596_800...253_402_300_799
 
-  /// Decimal digits, after a minus if the type has a sign.
+  /// Parses decimal digits. A leading minus is allowed only for a signed type.
   static func integer<Value: FixedWidthInteger>(_ text: String, as type: Value.Type) -> Value? {
     let first = text.utf8.first
     guard first != UInt8(ascii: "+"), Value.isSigned || first != UInt8(ascii: "-") else {
@@ -27,7 +27,8 @@ enum ScalarText {
     return Value(text)
   }
 
-  /// The digits of a JSON number such as `1e3` or `5.0` whose value is whole; else the same text.
+  /// Returns the plain digits of a JSON number with an integer value, such as `1e3` or `5.0`. Any
+  /// other text is returned unchanged.
   static func wholeNumber(_ text: String) -> String {
     guard text.utf8.contains(where: { !isDigit($0) }), let value = Double(text),
       value.magnitude <= 0x1p53, let whole = Int64(exactly: value)
@@ -35,7 +36,7 @@ enum ScalarText {
     return String(whole)
   }
 
-  /// Seconds with up to nine decimals, and an `s`.
+  /// Parses a number of seconds with up to nine decimals, followed by `s`.
   static func duration(_ text: String) -> Time? {
     var rest = Bytes(text.utf8)[...]
     let sign: Int64 = take("-", from: &rest) ? -1 : 1
@@ -45,7 +46,7 @@ enum ScalarText {
     return Time(seconds: sign * seconds, nanos: Int32(sign * nanos))
   }
 
-  /// RFC 3339, with any offset.
+  /// Parses an RFC 3339 timestamp with any offset.
   static func timestamp(_ text: String) -> Time? {
     var rest = Bytes(text.uppercased().utf8)[...]
     func part(_ width: Int, _ range: ClosedRange<Int64>, then: Unicode.Scalar? = nil) -> Int64? {
@@ -91,7 +92,7 @@ enum ScalarText {
     return found.reduce(0) { $0 * 10 + Int64($1 - UInt8(ascii: "0")) }
   }
 
-  /// The nanoseconds after a point; 0 if there is no point.
+  /// Parses the fraction of a second as nanoseconds. Returns 0 if there is no decimal point.
   private static func fraction(from rest: inout ArraySlice<UInt8>) -> Int64? {
     guard take(".", from: &rest) else { return 0 }
     let before = rest.count

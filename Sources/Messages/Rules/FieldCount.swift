@@ -1,21 +1,23 @@
 internal import CMessages
 public import Units
 
-/// Bounds the fields of a request before it is decoded. Decoding, checking and applying take time for
-/// each field, and a few megabytes hold millions of them. Each element of a list counts as a field.
+/// Limits on the number of fields in a request, which are checked before it is decoded. Decoding,
+/// validating and applying take time for each field, and a few megabytes can hold millions of
+/// fields. Each element of a list counts as a field.
 public enum FieldCount {
-  /// The most in one message, without those of the messages in it. A worker's Hello may name 10,000
-  /// leases and 4,096 handlers.
+  /// The maximum number of fields in one message, excluding those of nested messages. It allows for
+  /// a worker's `Hello` with 10,000 leases and 4,096 handlers.
   public static let maxInMessage = 32_768
-  /// The most at all depths. A report may have 2,000 events and enqueues with 64 labels each.
+  /// The maximum number of fields at all depths. It allows for a report with 2,000 events and
+  /// enqueues that have 64 labels each.
   public static let maxInRequest = 500_000
-  /// Up to this size a request is not scanned: its fields are few enough.
+  /// Requests up to this size are not scanned, because they cannot have enough fields to be costly.
   static let smallBytes = 64 << 10
 }
 
 extension MessageRules {
-  /// Refuses a request with too many fields. The scan ends at the bound, so it takes a few
-  /// milliseconds at most.
+  /// Throws if a request has too many fields. The scan stops at the limit, so it takes at most a
+  /// few milliseconds.
   public func checkFieldCount(_ bytes: Bytes) throws(Failure) {
     guard bytes.count > FieldCount.smallBytes else { return }
     var scan = FieldScan()
@@ -30,7 +32,8 @@ extension MessageRules {
 private struct FieldScan {
   private var total = 0
 
-  /// - Parameter message: 0 for a message without rules, whose fields are not looked into.
+  /// - Parameter message: The index of the message's rules, or 0 for a message without rules, whose
+  ///   nested fields are not counted.
   mutating func count(
     in bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, depth: Int
   ) throws(MessageError) {
@@ -55,7 +58,7 @@ private struct FieldScan {
         total += count
         try check(own)
       } catch {
-        // A field of a mask or of a map's entry is named by the field that has it.
+        // An error inside a mask or a map entry is reported under the name of the containing field.
         guard message != 0 || depth == 1 else { throw error }
         let name = FieldNames.field(message, cursor.number)
         throw MessageError(
@@ -63,10 +66,11 @@ private struct FieldScan {
           reason: error.reason)
       }
     }
-    // The decoder accepts some invalid tags, and would go on to fields that were not counted.
+    // Reject malformed bytes here, because the decoder accepts some invalid tags and would go on to
+    // decode fields that were not counted.
     guard cursor.isMalformed else { return }
     throw MessageError(
-      path: "", what: "at byte \(cursor.start) of \(bytes.count): no valid field",
+      path: "", what: "invalid field at byte \(cursor.start) of \(bytes.count)",
       reason: .messageMalformed)
   }
 
@@ -76,11 +80,12 @@ private struct FieldScan {
       own > FieldCount.maxInMessage
       ? ("a message", FieldCount.maxInMessage) : ("a request", FieldCount.maxInRequest)
     throw MessageError(
-      path: "", what: "too many are given: \(whole) has at most \(maximum) fields and list elements"
+      path: "",
+      what: "too many values: \(whole) may have at most \(maximum) fields and list elements"
     )
   }
 
-  /// The elements of a packed list, as far as they matter.
+  /// Counts the elements of a packed list, stopping just above the limit.
   private static func numbers(in bytes: Span<UInt8>, _ range: Range<Int>) -> Int {
     var (cursor, count) = (FieldCursor(range), 0)
     while count <= FieldCount.maxInMessage, cursor.varint(in: bytes) != nil { count += 1 }

@@ -1,12 +1,12 @@
 internal import CMessages
 internal import Units
 
-/// Removes the fields of a message that are not kept. It copies only if there is something to
-/// remove.
+/// Removes the fields of a message that a machine version does not store. It copies the bytes only
+/// if there is something to remove.
 struct FieldFilter {
   let version: UInt16
-  /// Whether only fields of later versions are removed. Fields that no version supports, and text
-  /// for people, then stay.
+  /// Whether only the fields of later versions are removed. If so, human-readable text and fields
+  /// that no version supports are kept.
   let dropsNewerOnly: Bool
   private(set) var isMalformed = false
 
@@ -23,7 +23,7 @@ struct FieldFilter {
     return rule.since > version || rule.has(CARILLON_FIELD_WORDING)
   }
 
-  /// Nil if the whole message is kept.
+  /// Returns the filtered message, or nil if nothing has to be removed.
   mutating func kept(
     of bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, depth: Int
   ) -> Bytes? {

@@ -1,21 +1,22 @@
 internal import CMessages
 public import Units
 
-/// Knows which fields of a message, at any depth, each machine version supports. The rules come
-/// from the options `since`, `value_since`, `wording` and `output_only` in `proto/`. They are
-/// applied to the encoded bytes, so nothing has to be decoded.
+/// Describes which fields of a message, at any depth, each machine version supports. The rules come
+/// from the options `since`, `value_since`, `wording` and `output_only` in `proto/`. They work on
+/// the encoded bytes, so nothing has to be decoded.
 ///
-/// Bytes that are not such a message are kept unchanged, and reported as malformed.
+/// Bytes that are not a valid message are left unchanged, and are reported as malformed.
 public struct MessageRules: Hashable, Sendable {
-  /// The index in `carillon_message_rules`; 0 for a message of another package, which has no rules.
+  /// The index in `carillon_message_rules`. It is 0 for a message of another package, which has no
+  /// rules.
   let place: UInt16
 
   init(_ index: UInt16) { self.place = index }
 
-  /// The fields and enum values that are set but that `version` does not support, at most `limit`,
-  /// in the order of the bytes. For an update with a mask, only the fields in the mask count.
+  /// Returns up to `limit` fields and enum values that are set but that `version` does not support,
+  /// in the order of the bytes. For an update with a mask, only the fields in the mask are checked.
   ///
-  /// - Parameter countsUnknown: whether fields that this build does not know count too.
+  /// - Parameter countsUnknown: Whether fields that this build does not know are reported too.
   public func unsupportedFields(
     in bytes: Bytes, at version: UInt32, limit: Int = 20, countsUnknown: Bool = true
   ) -> [UnsupportedField] {
@@ -35,9 +36,9 @@ public struct MessageRules: Hashable, Sendable {
     return search.found
   }
 
-  /// The message without fields that `version` does not support, and without text that is written
-  /// anew for each answer. So two builds keep the same bytes, even if only one of them fills a new
-  /// field.
+  /// Returns the message without the fields that `version` does not support, and without
+  /// human-readable text that is generated for each response. Two builds therefore store the same
+  /// bytes, even if only one of them sets a new field.
   public func kept(_ bytes: Bytes, at version: UInt32) -> Bytes {
     let version = MessageRules.comparable(version)
     guard place != 0, carillon_rule_of_message(place).newest > version else { return bytes }
@@ -46,7 +47,8 @@ public struct MessageRules: Hashable, Sendable {
     return filter.isMalformed ? bytes : kept ?? bytes
   }
 
-  /// The message as a build up to `version` writes and reads it: without fields that came later.
+  /// Returns the message without the fields that were added after `version`, as a build of that
+  /// version would read and write it.
   public func known(_ bytes: Bytes, at version: UInt32) -> Bytes {
     let version = MessageRules.comparable(version)
     guard place != 0, carillon_rule_of_message(place).newest > version else { return bytes }
@@ -55,7 +57,7 @@ public struct MessageRules: Hashable, Sendable {
     return filter.isMalformed ? bytes : known ?? bytes
   }
 
-  /// The version in the form of the tables, limited so that it never equals the value for
+  /// Converts a version to the tables' type, clamping it so that it never equals the value for
   /// "unknown".
   static func comparable(_ version: UInt32) -> UInt16 {
     UInt16(min(version, UInt32(CARILLON_SINCE_UNKNOWN) - 1))
@@ -65,24 +67,24 @@ public struct MessageRules: Hashable, Sendable {
 /// A part of a request that the current machine version does not support.
 public struct UnsupportedField: Hashable, Sendable {
   public enum Cause: Hashable, Sendable {
-    /// The API defines it, but no request may have it.
+    /// The API defines the field or value, but no request may set it.
     case unsupported
-    /// With the reason, and what to use.
+    /// The field or value is deprecated. The associated text gives the reason and the alternative.
     case deprecated(String)
-    /// It is supported from that machine version on.
+    /// The field or value is supported from the associated machine version on.
     case newer(UInt32)
-    /// This build does not know it.
+    /// This build does not know the field or value.
     case unknown
-    /// The bytes are not valid fields. Some decoders accept numbers that are too large, each in its
-    /// own way, so this reader refuses them.
+    /// The bytes are not valid fields. Decoders differ in how they accept oversized numbers, so
+    /// this reader rejects them.
     case malformed
   }
 
-  /// The path from the request, with the names of the proto: `requests[3].placement.required`, or
-  /// `job: field 99` for a field without a name.
+  /// The path of the field within the request, using the proto's names, such as
+  /// `requests[3].placement.required`. A field without a name appears as `job: field 99`.
   public var path: String
-  /// The unsupported enum value, if the field itself is supported: `COUNT`, or a number that has no
-  /// name.
+  /// The unsupported enum value, if the field itself is supported. It is a name such as `COUNT`, or
+  /// a number if the value has no name.
   public var value: String?
   public var cause: Cause
 

@@ -3,7 +3,7 @@ public import Units
 
 /// A map in a request that has too many entries.
 public struct OversizedMap: Hashable, Sendable {
-  /// The path from the request, with the names of the proto: `requests[3].labels`.
+  /// The path of the map within the request, using the proto's names, such as `requests[3].labels`.
   public var path: String
   public var count: Int
 
@@ -14,8 +14,8 @@ public struct OversizedMap: Hashable, Sendable {
 }
 
 extension MessageRules {
-  /// The first map with more than `maximum` entries. Equal keys count each time. The entries are
-  /// counted without being decoded, so refusing a million of them is cheap.
+  /// Returns the first map with more than `maximum` entries, counting repeated keys each time. The
+  /// entries are not decoded, so rejecting a million of them is cheap.
   public func oversizedMap(_ bytes: Bytes, maximum: Int) -> OversizedMap? {
     guard place != 0 else { return nil }
     return OversizedMap.find(in: bytes.span, 0..<bytes.count, place, maximum, depth: 1)
@@ -28,7 +28,7 @@ extension OversizedMap {
   ) -> OversizedMap? {
     guard depth <= Codec.depthLimit else { return nil }
     var cursor = FieldCursor(range)
-    // For each field number, the elements of a list or the entries of a map so far.
+    // For each field number, the number of list elements or map entries seen so far.
     var counts: [(number: UInt64, count: Int)] = []
     while cursor.next(in: bytes) {
       let rule = carillon_rule_of_field(message, cursor.number)

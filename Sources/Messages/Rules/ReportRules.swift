@@ -3,18 +3,19 @@ public import Units
 /// Limits for the reports of an attempt. Workers check each line of a handler against them, and the
 /// cluster checks each request, so both accept the same reports.
 public enum ReportRules {
-  /// The most events of one attempt.
+  /// The maximum number of events that one attempt may publish.
   public static let maxEvents = 1_000
-  /// The longest names, keys and messages, in bytes.
+  /// The maximum sizes of names, keys and messages, in bytes.
   public static let maxEventNameBytes = 128
   public static let maxEventKeyBytes = 256
   public static let maxProgressMessageBytes = 512
-  /// The longest delay of the next attempt.
+  /// The maximum delay before the next attempt.
   public static let maxDelay = TimeSpan.hours(24 * 31)
-  /// With a shorter delay, a handler would be restarted over and over.
+  /// The minimum duration of a snooze. A shorter one would restart a handler in a tight loop.
   public static let minSnooze = TimeSpan.seconds(1)
 
-  /// Parts of letters, digits, `_` and `-`, separated by dots.
+  /// Returns whether `name` is a valid event name: dot-separated parts that consist of letters,
+  /// digits, `_` and `-`.
   public static func isEventName(_ name: String) -> Bool {
     guard name.utf8.count <= maxEventNameBytes else { return false }
     var isInWord = false

@@ -17,7 +17,7 @@ struct UnsupportedFieldSearch {
     self.countsUnknown = countsUnknown
   }
 
-  /// - Parameter only: one bit for each field of this message that is checked.
+  /// - Parameter only: A bit set of the field numbers to check in this message.
   mutating func checkMessage(
     in bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, only: UInt128, depth: Int
   ) {
@@ -48,7 +48,7 @@ struct UnsupportedFieldSearch {
     if cursor.isMalformed { isMalformed = true }
   }
 
-  // MARK: What is wrong
+  // MARK: Reporting
 
   private mutating func reportField(
     _ rule: carillon_field_rule, _ cursor: FieldCursor, in bytes: Span<UInt8>, _ message: UInt16
@@ -82,7 +82,7 @@ struct UnsupportedFieldSearch {
     _ value: UInt64, _ rule: carillon_field_rule, _ cursor: FieldCursor, in bytes: Span<UInt8>,
     _ message: UInt16
   ) {
-    // The decoder uses only the lower half too.
+    // The decoder also uses only the lower 32 bits.
     let value = value & 0xFFFF_FFFF
     let since = carillon_since_of_value(rule.type, value)
     if since > version { reportValue(value, since, rule, cursor, in: bytes, message) }
@@ -132,9 +132,9 @@ struct UnsupportedFieldSearch {
     return false
   }
 
-  // MARK: Where it is
+  // MARK: Paths
 
-  /// Prepends the name of the containing field to the paths found from `place` on.
+  /// Prepends the name of the containing field to the paths in `found`, starting at `position`.
   private mutating func prefix(
     from position: Int, _ rule: carillon_field_rule, _ cursor: FieldCursor, in bytes: Span<UInt8>,
     _ start: Int, _ message: UInt16
@@ -160,7 +160,7 @@ extension carillon_field_rule {
   func has(_ flags: Int) -> Bool { Int(self.flags) & flags != 0 }
 }
 
-/// The names of the proto, for messages to people.
+/// Looks up the proto's names and deprecation notes, for error messages.
 enum FieldNames {
   static func deprecation(ofField number: UInt64, _ message: UInt16) -> UnsupportedField.Cause? {
     guard let text = unsafe carillon_deprecation_of_field(message, number) else { return nil }

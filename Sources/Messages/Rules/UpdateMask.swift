@@ -1,14 +1,14 @@
 internal import CMessages
 internal import Units
 
-/// The fields of its resource that an update changes. All other fields are ignored, whatever they
+/// The fields of a resource that an update changes. All other fields are ignored, whatever they
 /// contain.
 struct UpdateMask {
   private let resource: UInt64
   /// One bit for each field number.
   private let fields: UInt128
 
-  /// Nil if the message has no mask or an empty one, which stands for the whole resource.
+  /// Returns nil if the message has no mask or an empty one, which means the whole resource.
   init?(of message: UInt16, in bytes: Span<UInt8>) {
     let rule = carillon_rule_of_message(message)
     guard rule.mask != 0 else { return nil }
@@ -32,7 +32,7 @@ struct UpdateMask {
 
   func fields(of number: UInt64) -> UInt128? { number == resource ? fields : nil }
 
-  /// The bit of the first field in a path; 0 if there is no such field.
+  /// Returns the bit for the first field in a path, or 0 if there is no such field.
   private static func bit(of path: Range<Int>, in bytes: Span<UInt8>, _ type: UInt16) -> UInt128 {
     let count = UInt64(carillon_rule_of_message(type).count)
     return (0..<count).first { begins(path, in: bytes, with: type, $0) }.map { 1 << $0 } ?? 0
