@@ -4,8 +4,8 @@ public struct BasePath: Hashable, Sendable {
   public static let root = BasePath()
   public static let rule =
     """
-    a valid path prefix: use a path such as /carillon that is outside /api and has at most \
-    \(maxBytes) letters, digits, '-', '_' and '/'
+    a path such as /carillon that is outside /api and has at most \(maxBytes) letters, digits, \
+    '-', '_' and '/'
     """
   private static let maxBytes = 128
 
