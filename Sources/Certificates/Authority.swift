@@ -3,19 +3,19 @@ import SwiftASN1
 import Units
 import X509
 
-/// The authority of one cluster. It signs the certificates of nodes and clients.
+/// A cluster's certificate authority (CA), which signs the certificates of nodes and clients.
 struct Authority: Sendable {
   let certificate: ParsedCertificate
-  /// Nil where somebody keeps it elsewhere, as is wise between two uses.
+  /// Nil if the key is stored elsewhere, which is advisable while it is not needed.
   let key: PrivateKey?
 
-  /// How long an authority is valid, and a certificate at most.
+  /// The validity period of a CA, and the maximum for any other certificate.
   private static let maxDays = 3_650
   private static let usualDays = 365
 
-  /// Makes an authority for this key.
+  /// Creates a CA with this key.
   init(key: PrivateKey, at now: Instant) throws(CertificateProblem) {
-    // Two authorities with one name would be mistaken for each other in messages.
+    // The name includes a hash of the key, so that two CAs can be told apart in messages.
     let number = ContentHash(of: Bytes(key.key.publicKey.subjectPublicKeyInfoBytes)).description
     do {
       let name = try DistinguishedName {
@@ -24,30 +24,31 @@ struct Authority: Sendable {
       }
       certificate = try Authority.signOwn(name, key, at: now)
     } catch {
-      throw CertificateProblem("no authority can be made: \(error)")
+      throw CertificateProblem("cannot create the certificate authority (CA): \(error)")
     }
     self.key = key
   }
 
-  /// An authority that is there already.
+  /// Wraps an existing CA certificate.
   init(_ certificate: ParsedCertificate, key: PrivateKey?) {
     self.certificate = certificate
     self.key = key
   }
 
-  /// The same authority with a later end. It keeps its name and key, and so vouches for the
-  /// certificates that it signed before.
+  /// Returns the same CA with a later expiry. It keeps its name and key, so the certificates that
+  /// it has signed remain valid.
   func renewed(at now: Instant) throws(CertificateProblem) -> Authority {
     let key = try signingKey()
     guard certificate.issuer == certificate.subject else {
       throw CertificateProblem(
-        "the authority's certificate was issued by '\(certificate.issuer)'", hint: "renew it there")
+        "cannot renew the CA certificate because it was issued by '\(certificate.issuer)'",
+        hint: "have that issuer renew it")
     }
     do {
       let name = try Certificate(derEncoded: certificate.der).subject
       return try Authority(Authority.signOwn(name, key, at: now), key: key)
     } catch {
-      throw CertificateProblem("the authority cannot be renewed: \(error)")
+      throw CertificateProblem("cannot renew the CA certificate: \(error)")
     }
   }
 
@@ -67,8 +68,11 @@ struct Authority: Sendable {
   private func signingKey() throws(CertificateProblem) -> PrivateKey {
     guard let key else {
       throw CertificateProblem(
-        "the authority's key is missing, and certificates are made with it",
-        hint: "put key.pem back into the directory ca for as long as this takes")
+        """
+        cannot sign certificates because the private key of the certificate authority (CA) is \
+        missing
+        """,
+        hint: "put key.pem back into the 'ca' directory while you run this command")
     }
     return key
   }
@@ -76,16 +80,16 @@ struct Authority: Sendable {
   static func check(days: Int?) throws(CertificateProblem) {
     guard let days, !(1...maxDays).contains(days) else { return }
     throw CertificateProblem(
-      "a certificate cannot be valid for \(days) days", hint: "1 to \(maxDays) are possible")
+      "a certificate cannot be valid for \(days) days", hint: "use 1 to \(maxDays) days")
   }
 
-  /// Makes a certificate that ends after `days`, but not after the authority's own.
+  /// Issues a certificate that expires after `days`, or together with the CA if that is earlier.
   ///
-  /// - Parameter pki: the directory of all certificates, for what is said about the authority's.
+  /// - Parameter pki: the pki directory, which appears in messages about the CA certificate.
   func issue(
     for holder: Holder, key: PrivateKey, days: Int?, in pki: String, at now: Instant
   ) throws(CertificateProblem) -> ParsedCertificate {
-    try certificate.checkDates(at: now, of: "the authority's certificate", in: pki)
+    try certificate.checkDates(at: now, of: "the CA certificate", in: pki)
     let authorityKey = try signingKey()
     let end = now + .hours(24 * Int64(days ?? Authority.usualDays))
     var names: [GeneralName] = []
@@ -123,7 +127,7 @@ struct Authority: Sendable {
         subject, key.key.publicKey, extensions, issuer: issuer.subject, with: authorityKey.key,
         from: now, to: min(end, certificate.end))
     } catch {
-      throw CertificateProblem("no certificate can be made for '\(holder.name)': \(error)")
+      throw CertificateProblem("cannot create a certificate for '\(holder.name)': \(error)")
     }
   }
 
@@ -138,7 +142,7 @@ struct Authority: Sendable {
     number.append(bigEndian: UInt64.random(in: 0...UInt64.max))
     let certificate = try Certificate(
       version: .v3, serialNumber: Certificate.SerialNumber(bytes: number), publicKey: key,
-      // The clock of another machine may be behind.
+      // Backdated, because the clock of another host may be behind.
       notValidBefore: date(now - TimeSpan.hours(1)), notValidAfter: date(end), issuer: issuer,
       subject: subject, extensions: extensions, issuerPrivateKey: issuerKey)
     return try ParsedCertificate(der: certificate.serializeAsPEM().derBytes)

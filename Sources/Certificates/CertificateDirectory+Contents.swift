@@ -3,9 +3,9 @@ internal import Files
 extension CertificateDirectory {
   /// The certificates in a directory.
   public struct Contents: Sendable {
-    /// The authority's first.
+    /// The certificates, starting with the CA's.
     public var certificates: [(path: String, certificate: ParsedCertificate)] = []
-    /// Why further files cannot be read.
+    /// The errors for files that could not be read.
     public var problems: [CertificateProblem] = []
   }
 
@@ -26,13 +26,14 @@ extension CertificateDirectory {
     }
     guard !contents.certificates.isEmpty || !contents.problems.isEmpty else {
       throw CertificateProblem(
-        "\(path) holds no certificates", hint: "clusterctl cert init \(path) --node NAME=HOST")
+        "\(path) contains no certificates",
+        hint: "create them with 'clusterctl cert init \(path) --node NAME=HOST'")
     }
     return contents
   }
 
-  /// The nodes and clients with these names that are there, and the authority before them if it is
-  /// asked for.
+  /// Returns the existing nodes and clients with these names, preceded by the CA if `withAuthority`
+  /// is set.
   public func present(
     _ names: [String], withAuthority: Bool
   ) throws(CertificateProblem) -> [Made] {
@@ -41,23 +42,24 @@ extension CertificateDirectory {
       present.append(Made(path: path + "/ca", end: authority.certificate.end))
     }
     for name in names {
-      let index = path + "/" + Holder.directory(of: name)
-      guard let certificate = try HolderDirectory.readCertificate(in: index) else { continue }
-      present.append(Made(path: index, end: certificate.end))
+      let location = path + "/" + Holder.directory(of: name)
+      guard let certificate = try HolderDirectory.readCertificate(in: location) else { continue }
+      present.append(Made(path: location, end: certificate.end))
     }
     return present
   }
 
-  /// Leaves out those of the authority that a holder has after its own.
+  /// Reads the certificates in a file, omitting the CA certificates that follow a node's or
+  /// client's own.
   private func certificates(in file: String) throws(CertificateProblem) -> [ParsedCertificate] {
-    let index = path + "/" + file
+    let location = path + "/" + file
     if file.hasSuffix("/certificate.pem"), Files.exists(authorityPath) {
-      guard let own = try HolderDirectory.readCertificate(in: Files.parent(of: index)) else {
+      guard let own = try HolderDirectory.readCertificate(in: Files.parent(of: location)) else {
         return []
       }
       return [own]
     }
-    let all = try ParsedCertificate.all(inPEM: FileSystem.read(index), of: index)
+    let all = try ParsedCertificate.all(inPEM: FileSystem.read(location), of: location)
     return file.hasSuffix("certificate.pem") ? [all[0]] : all
   }
 }

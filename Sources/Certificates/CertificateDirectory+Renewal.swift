@@ -2,13 +2,13 @@ import Files
 public import Units
 
 extension CertificateDirectory {
-  /// Replaces certificates by new ones with new keys, for the same hosts, and returns what changed.
-  /// Leaves out nodes and clients with `problems`, but refuses them if they are named.
+  /// Replaces certificates with new ones that have new keys and the same hosts, and returns what
+  /// changed. Nodes and clients with `problems` are skipped, or cause an error if they are named.
   ///
-  /// - Parameters:
-  ///   - names: nodes and clients; `ca` is the authority. If there are none, all whose certificates
-  ///     end within 30 days.
-  ///   - days: how long the new certificates are valid; a year if nil. An authority gets ten years.
+  /// - Parameter names: the nodes and clients to renew, or `ca` for the CA. If empty, all
+  ///   certificates that expire within 30 days are renewed.
+  /// - Parameter days: how long the new certificates are valid, or nil for a year. A CA is renewed
+  ///   for ten years.
   public func renew(
     _ names: [String], days: Int?, at now: Instant
   ) throws(CertificateProblem) -> [Made] {
@@ -18,7 +18,8 @@ extension CertificateDirectory {
     return try renewal(of: names, as: [:], days: days, at: now).run()
   }
 
-  /// Replaces the certificates of nodes by ones for other hosts, and returns what changed.
+  /// Replaces the certificates of nodes with certificates for other hosts, and returns what
+  /// changed.
   public func renew(
     nodes: [NodeRequest], days: Int?, at now: Instant
   ) throws(CertificateProblem) -> [Made] {
@@ -30,19 +31,19 @@ extension CertificateDirectory {
       holders[Holder.directory(of: node.name)] = holder
     }
     try CertificateDirectory.check(all, days: days, at: now)
-    // No names would stand for all that end soon.
+    // An empty list of names would select all certificates that expire soon.
     if nodes.isEmpty { return [] }
     let lock = try lockPresent()
     defer { FileSystem.unlock(lock) }
     return try renewal(of: Array(holders.keys), as: holders, days: days, at: now).run()
   }
 
-  /// Why files of nodes and clients cannot be read, and what helps.
+  /// Returns an error with a hint for each node or client whose files cannot be read.
   public func problems() throws(CertificateProblem) -> [CertificateProblem] {
     try readHolders().problems.sorted { $0.key < $1.key }.map(\.value)
   }
 
-  /// By the names of their directories.
+  /// The nodes and clients in the pki directory, by directory name.
   private struct Holders {
     var directories: [String: HolderDirectory] = [:]
     var problems: [String: CertificateProblem] = [:]
@@ -62,18 +63,20 @@ extension CertificateDirectory {
   }
 
   private var missingAuthority: CertificateProblem {
-    CertificateProblem("\(authorityPath) is missing", hint: "clusterctl cert init \(path)")
+    CertificateProblem(
+      "\(authorityPath) is missing", hint: "create it with 'clusterctl cert init \(path)'")
   }
 
   private func lockPresent() throws(CertificateProblem) -> Int32 {
-    // So that no lock is left in a directory of something else.
+    // Checked first, so that no lock file is left in an unrelated directory.
     _ = try FileSystem.names(in: path)
     try checkIsForAll(isRenewal: true)
     guard Files.exists(authorityPath) else { throw missingAuthority }
     return try FileSystem.lock(path)
   }
 
-  /// - Parameter holders: by directory. Others keep what their certificates say.
+  /// - Parameter holders: new names and hosts, by directory. Other certificates keep their current
+  ///   ones.
   func renewal(
     of names: [String], as holders: [String: Holder], days: Int?, at now: Instant
   ) throws(CertificateProblem) -> Change {
@@ -107,7 +110,8 @@ extension CertificateDirectory {
     return change
   }
 
-  /// The directories with these names, which may be those of nodes and clients or their own.
+  /// Returns the directories with these names. Each may be the name of a node or client, or of its
+  /// directory.
   private func choose(
     _ names: [String], from holders: Holders
   ) throws(CertificateProblem) -> Set<String> {
@@ -123,7 +127,8 @@ extension CertificateDirectory {
         let known = holders.directories.keys.sorted().prefix(10).joined(separator: ", ")
         throw CertificateProblem(
           "\(path) has no certificate for '\(name)'",
-          hint: known.isEmpty ? "clusterctl cert init \(path)" : "it has some for \(known)")
+          hint: known.isEmpty
+            ? "create one with 'clusterctl cert init \(path)'" : "it has certificates for \(known)")
       }
     }
     return chosen

@@ -1,16 +1,16 @@
 import Files
 public import Units
 
-/// A directory with the certificates of one cluster and its authority, on which `clusterctl cert`
-/// works. Every method blocks.
+/// The pki directory, which holds a cluster's certificates and its certificate authority (CA), and
+/// which `clusterctl cert` manages. Every method blocks.
 ///
 /// ```
 /// authority.pem                                            for clients without a certificate
-/// ca/authority.pem, ca/key.pem                             the authority
+/// ca/authority.pem, ca/key.pem                             the CA
 /// NAME/certificate.pem, NAME/key.pem, NAME/authority.pem   a node or client
 /// ```
 public struct CertificateDirectory: Sendable {
-  /// A node that is to have a certificate, and the names and addresses at which others reach it.
+  /// A node that needs a certificate, with the host names and addresses at which others reach it.
   public struct NodeRequest: Hashable, Sendable {
     public var name: String
     public var hosts: [String]
@@ -21,7 +21,7 @@ public struct CertificateDirectory: Sendable {
     }
   }
 
-  /// A directory such as `pki/n1`, and when its certificate ends.
+  /// A directory such as `pki/n1`, and the time at which its certificate expires.
   public struct Made: Hashable, Sendable {
     public var path: String
     public var end: Instant
@@ -32,10 +32,11 @@ public struct CertificateDirectory: Sendable {
     }
   }
 
-  /// Everything is checked before there is a change, so nothing is half done if anything is wrong.
+  /// A planned change. Everything is validated before it runs, so an error leaves nothing half
+  /// done.
   struct Change {
     var made: [Made] = []
-    /// After each of them the files of every node and client can be used.
+    /// The files of every node and client remain usable after each of these writes.
     var writes: [FileWrite] = []
 
     func run() throws(CertificateProblem) -> [Made] {
@@ -44,15 +45,16 @@ public struct CertificateDirectory: Sendable {
     }
   }
 
-  /// As it was given, without slashes at its end. All paths in results and messages begin with it.
+  /// The path as it was given, without trailing slashes. All paths in results and messages begin
+  /// with it.
   public let path: String
 
-  /// - Parameter path: an empty one names no directory: nothing can be made or read there.
+  /// - Parameter path: the directory. If it is empty, nothing can be created or read.
   public init(path: String) { self.path = FileSystem.trimmed(path) }
 
-  /// Makes what is missing, and returns that. Nothing is written if anything is wrong.
+  /// Creates the missing certificates and returns them. Nothing is written if there is any error.
   ///
-  /// - Parameter days: how long new certificates are valid; a year if nil.
+  /// - Parameter days: how long new certificates are valid, or nil for a year.
   public func create(
     nodes: [NodeRequest], clients: [String], days: Int?, at now: Instant
   ) throws(CertificateProblem) -> [Made] {
@@ -94,18 +96,18 @@ public struct CertificateDirectory: Sendable {
     return change
   }
 
-  // MARK: The authority
+  // MARK: The certificate authority
 
   var authorityPath: String { path + "/ca/authority.pem" }
   var authorityKeyPath: String { path + "/ca/key.pem" }
 
-  /// Nil if there is none. Its key may be kept elsewhere.
+  /// Returns the CA, or nil if there is none. Its key may be stored elsewhere.
   func readAuthority() throws(CertificateProblem) -> Authority? {
     guard Files.exists(authorityPath) else { return nil }
     let certificate = try ParsedCertificate.all(
       inPEM: FileSystem.read(authorityPath), of: authorityPath)[0]
     guard certificate.isAuthority else {
-      throw CertificateProblem("\(authorityPath) is no certificate of an authority")
+      throw CertificateProblem("\(authorityPath) is not a CA certificate")
     }
     guard Files.exists(authorityKeyPath) else {
       return Authority(certificate, key: nil)
@@ -114,29 +116,32 @@ public struct CertificateDirectory: Sendable {
       inPEM: FileSystem.read(authorityKeyPath), of: authorityKeyPath)
     guard let key = keys.first(where: { $0.belongs(to: certificate) }) else {
       throw CertificateProblem(
-        "\(authorityKeyPath) does not belong to \(authorityPath)",
-        hint: "copy both from the same directory")
+        "the key \(authorityKeyPath) does not match the certificate \(authorityPath)",
+        hint: "copy both files from the same directory")
     }
     return Authority(certificate, key: key)
   }
 
-  /// The key for a new authority, which may be there already if a crash kept its certificate from
-  /// being written.
+  /// Returns the key for a new CA. The key may already exist if a crash prevented its certificate
+  /// from being written.
   private func newAuthorityKey() throws(CertificateProblem) -> PrivateKey {
-    // Written after the authority's own files: so there was one, and others trust it.
+    // This file is written after the CA's own files, so a CA once existed and others may trust it.
     guard !Files.exists(path + "/authority.pem") else {
       throw CertificateProblem(
-        "\(authorityPath) is missing, and there are certificates of that authority",
-        hint: "put \(path)/ca back, or begin in an empty directory")
+        """
+        \(authorityPath) is missing, but the directory has certificates from that certificate \
+        authority (CA)
+        """,
+        hint: "restore \(path)/ca, or start again in an empty directory")
     }
     guard Files.exists(authorityKeyPath) else { return try PrivateKey() }
     return try PrivateKey.all(
       inPEM: FileSystem.read(authorityKeyPath), of: authorityKeyPath)[0]
   }
 
-  /// What clients without a certificate trust.
+  /// The CA certificates that clients without their own certificate trust.
   func trustedFile() throws(CertificateProblem) -> TrustedFile {
-    try TrustedFile(reading: path + "/authority.pem", madeBy: "clusterctl cert init \(path)")
+    try TrustedFile(reading: path + "/authority.pem", madeBy: "'clusterctl cert init \(path)'")
   }
 
   // MARK: Checks
@@ -146,12 +151,13 @@ public struct CertificateDirectory: Sendable {
   ) throws(CertificateProblem) {
     var names: Set<String> = []
     for holder in holders where !names.insert(holder.name).inserted {
-      throw CertificateProblem("'\(holder.name)' is given twice", hint: "give each name once")
+      throw CertificateProblem("'\(holder.name)' is listed twice", hint: "list each name only once")
     }
     try Authority.check(days: days)
-    // 2020-01-01. Certificates from a clock that was never set would have ended long ago.
+    // 2020-01-01. Certificates issued with a clock that was never set would have expired long ago.
     guard now >= Instant(seconds: 1_577_836_800) else {
-      throw CertificateProblem("this machine's clock says \(now.day)", hint: "set the clock")
+      throw CertificateProblem(
+        "this host's clock shows \(now.day), which cannot be correct", hint: "set the system clock")
     }
   }
 }

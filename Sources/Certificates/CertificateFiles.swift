@@ -1,12 +1,12 @@
 import Glibc
 
-/// Where a node or a client finds its certificates.
+/// The paths of a node's or client's certificate files.
 public struct CertificateFiles: Hashable, Sendable {
-  /// Whom it trusts: one certificate or more.
+  /// The file with one or more trusted CA certificates.
   public var authority: String
-  /// What it shows to others: its own certificate, then those between it and the authority.
+  /// The file with the certificate to present, followed by any intermediate certificates.
   public var certificate: String?
-  /// The private key of the own certificate.
+  /// The file with the certificate's private key.
   public var key: String?
 
   public init(authority: String, certificate: String? = nil, key: String? = nil) {
@@ -23,8 +23,8 @@ public struct CertificateFiles: Hashable, Sendable {
       key: path + "/key.pem")
   }
 
-  /// Size, time and inode of each file; zeros for a missing one. Changes when a file is replaced.
-  /// Blocks.
+  /// Returns the inode, size and modification time of each file, or zeros for a missing file. The
+  /// result changes when a file is replaced. This method blocks.
   public func stamp() -> [UInt64] {
     var stamp: [UInt64] = []
     for path in [authority, certificate, key] {

@@ -1,12 +1,12 @@
 public import Units
 
-/// A certificate on which a node or its console relies, and how near its end is. Every certificate
-/// of a path has to be valid (RFC 5280, section 6.1.3), so each of them is watched.
+/// A certificate that a node or its console relies on, and how close it is to expiry. Every
+/// certificate in a chain has to be valid (RFC 5280, section 6.1.3), so each of them is monitored.
 public struct CertificateInUse: Hashable, Sendable {
-  /// The raw values are those of the metrics' label.
+  /// The raw values are used as metric labels.
   public enum Use: String, Hashable, Sendable, CaseIterable {
     case node
-    /// Between the node's certificate and the authority.
+    /// A certificate between the node's certificate and the CA.
     case intermediate
     case authority
     case console
@@ -16,10 +16,10 @@ public struct CertificateInUse: Hashable, Sendable {
 
   public enum Urgency: Comparable, Sendable {
     case fine
-    /// It should have been renewed.
+    /// The certificate is due for renewal.
     case due
     case urgent
-    /// It has ended, or has not begun.
+    /// The certificate has expired or is not valid yet.
     case invalid
   }
 
@@ -43,12 +43,14 @@ public struct CertificateInUse: Hashable, Sendable {
       end: certificate.end)
   }
 
-  /// The path that a console shows: its own certificate, and those in `chain` that lead on from it.
+  /// Returns the chain that a console presents: its own certificate, followed by its issuers in
+  /// `chain`.
   public static func console(_ chain: [ParsedCertificate]) -> [CertificateInUse] {
     guard var last = chain.first else { return [] }
     var path = [CertificateInUse(.console, last)]
     var others = chain.dropFirst()
-    // Names decide, because browsers check kinds of signatures that this program does not know.
+    // Issuers are matched by name, because browsers support signature algorithms that this program
+    // does not.
     while last.issuer != last.subject,
       let next = others.filter({ $0.subject == last.issuer }).max(by: { $0.end < $1.end })
     {
@@ -59,8 +61,8 @@ public struct CertificateInUse: Hashable, Sendable {
     return path
   }
 
-  /// Issuers that renew by themselves do so when a third of the term is left, or earlier. So a short
-  /// term is judged by shares that are below that.
+  /// Automatic issuers renew a certificate when a third of its lifetime is left, or earlier. The
+  /// thresholds for short-lived certificates are therefore smaller fractions of the lifetime.
   public func urgency(at now: Instant) -> Urgency {
     guard start <= now, now < end else { return .invalid }
     let (left, term) = (end - now, (end - start).microseconds)
@@ -68,38 +70,43 @@ public struct CertificateInUse: Hashable, Sendable {
     return left <= min(CertificateInUse.day * 30, .microseconds(term / 4)) ? .due : .fine
   }
 
-  /// What sentences call it.
+  /// The certificate's description in messages.
   public var title: String {
     switch use {
     case .node: "the certificate"
     case .intermediate: "the intermediate certificate '\(subject)'"
-    case .authority: "the authority's certificate '\(subject)'"
+    case .authority: "the CA certificate '\(subject)'"
     case .console: "the console's certificate '\(subject)'"
     case .consoleIntermediate: "the console's intermediate certificate '\(subject)'"
     }
   }
 
-  /// `ends in 12 days, on 2026-01-02`. The text changes once a day at most, so it suits a log.
+  /// Describes the expiry, such as `expires in 12 days, on 2026-01-02`. The text changes at most
+  /// once a day, so it is suitable for a log.
   public func when(at now: Instant) -> String {
     let moment = "\(end.day) at \(end.description.dropFirst(11).prefix(5)) UTC"
-    guard now < end else { return "ended on \(moment), and no new connection accepts it" }
-    guard start <= now else { return "is valid only from \(start) on, by this node's clock" }
+    guard now < end else { return "expired on \(moment), so new connections reject it" }
+    guard start <= now else { return "is not valid until \(start), according to this node's clock" }
     switch (end - now).microseconds / CertificateInUse.day.microseconds {
-    case 0: return "ends within a day, on \(moment)"
-    case 1: return "ends in 1 day, on \(end.day)"
-    case let days: return "ends in \(days) days, on \(end.day)"
+    case 0: return "expires within a day, on \(moment)"
+    case 1: return "expires in 1 day, on \(end.day)"
+    case let days: return "expires in \(days) days, on \(end.day)"
     }
   }
 
   public func remedy(for node: String, at now: Instant) -> String {
-    guard start <= now else { return "set the clock" }
+    guard start <= now else { return "check the system clock" }
     return switch use {
-    case .node: "clusterctl cert renew pki \(node), and copy it there"
-    case .intermediate: "have its issuer renew it, and replace it in the files of every node"
+    case .node: "run 'clusterctl cert renew pki \(node)', and copy the new files to the node"
+    case .intermediate:
+      "have its issuer renew it, and replace it in the certificate file of every node"
     case .authority:
-      "clusterctl cert renew pki ca, or renew it where it was made; then give every node and client "
-        + "the new authority.pem"
-    case .console, .consoleIntermediate: "renew it, and replace the file of consoleCertificate"
+      """
+      run 'clusterctl cert renew pki ca' or have its issuer renew it, then copy the new \
+      authority.pem to every node and client
+      """
+    case .console, .consoleIntermediate:
+      "renew it, and replace the file named in the consoleCertificate setting"
     }
   }
 
@@ -107,7 +114,7 @@ public struct CertificateInUse: Hashable, Sendable {
     "\(title) of \(node) \(when(at: now))"
   }
 
-  /// Nil while there is nothing to do.
+  /// Returns a warning with a remedy, or nil if no action is needed.
   public func warning(of node: String, at now: Instant) -> String? {
     guard urgency(at: now) > .fine else { return nil }
     return "\(sentence(of: node, at: now)): \(remedy(for: node, at: now))"

@@ -1,8 +1,8 @@
-/// Why certificates cannot be made, read or used, in one sentence for an operator.
+/// An error message for operators that says why certificates cannot be created, read or used.
 public struct CertificateProblem: Error, Hashable, Sendable, CustomStringConvertible {
-  /// Names the file, and what is wrong with it.
+  /// Names the file and says what is wrong with it.
   public var sentence: String
-  /// What would be right.
+  /// Says how to fix the problem.
   public var hint: String?
   /// Whether the file is intact but in another format, which the command in `hint` converts.
   var isConvertible = false
@@ -13,7 +13,7 @@ public struct CertificateProblem: Error, Hashable, Sendable, CustomStringConvert
   }
 
   static func convertible(_ sentence: String, by command: String) -> CertificateProblem {
-    var problem = CertificateProblem(sentence, hint: command)
+    var problem = CertificateProblem(sentence, hint: "convert it with '\(command)'")
     problem.isConvertible = true
     return problem
   }

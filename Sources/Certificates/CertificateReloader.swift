@@ -1,25 +1,26 @@
 public import Units
 
-/// Notices that certificate files were replaced. One thread at a time calls it every few seconds.
+/// Detects that certificate files were replaced. Call it every few seconds, from one thread at a
+/// time.
 ///
-/// A change counts once two polls in a row saw the same files, and if they pass every check. So
-/// half-copied files never take effect.
+/// A change only counts once two consecutive polls have seen the same files and the files pass
+/// every check, so partly copied files never take effect.
 public struct CertificateReloader: Sendable {
   public enum Outcome: Sendable {
     case unchanged
-    /// To be used from now on. The first set read is reported as well, since the files may have
-    /// changed after their user read them: compare it with the set in use.
+    /// The set to use from now on. The first set that is read is reported too, because the files
+    /// may have changed since the caller read them. Compare it with the set in use.
     case replaced(CertificateSet)
-    /// Keep the set in use. Each reason is reported once. The files are read again until they are
-    /// right, and are then reported as replaced.
+    /// The files are invalid, so keep the set in use. Each reason is reported once. The files are
+    /// read again until they are valid, and are then reported as replaced.
     case refused(CertificateProblem)
   }
 
   private let files: CertificateFiles
   private let node: String?
-  /// What the last poll saw.
+  /// The stamp of the files at the last poll.
   private var seen: [UInt64] = []
-  /// What the files looked like when `current` was read.
+  /// The stamp of the files when `current` was read.
   private var read: [UInt64] = []
   private var current: CertificateSet?
   /// Why the files are not in use.
@@ -31,13 +32,13 @@ public struct CertificateReloader: Sendable {
     self.node = node
   }
 
-  /// Looks at the files, and reads them if they changed. Blocks.
+  /// Checks the files, and reads them if they have changed. This method blocks.
   public mutating func poll(at now: Instant) -> Outcome {
     let stamp = files.stamp()
     let isSettled = stamp == seen
     seen = stamp
-    // Refused files are read each time: a clock that is set or a permission that is given does not
-    // change them.
+    // Rejected files are read on every poll, because correcting the clock or a permission does not
+    // change their stamp.
     guard isSettled, stamp != read || problem != nil else { return .unchanged }
     let result: Result<CertificateSet, CertificateProblem>
     do throws(CertificateProblem) {
@@ -45,7 +46,7 @@ public struct CertificateReloader: Sendable {
     } catch {
       result = .failure(error)
     }
-    // Files that changed meanwhile may not belong together.
+    // Files that changed while they were read may not belong together.
     guard files.stamp() == stamp else { return .unchanged }
     switch result {
     case .success(let set):

@@ -1,28 +1,31 @@
 public import Units
 
-/// What a node or a client shows to others, and whom it trusts: read from files, and checked.
+/// A node's or client's certificate, key and trusted certificate authorities (CAs), read from files
+/// and validated.
 public struct CertificateSet: Hashable, Sendable {
-  /// Whose certificates are trusted.
+  /// The trusted CA certificates.
   public let authorities: [ParsedCertificate]
-  /// The own certificate, then those that lead to the authority. Empty for a client without one.
+  /// The holder's certificate, followed by the certificates that lead to the CA. Empty for a client
+  /// without a certificate.
   public let chain: [ParsedCertificate]
-  /// The private key of the own certificate in PEM form. Empty without a certificate.
+  /// The private key of the holder's certificate in PEM format. Empty without a certificate.
   public let key: Bytes
-  /// What others check of the own certificate: itself, its issuers, and last the authority. Other
-  /// authorities in the file are left out. Empty without a certificate.
+  /// The chain that peers verify: the holder's certificate, its issuers, and finally the CA. Other
+  /// CAs in the file are omitted. Empty without a certificate.
   public let path: [CertificateInUse]
 
   public var own: ParsedCertificate? { chain.first }
 
-  /// Whether paths end at `authority` although another one has issued it. Any authority may be the
-  /// trust anchor (RFC 5280, section 6.1.1), and its issuer is then not trusted.
+  /// Whether chains end at `authority` although another CA issued it. Any CA may be the trust
+  /// anchor (RFC 5280, section 6.1.1), and its issuer is then not trusted.
   public func isIntermediateAnchor(_ authority: ParsedCertificate) -> Bool {
     authority.issuer != authority.subject && !authorities.contains { authority.isIssued(by: $0) }
   }
 
-  /// Reads the files and checks that others will accept what is in them. Blocks.
+  /// Reads the files and checks that peers will accept their contents. This initializer blocks.
   ///
-  /// - Parameter node: the node to which the certificate has to belong, by name; nil for a client.
+  /// - Parameter node: the name of the node that the certificate must belong to, or nil for a
+  ///   client.
   public init(
     reading files: CertificateFiles, at now: Instant, node: String?
   ) throws(CertificateProblem) {
@@ -34,8 +37,8 @@ public struct CertificateSet: Hashable, Sendable {
     authorities = listed.filter(\.isAuthority)
     guard !authorities.isEmpty else {
       throw CertificateProblem(
-        "\(files.authority) holds no certificate of an authority",
-        hint: "take authority.pem from the pki directory")
+        "\(files.authority) contains no CA certificate",
+        hint: "use authority.pem from the pki directory")
     }
     guard let certificate = files.certificate, let key = files.key else {
       try CertificateSet.checkNoneIsNeeded(files, node: node)
@@ -56,10 +59,11 @@ public struct CertificateSet: Hashable, Sendable {
     for issuer in between {
       try issuer.checkUses(isNode: node != nil, "'\(issuer.subject)' in \(certificate)")
     }
-    // Renewal replaces one file after the other, and for a moment the file has two keys.
+    // A renewal replaces the files one at a time, so the key file briefly has two keys.
     guard let fitting = keys.first(where: { $0.belongs(to: own) }) else {
       throw CertificateProblem(
-        "\(key) does not belong to \(certificate)", hint: "copy both from the same directory")
+        "the key \(key) does not match the certificate \(certificate)",
+        hint: "copy both files from the same directory")
     }
     self.key = fitting.text
     path =
@@ -73,21 +77,23 @@ public struct CertificateSet: Hashable, Sendable {
   ) throws(CertificateProblem) {
     if let certificate = files.certificate {
       throw CertificateProblem(
-        "\(certificate) is given without its key", hint: "key.pem is in the same directory")
+        "the certificate \(certificate) was specified without its key",
+        hint: "also specify key.pem from the same directory")
     }
     if let key = files.key {
       throw CertificateProblem(
-        "\(key) is given without its certificate", hint: "certificate.pem is in the same directory")
+        "the key \(key) was specified without its certificate",
+        hint: "also specify certificate.pem from the same directory")
     }
     if let node {
       throw CertificateProblem(
-        "the node '\(node)' has no certificate",
-        hint: "clusterctl cert init pki --node \(node)=HOST")
+        "node '\(node)' has no certificate",
+        hint: "create one with 'clusterctl cert init pki --node \(node)=HOST'")
     }
   }
 
-  /// Follows the chain up to an authority that is trusted and valid. Returns the certificates
-  /// between that and the own one, and then that authority with those above it in its file.
+  /// Follows the chain up to a trusted and valid CA. Returns the intermediate certificates, and
+  /// that CA followed by its issuers in the CA file.
   private static func checkIssuers(
     of chain: [ParsedCertificate], _ authorities: [ParsedCertificate], _ files: CertificateFiles,
     _ certificate: String, at now: Instant
@@ -101,7 +107,7 @@ public struct CertificateSet: Hashable, Sendable {
         throw last.signatureProblem(name)
           ?? CertificateProblem(
             "\(certificate) was issued by '\(chain[0].issuer)', which is not in \(files.authority)",
-            hint: "take both from the same pki directory")
+            hint: "use both files from the same pki directory")
       }
       last = others.remove(at: next)
       try last.checkDates(asIntermediateIn: certificate, at: now)
@@ -109,7 +115,7 @@ public struct CertificateSet: Hashable, Sendable {
     }
     var trusted: [ParsedCertificate] = []
     repeat {
-      // A renewed authority has the name and key of the one before it.
+      // A renewed CA certificate has the same name and key as its predecessor.
       let issuers = authorities.filter { !trusted.contains($0) && last.isIssued(by: $0) }
         .sorted { $0.end > $1.end }
       guard let issuer = issuers.first(where: { $0.isValid(at: now) }) ?? issuers.first else {
@@ -128,7 +134,7 @@ public struct CertificateSet: Hashable, Sendable {
 }
 
 extension CertificateSet: CustomStringConvertible, CustomReflectable {
-  /// Without the key, which must not get into a log.
+  /// Omits the key, which must never appear in a log.
   public var description: String {
     let trusted = authorities.map(\.subject).joined(separator: ", ")
     guard let own else { return "no certificate, trusts \(trusted)" }

@@ -4,8 +4,8 @@ package import Units
 
 /// File operations for certificates and keys, which report failures as a `CertificateProblem`.
 package enum FileSystem {
-  /// A certificate has some 700 bytes. Longer files are bundles of public authorities, none of
-  /// which may be trusted here.
+  /// A certificate has about 700 bytes. Much larger files are bundles of public CAs, which must not
+  /// be trusted here.
   static let maxBytes = 65_536
 
   package static func read(_ path: String) throws(CertificateProblem) -> Bytes {
@@ -17,10 +17,10 @@ package enum FileSystem {
   static func tooLarge(_ path: String) -> CertificateProblem {
     CertificateProblem(
       "\(path) is larger than \(ByteCount(maxBytes))",
-      hint: "it should hold the certificates of this cluster only")
+      hint: "it should only contain this cluster's certificates")
   }
 
-  /// `FILE cannot be read: permission denied`.
+  /// Returns an error such as `FILE cannot be read: permission denied`.
   package static func problem(_ path: String, _ what: String, _ number: Int32) -> CertificateProblem
   {
     var why = "error \(number)"
@@ -34,13 +34,13 @@ package enum FileSystem {
 
   // MARK: Directories
 
-  /// Creates a directory that only its owner can read. An existing one is fine.
+  /// Creates a directory that only its owner can read. Does nothing if it exists.
   package static func makeDirectory(_ path: String) throws(CertificateProblem) {
     if unsafe mkdir(path, 0o700) == 0 { return try syncDirectory(Files.parent(of: path)) }
-    guard errno == EEXIST else { throw problem(path, "cannot be made", errno) }
+    guard errno == EEXIST else { throw problem(path, "cannot be created", errno) }
   }
 
-  /// The names in a directory, sorted, without hidden ones.
+  /// Returns the sorted names in a directory, without hidden ones.
   package static func names(in path: String, skipping prefix: String = ".")
     throws(CertificateProblem) -> [String]
   {
@@ -49,7 +49,8 @@ package enum FileSystem {
     }
   }
 
-  /// Waits for others that change this directory, for up to 10 s. Returns what `unlock` takes.
+  /// Locks a directory, waiting up to 10 s for other processes that are changing it. Pass the
+  /// result to `unlock`.
   package static func lock(_ directory: String) throws(CertificateProblem) -> Int32 {
     let path = directory + "/.lock"
     let descriptor = unsafe open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
@@ -65,12 +66,12 @@ package enum FileSystem {
     }
     _ = close(descriptor)
     throw CertificateProblem(
-      "another command changes \(directory)", hint: "try again when it has ended")
+      "another command is modifying \(directory)", hint: "try again when it has finished")
   }
 
   package static func unlock(_ lock: Int32) { _ = close(lock) }
 
-  /// `pki/` as `pki`, so that paths below it read well.
+  /// Removes trailing slashes, so that paths below the directory read well in messages.
   static func trimmed(_ path: String) -> String {
     var path = path
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }

@@ -2,12 +2,12 @@ import Files
 import Glibc
 package import Units
 
-/// A file to be written whole: a crash leaves its old content or the new one. Writes of one change
-/// are a list, so that tests can stop after each.
+/// An atomic write of a whole file, so that a crash leaves either the old or the new content. A
+/// change is a list of these writes, which lets tests stop after each one.
 package struct FileWrite: Sendable {
   var path: String
   var content: Bytes
-  /// Only its owner may read it.
+  /// Whether only the file's owner may read it.
   var isSecret: Bool
 
   package init(path: String, content: Bytes, isSecret: Bool = false) {

@@ -10,8 +10,10 @@ struct ForeignSignature {
   private enum Hash { case sha256, sha384, sha512 }
 
   static let supported =
-    "have it signed with ECDSA, Ed25519 or RSA, and SHA-256, SHA-384 or SHA-512; with RSASSA-PSS the "
-    + "salt is as long as the hash (openssl: -sigopt rsa_pss_saltlen:digest)"
+    """
+    have it signed with ECDSA, Ed25519 or RSA, using SHA-256, SHA-384 or SHA-512; with \
+    RSASSA-PSS, the salt must be as long as the hash (openssl: -sigopt rsa_pss_saltlen:digest)
+    """
 
   private static let pss: ASN1ObjectIdentifier = [1, 2, 840, 113_549, 1, 1, 10]
   private static let sha256WithRSA: ASN1ObjectIdentifier = [1, 2, 840, 113_549, 1, 1, 11]
@@ -22,7 +24,8 @@ struct ForeignSignature {
     ([2, 16, 840, 1, 101, 3, 4, 2, 3], .sha512, 64),
   ]
 
-  /// The certificate's fields in the library's form. Its signature is a stand-in that proves nothing.
+  /// The certificate's fields in the library's representation. Its signature is a placeholder that
+  /// proves nothing.
   let fields: Certificate
   private let algorithm: ASN1ObjectIdentifier
   /// Nil if the signature cannot be checked.
@@ -55,11 +58,12 @@ struct ForeignSignature {
     fields = try Certificate(derEncoded: standIn.serializedBytes)
   }
 
-  /// What the algorithm is called if TLS cannot check it; otherwise nil.
+  /// The algorithm's description if TLS cannot verify it, and otherwise nil.
   var unsupportedName: String? {
     guard hash == nil else { return nil }
     return algorithm == ForeignSignature.pss
-      ? "RSASSA-PSS with a hash or a salt that TLS refuses here" : "the algorithm \(algorithm)"
+      ? "RSASSA-PSS with an unsupported hash or salt length"
+      : "the unsupported algorithm \(algorithm)"
   }
 
   func isMade(by signer: Certificate.PublicKey) -> Bool {
@@ -73,7 +77,8 @@ struct ForeignSignature {
     }
   }
 
-  /// Reads `RSASSA-PSS-params`. The mask has to use the message's hash, and the salt has its length.
+  /// Reads `RSASSA-PSS-params`. The mask must use the message's hash, and the salt must be as long
+  /// as that hash.
   private static func hash(inParameters node: ASN1Node) throws -> Hash? {
     var fields: [UInt: ASN1Node] = [:]
     for field in children(of: node) {

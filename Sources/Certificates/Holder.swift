@@ -1,20 +1,20 @@
 import Units
 
-/// Whom a certificate is made for.
+/// The node or client that a certificate is issued to.
 struct Holder: Hashable, Sendable {
   var name: String
   var isNode: Bool
-  /// Where it serves. Clients serve nowhere.
+  /// The hosts at which a node serves. Empty for a client.
   var hosts: [HostName]
 
-  /// Every node may be reached from its own machine.
+  /// Every node can be reached from its own host.
   private static let local: [HostName] = [
     .name("localhost"), .address([127, 0, 0, 1]),
     .address(Bytes(repeating: 0, count: 15) + [1]),
   ]
   private static let maxHosts = 100
 
-  /// The holder of a certificate that is there already.
+  /// Reads the holder from an existing certificate.
   init(of certificate: ParsedCertificate) {
     name = certificate.node ?? certificate.commonName
     isNode = certificate.node != nil
@@ -32,23 +32,27 @@ struct Holder: Hashable, Sendable {
     try Holder.check(name)
     guard texts.count <= Holder.maxHosts else {
       throw CertificateProblem(
-        "\(texts.count) hosts are given for '\(name)', and at most \(Holder.maxHosts) fit")
+        """
+        too many hosts for '\(name)': \(texts.count) were specified, but the limit is \
+        \(Holder.maxHosts)
+        """)
     }
     var hosts: [HostName] = []
     for text in texts {
       guard let host = HostName(text) else {
         throw CertificateProblem(
-          "'\(text)' is no host",
-          hint: "give an address such as 10.0.0.1 or a name such as n1.example, and no port")
+          "invalid host '\(text)'",
+          hint: "use an IP address such as 10.0.0.1 or a name such as n1.example, without a port")
       }
       guard !text.contains("%") else {
         throw CertificateProblem(
-          "'\(text)' is no host", hint: "a certificate names no interface: give the address alone")
+          "invalid host '\(text)'",
+          hint: "a certificate cannot name a network interface, so use the address alone")
       }
       guard !host.isUnspecified else {
         throw CertificateProblem(
-          "'\(text)' stands for all addresses of a machine",
-          hint: "give the address to which others connect")
+          "'\(text)' is a wildcard address and cannot be used in a certificate",
+          hint: "use the address that clients and other nodes connect to")
       }
       if !hosts.contains(host) { hosts.append(host) }
     }
@@ -57,21 +61,21 @@ struct Holder: Hashable, Sendable {
     self.hosts = hosts + Holder.local.filter { !hosts.contains($0) }
   }
 
-  /// The rule for the names of nodes.
+  /// Checks a name against the rule for node names.
   private static func check(_ name: String) throws(CertificateProblem) {
     guard !name.isEmpty else {
       throw CertificateProblem(
-        "the name of a node or client is empty", hint: "1 to 128 bytes are allowed")
+        "the name of a node or client is empty", hint: "use 1 to 128 bytes")
     }
     guard name.utf8.count <= 128 else {
       throw CertificateProblem(
-        "the name '\(name.prefix(20))…' has \(name.utf8.count) bytes",
-        hint: "1 to 128 are allowed")
+        "the name '\(name.prefix(20))…' is \(name.utf8.count) bytes long",
+        hint: "use 1 to 128 bytes")
     }
   }
 
-  /// `10.0.0.1, n1.example`: the hosts that were given. Those that each node has follow them, as far
-  /// as they were not given themselves.
+  /// The hosts that the user specified, such as `10.0.0.1, n1.example`. The loopback hosts that
+  /// were appended automatically are omitted.
   var hostList: String {
     var count = 0
     while count < hosts.count {
@@ -84,7 +88,8 @@ struct Holder: Hashable, Sendable {
     return given.map(\.description).joined(separator: ", ")
   }
 
-  /// The name as that of a directory: `/` and what else would not do is written as `%2F`.
+  /// Returns the directory name for a holder. Unsuitable characters are percent-encoded, so that
+  /// `/` becomes `%2F`.
   static func directory(of name: String) -> String {
     let isTaken = ["ca", "authority.pem", "certificate.pem", "key.pem"].contains(name)
     var isFirst = true

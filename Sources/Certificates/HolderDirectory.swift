@@ -1,13 +1,14 @@
 import Files
 package import Units
 
-/// The directory of one node or client: `certificate.pem`, `key.pem` and `authority.pem`, of which
-/// some may be missing.
+/// The directory of one node or client, with `certificate.pem`, `key.pem` and `authority.pem`. Some
+/// of these files may be missing.
 ///
-/// Its methods return what there is to write, so that everything is checked before the first write.
+/// Its methods return the writes to perform, so that everything is validated before the first
+/// write.
 struct HolderDirectory {
   let path: String
-  /// Nil if it is missing.
+  /// Nil if the certificate file is missing.
   let certificate: ParsedCertificate?
   private let keys: [PrivateKey]
   private let trusted: TrustedFile
@@ -23,29 +24,32 @@ struct HolderDirectory {
     trusted = try TrustedFile(reading: path + "/authority.pem", madeBy: renewal)
   }
 
-  /// Nil if it is missing.
+  /// Returns nil if the certificate file is missing.
   static func readCertificate(in path: String) throws(CertificateProblem) -> ParsedCertificate? {
-    // Nothing else tells whether the directory is for a node or a client.
+    // Without the certificate, it is not known whether the directory belongs to a node or a client.
     let name = HolderDirectory.name(of: path)
     let command =
-      "clusterctl cert init \(Files.parent(of: path)) --client \(name), or --node \(name)=HOST"
+      """
+      'clusterctl cert init \(Files.parent(of: path))' and either --client \(name) or --node \
+      \(name)=HOST
+      """
     return try MadeFile.read(
       path + "/certificate.pem", ParsedCertificate.all(inPEM:of:), madeBy: command
     ).first
   }
 
-  /// The command that makes a certificate, a key and a list of authorities for the same holder.
+  /// Returns the quoted command that recreates this holder's certificate, key and list of CAs.
   private static func renewal(of path: String) -> String {
-    "clusterctl cert renew \(Files.parent(of: path)) \(name(of: path))"
+    "'clusterctl cert renew \(Files.parent(of: path)) \(name(of: path))'"
   }
 
-  /// The holder's name, by that of the directory.
+  /// Derives the holder's name from the name of its directory.
   static func name(of path: String) -> String {
     let last = path.split(separator: "/").last ?? path[...]
     return PercentCoding.decode(last) ?? String(last)
   }
 
-  /// What is missing for `holder`, and the certificate that is then there.
+  /// Returns the writes that create the missing files of `holder`, and the resulting certificate.
   func completion(
     for holder: Holder, by authority: Authority, days: Int?, at now: Instant
   ) throws(CertificateProblem) -> (certificate: ParsedCertificate, writes: [FileWrite]) {
@@ -60,7 +64,7 @@ struct HolderDirectory {
     return try replacement(for: holder, with: PrivateKey(), by: authority, days: days, at: now)
   }
 
-  /// A certificate with a key of its own in place of the present ones.
+  /// Returns a new certificate with a new key, and the writes that replace the current ones.
   func renewal(
     for holder: Holder, by authority: Authority, days: Int?, at now: Instant
   ) throws(CertificateProblem) -> (certificate: ParsedCertificate, writes: [FileWrite]) {
@@ -68,13 +72,13 @@ struct HolderDirectory {
     return try replacement(for: holder, with: PrivateKey(), by: authority, days: days, at: now)
   }
 
-  /// What is to be written so that the holder trusts `authority`.
+  /// Returns the writes that make the holder trust `authority`.
   func trusting(_ authority: Authority, at now: Instant) -> [FileWrite] {
     trusted.adding(authority, at: now)
   }
 
-  /// After each write there is a key that belongs to the certificate: for a moment `key.pem` has
-  /// two, and readers take the one that fits.
+  /// The key file matches the certificate after every write, because `key.pem` briefly has two keys
+  /// and readers use the one that matches.
   private func replacement(
     for holder: Holder, with key: PrivateKey, by authority: Authority, days: Int?, at now: Instant
   ) throws(CertificateProblem) -> (certificate: ParsedCertificate, writes: [FileWrite]) {
@@ -97,7 +101,8 @@ struct HolderDirectory {
   ) throws(CertificateProblem) {
     guard present.isNode == holder.isNode else {
       throw CertificateProblem(
-        "\(path) is for a \(present.isNode ? "node" : "client")", hint: "choose another name")
+        "\(path) already belongs to a \(present.isNode ? "node" : "client")",
+        hint: "choose another name")
     }
   }
 
@@ -108,36 +113,41 @@ struct HolderDirectory {
     try check(present, isOfTheKindOf: holder)
     guard Set(present.hosts) == Set(holder.hosts) else {
       throw CertificateProblem(
-        "\(path) is for \(present.hostList); to change that, delete the directory or use "
-          + "'cert renew --node \(holder.name)=HOST'")
+        """
+        \(path) already has a certificate for \(present.hostList): to change the hosts, delete \
+        the directory or use 'cert renew --node \(holder.name)=HOST'
+        """)
     }
     guard certificate.isIssued(by: authority.certificate) else {
       throw CertificateProblem(
-        "\(certificatePath) was issued by '\(certificate.issuer)', which is not the authority here",
-        hint: HolderDirectory.renewal(of: path))
+        """
+        \(certificatePath) was issued by '\(certificate.issuer)', which is not this directory's \
+        certificate authority (CA)
+        """,
+        hint: "renew it with \(HolderDirectory.renewal(of: path))")
     }
     guard keys.isEmpty || keys.contains(where: { $0.belongs(to: certificate) }) else {
       throw CertificateProblem(
-        "\(keyPath) does not belong to \(certificatePath)",
-        hint: HolderDirectory.renewal(of: path))
+        "the key \(keyPath) does not match the certificate \(certificatePath)",
+        hint: "renew it with \(HolderDirectory.renewal(of: path))")
     }
   }
 }
 
-/// A file `authority.pem`: whom a node or client trusts.
+/// An `authority.pem` file, which lists the CAs that a node or client trusts.
 struct TrustedFile {
   let path: String
   /// Empty if the file is missing.
   private let certificates: [ParsedCertificate]
 
-  /// - Parameter command: makes the file if it is missing.
+  /// - Parameter command: the command that creates the file if it is missing.
   init(reading path: String, madeBy command: String) throws(CertificateProblem) {
     self.path = path
     certificates = try MadeFile.read(path, ParsedCertificate.all(inPEM:of:), madeBy: command)
   }
 
-  /// The write that adds an authority; none if it is listed. Others that somebody put there stay
-  /// until they end.
+  /// Returns the write that adds a CA, or no writes if it is already listed. Other CAs in the file
+  /// are kept until they expire.
   func adding(_ authority: Authority, at now: Instant) -> [FileWrite] {
     guard !certificates.contains(authority.certificate) else { return [] }
     let others = certificates.filter { now <= $0.end }
@@ -146,6 +156,6 @@ struct TrustedFile {
 }
 
 extension [ParsedCertificate] {
-  /// In PEM form.
+  /// The certificates in PEM format.
   package var text: Bytes { flatMap { PEMPart.text("CERTIFICATE", $0.der) } }
 }

@@ -1,10 +1,10 @@
 import Glibc
 import Units
 
-/// A host in the one form in which hosts are compared: the bytes of an address, or a DNS name in
-/// lower case.
+/// A host in canonical form, for comparisons: the bytes of an IP address, or a DNS name in lower
+/// case.
 enum HostName: Hashable, Sendable, CustomStringConvertible {
-  /// 4 or 16 bytes. An IPv4 address within IPv6 (`::ffff:10.0.0.1`) has 4.
+  /// 4 or 16 bytes. An IPv4-mapped address (`::ffff:10.0.0.1`) has 4.
   case address(Bytes)
   case name(String)
 
@@ -13,8 +13,9 @@ enum HostName: Hashable, Sendable, CustomStringConvertible {
     self = .address(bytes.count == 16 && bytes.starts(with: mapped) ? Bytes(bytes[12...]) : bytes)
   }
 
-  /// Reads a name, or an address in any spelling: `::1`, `[::1]`, `0:0:0:0:0:0:0:1`. Nil for what
-  /// is neither, such as `010.0.0.1`: some programs read that as 8.0.0.1, others as 10.0.0.1.
+  /// Parses a name, or an address in any notation: `::1`, `[::1]`, `0:0:0:0:0:0:0:1`. Returns nil
+  /// for anything else, including `010.0.0.1`, which some programs read as 8.0.0.1 and others as
+  /// 10.0.0.1.
   init?(_ text: String) {
     guard !text.containsNUL else { return nil }
     let isInBrackets = text.hasPrefix("[") && text.hasSuffix("]")
@@ -62,8 +63,8 @@ enum HostName: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// Whether a certificate for this host is one for `other`. `*.example` covers one label: not
-  /// `example`, nor `a.b.example`.
+  /// Whether a certificate for this host is valid for `other`. A wildcard matches exactly one
+  /// label, so `*.example` matches neither `example` nor `a.b.example`.
   func covers(_ other: HostName) -> Bool {
     guard case .name(let pattern) = self, pattern.hasPrefix("*."), case .name(let name) = other,
       let dot = name.firstIndex(of: ".")
@@ -71,7 +72,7 @@ enum HostName: Hashable, Sendable, CustomStringConvertible {
     return name[dot...] == pattern.dropFirst()
   }
 
-  /// `0.0.0.0` and `::`. A server listens there for all addresses of its machine.
+  /// Whether this is `0.0.0.0` or `::`, on which a server listens for all addresses of its host.
   var isUnspecified: Bool {
     guard case .address(let bytes) = self else { return false }
     return bytes.allSatisfy { $0 == 0 }
@@ -83,7 +84,7 @@ enum HostName: Hashable, Sendable, CustomStringConvertible {
     case .address(let bytes):
       if bytes.count == 4 { return bytes.map { String($0) }.joined(separator: ".") }
       var text = [CChar](repeating: 0, count: 46)
-      // It cannot fail: every address has 16 bytes here, and fits into 46 characters.
+      // This cannot fail, because every address here has 16 bytes and fits into 46 characters.
       _ = unsafe inet_ntop(AF_INET6, bytes, &text, 46)
       let characters = text.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }
       return String(decoding: characters, as: UTF8.self)

@@ -1,14 +1,13 @@
 import Files
 import Units
 
-/// A file that `cert init` has made. Where certificates are made, a damaged one need not be copied
-/// from elsewhere.
+/// Reads files that `cert init` created. In the pki directory, a damaged file can be recreated
+/// instead of being copied from elsewhere.
 enum MadeFile {
-  /// The certificates or keys in the file; none if it is missing.
+  /// Returns the certificates or keys in the file, or an empty list if the file is missing.
   ///
-  /// - Parameters:
-  ///   - parse: gets the file's content, and its name for errors.
-  ///   - command: makes the file if it is missing.
+  /// - Parameter parse: receives the file's content, and its name for error messages.
+  /// - Parameter command: the command that creates the file if it is missing.
   static func read<Part>(
     _ path: String, _ parse: (Bytes, String) throws(CertificateProblem) -> [Part],
     madeBy command: String
@@ -19,7 +18,8 @@ enum MadeFile {
       return try parse(text, path)
     } catch {
       if error.isConvertible { throw error }
-      throw CertificateProblem(error.sentence, hint: "delete it, and make it again: \(command)")
+      throw CertificateProblem(
+        error.sentence, hint: "delete it, and create it again with \(command)")
     }
   }
 }

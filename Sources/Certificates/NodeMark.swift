@@ -1,5 +1,5 @@
-/// The URI name `urn:carillon:node:NAME`, by which a certificate names a node. Nodes trust whoever
-/// has it, so only certificates for nodes get one.
+/// The URI `urn:carillon:node:NAME`, with which a certificate identifies a node. Nodes trust any
+/// holder of such a certificate, so client certificates never get this URI.
 enum NodeMark {
   private static let prefix = "urn:carillon:node:"
 
@@ -16,7 +16,7 @@ enum NodeMark {
       }
   }
 
-  /// The node's name; nil for any other URI.
+  /// Returns the node's name, or nil for any other URI.
   static func name(in uri: String) -> String? {
     guard uri.hasPrefix(prefix), let name = PercentCoding.decode(uri.dropFirst(prefix.count)),
       !name.isEmpty

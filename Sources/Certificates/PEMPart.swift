@@ -1,17 +1,19 @@
 import SwiftASN1
 import Units
 
-/// One part of a file in PEM form (RFC 7468): base64 between lines that name its kind.
+/// One block of a PEM file (RFC 7468): Base64 between two lines that name its type.
 struct PEMPart: Sendable {
   var label: String
   /// Empty if the part is encrypted.
   var der: Bytes
   var isEncrypted = false
 
-  /// The parts in order. Text around them, `\r\n` and lines of any length are fine.
+  /// Returns the blocks in order. Accepts text between the blocks, `\r\n` line endings and lines of
+  /// any length.
   static func all(in text: Bytes, of file: String) throws(CertificateProblem) -> [PEMPart] {
     guard text.count <= FileSystem.maxBytes else { throw FileSystem.tooLarge(file) }
-    // Windows saves text as UTF-16. In a code page only the text between the parts is not UTF-8.
+    // Windows may save text as UTF-16. In a legacy code page, only the text between the blocks is
+    // not valid UTF-8.
     let decoded = (try? TextFileDecoder.utf8(text)) ?? text
     var parts: [PEMPart] = []
     var open: (label: String, base64: String, isEncrypted: Bool)?
@@ -48,7 +50,7 @@ struct PEMPart: Sendable {
     self.isEncrypted = isEncrypted
     der = []
     if isEncrypted { return }
-    // The library decodes lines of 64 characters only.
+    // The library only decodes lines of 64 characters.
     var lines = ["-----BEGIN \(label)-----"]
     var rest = base64[...]
     while !rest.isEmpty {
@@ -59,12 +61,13 @@ struct PEMPart: Sendable {
     do {
       der = try PEMDocument(pemString: lines.joined(separator: "\n")).derBytes
     } catch {
-      throw CertificateProblem("\(file) is damaged: a \(label) in it is not in base64")
+      throw CertificateProblem("\(file) is damaged: its \(label) block is not valid base64")
     }
   }
 
   private static func truncated(_ file: String, _ label: String) -> CertificateProblem {
-    CertificateProblem("\(file) ends within a \(label)", hint: "copy it again")
+    CertificateProblem(
+      "\(file) is truncated in the middle of a \(label) block", hint: "copy the file again")
   }
 
   private static func trim(_ line: Bytes.SubSequence) -> String {
@@ -73,7 +76,7 @@ struct PEMPart: Sendable {
     return String(decoding: line[..<end].drop(while: isSpace), as: UTF8.self)
   }
 
-  /// The part in the form in which every program reads it.
+  /// The block in the standard layout that every program can read.
   var text: Bytes { PEMPart.text(label, der) }
 
   static func text(_ label: String, _ der: Bytes) -> Bytes {

@@ -2,64 +2,67 @@ import Crypto
 import Units
 import X509
 
-/// The reasons for which a node or a client does not use a certificate of its own.
+/// The checks that a node or client applies to its own certificate before using it.
 extension ParsedCertificate {
   func isValid(at now: Instant) -> Bool { start <= now && now <= end }
 
-  /// - Parameter pki: the directory of all certificates; found by `file` if nil.
+  /// - Parameter pki: the pki directory. If nil, it is derived from `file`.
   func checkDates(
     at now: Instant, of file: String, in pki: String? = nil
   ) throws(CertificateProblem) {
     if now > end {
       let pki = pki ?? CertificateDirectory.containing(file)
       throw CertificateProblem(
-        "\(file) ended on \(end.day)",
-        hint: "clusterctl cert renew \(pki) \(isAuthority ? "ca" : node ?? commonName)")
+        "\(file) expired on \(end.day)",
+        hint:
+          "renew it with 'clusterctl cert renew \(pki) \(isAuthority ? "ca" : node ?? commonName)'")
     }
     if now < start {
-      // The sentence changes once a day at most: whoever reports each change writes little.
-      let clock = now.day == start.day ? "an earlier hour" : now.day
+      // The message changes at most once a day, so that callers that log every change stay quiet.
+      let clock = now.day == start.day ? "an earlier time that day" : now.day
       throw CertificateProblem(
-        "\(file) is valid from \(start.day) on, and this machine's clock says \(clock)",
-        hint: "set the clock")
+        "\(file) is not valid until \(start.day), but this host's clock shows \(clock)",
+        hint: "check the system clock")
     }
   }
 
-  /// `clusterctl cert` makes no intermediate certificates, so it cannot renew one.
+  /// Gives a different hint, because `clusterctl cert` cannot create or renew intermediate
+  /// certificates.
   func checkDates(asIntermediateIn file: String, at now: Instant) throws(CertificateProblem) {
     let name = "'\(subject)' in \(file)"
     guard now > end else { return try checkDates(at: now, of: name) }
     throw CertificateProblem(
-      "\(name) ended on \(end.day)", hint: "have its issuer renew it, and replace it in the file")
+      "\(name) expired on \(end.day)", hint: "have its issuer renew it, and replace it in the file")
   }
 
-  /// Checks that others take signatures by its key. BoringSSL asks its peers for some kinds only. An
-  /// authority may have a key of any kind that can be read.
+  /// Checks that peers accept signatures made with this certificate's key. BoringSSL only accepts
+  /// some key types from its peers. A CA may have a key of any readable type.
   func checkKey(of file: String) throws(CertificateProblem) {
     if let key = parsed?.publicKey {
       guard Curve25519.Signing.PublicKey(key) == nil, P521.Signing.PublicKey(key) == nil else {
         throw CertificateProblem(
-          "\(file) has a key that other ends of TLS refuse", hint: "use P-256, P-384 or RSA")
+          "\(file) has a key type that TLS peers do not accept", hint: "use P-256, P-384 or RSA")
       }
     }
     guard maySign else {
       throw CertificateProblem(
-        "\(file) has a key that may not sign", hint: "issue it with the key usage digitalSignature")
+        "the key usage of \(file) does not allow signing",
+        hint: "issue it with the key usage digitalSignature")
     }
   }
 
-  /// Checks the uses for which it was issued. Nodes are both servers and clients.
+  /// Checks the extended key usage. Nodes act as both servers and clients.
   ///
-  /// - Parameter name: what sentences call this certificate.
+  /// - Parameter name: the certificate's description in messages.
   func checkUses(isNode: Bool, _ name: String) throws(CertificateProblem) {
     guard isIssued(for: isNode ? [.serverAuth, .clientAuth] : [.clientAuth]) else {
       throw CertificateProblem(
-        "\(name) is not for \(isNode ? "both servers and " : "")clients",
-        hint: "issue it for \(isNode ? "serverAuth and " : "")clientAuth")
+        "\(name) is not valid for \(isNode ? "both server and " : "")client authentication",
+        hint: "issue it with the extended key usage \(isNode ? "serverAuth and " : "")clientAuth")
     }
   }
 
-  /// Whether its key usage allows signatures. Without that extension everything is allowed.
+  /// Whether the key usage allows signatures. Without that extension, every use is allowed.
   private var maySign: Bool {
     do {
       return try parsed?.extensions.keyUsage?.digitalSignature ?? true
@@ -68,8 +71,8 @@ extension ParsedCertificate {
     }
   }
 
-  /// Whether it names these uses, or none at all. BoringSSL does not take `anyExtendedKeyUsage` for
-  /// them.
+  /// Whether the certificate lists all these uses, or has no extended key usage. BoringSSL does not
+  /// accept `anyExtendedKeyUsage` in their place.
   private func isIssued(for uses: [ExtendedKeyUsage.Usage]) -> Bool {
     do {
       guard let named = try parsed?.extensions.extendedKeyUsage else { return true }
@@ -82,19 +85,24 @@ extension ParsedCertificate {
   func checkBelongs(to name: String, _ file: String) throws(CertificateProblem) {
     guard let node else {
       throw CertificateProblem(
-        "\(file) is \(isAuthority ? "an authority's" : "a client's") certificate, "
-          + "and a node needs a node's",
-        hint: "clusterctl cert init \(CertificateDirectory.containing(file)) --node \(name)=HOST")
+        "\(file) is \(isAuthority ? "a CA" : "a client") certificate, not a node certificate",
+        hint: """
+          create one with 'clusterctl cert init \(CertificateDirectory.containing(file)) --node \
+          \(name)=HOST'
+          """)
     }
     guard node == name else {
       throw CertificateProblem(
-        "\(file) names the node '\(node)', and this node is '\(name)'",
-        hint: "copy \(CertificateDirectory.containing(file))/\(name), or start with --name \(node)")
+        "\(file) belongs to node '\(node)', but this node is '\(name)'",
+        hint: """
+          use the files from \(CertificateDirectory.containing(file))/\(name), or start with \
+          --name \(node)
+          """)
     }
   }
 }
 
 extension Instant {
-  /// `2026-03-01`, in UTC.
+  /// The date in UTC, such as `2026-03-01`.
   var day: String { String(description.prefix(10)) }
 }

@@ -6,8 +6,8 @@ extension ParsedCertificate {
     Bytes((PEMDocument(type: "CERTIFICATE", derBytes: der).pemString + "\n").utf8)
   }
 
-  /// As `openssl x509 -addtrust serverAuth -addtrust clientAuth` writes it. BoringSSL ends a path at
-  /// such a certificate, even if it has not signed itself.
+  /// The certificate as `openssl x509 -addtrust serverAuth -addtrust clientAuth` writes it.
+  /// BoringSSL treats such a certificate as a trust anchor, even if it is not self-signed.
   public var trustedPEM: Bytes {
     // SEQUENCE { SEQUENCE { 1.3.6.1.5.5.7.3.1, 1.3.6.1.5.5.7.3.2 } }
     let purpose: Bytes = [0x06, 0x08, 0x2B, 0x06, 0x01, 0x05, 0x05, 0x07, 0x03]

@@ -3,26 +3,26 @@ import SwiftASN1
 public import Units
 import X509
 
-/// A certificate (RFC 5280), and what this system asks it for. That it was read says nothing about
-/// who issued it.
+/// A certificate (RFC 5280) with the fields that Carillon uses. Parsing a certificate does not
+/// verify its issuer.
 public struct ParsedCertificate: Hashable, Sendable {
   public let der: Bytes
-  /// As in `CN=n1,O=Carillon node`.
+  /// The subject, such as `CN=n1,O=Carillon node`.
   public let subject: String
-  /// Empty if the subject has none.
+  /// Empty if the subject has no common name.
   public let commonName: String
   /// The subject of the certificate that signed this one.
   public let issuer: String
-  /// It is valid from here on.
+  /// The start of the validity period.
   public let start: Instant
-  /// It is valid up to here.
+  /// The end of the validity period.
   public let end: Instant
-  /// Names and addresses that its holder may serve.
+  /// The host names and IP addresses that the certificate is valid for.
   public let hosts: [String]
-  /// The node that it belongs to. Nil for a client's certificate.
+  /// The node that the certificate belongs to, or nil for a client certificate.
   public let node: String?
 
-  static let supportedKeys = "keys may be of the kinds P-256, P-384 and RSA"
+  static let supportedKeys = "the supported key types are P-256, P-384 and RSA"
 
   public init(der: Bytes) throws(CertificateProblem) {
     do {
@@ -38,11 +38,12 @@ public struct ParsedCertificate: Hashable, Sendable {
       node = names.node
     } catch {
       throw CertificateProblem(
-        "the certificate is damaged or of an unknown kind", hint: ParsedCertificate.supportedKeys)
+        "the certificate is damaged or of an unsupported type",
+        hint: ParsedCertificate.supportedKeys)
     }
   }
 
-  /// The certificates in a file in PEM form: at least one, in their order. Skips keys.
+  /// Returns the certificates in a PEM file in order, skipping keys. Throws if there are none.
   public static func all(
     inPEM text: Bytes, of file: String
   ) throws(CertificateProblem) -> [ParsedCertificate] {
@@ -53,7 +54,7 @@ public struct ParsedCertificate: Hashable, Sendable {
         try all.append(ParsedCertificate(der: part.der))
       } catch {
         throw CertificateProblem(
-          "certificate \(all.count + 1) in \(file) is damaged or of an unknown kind",
+          "certificate \(all.count + 1) in \(file) is damaged or of an unsupported type",
           hint: error.hint)
       }
     }
@@ -61,13 +62,16 @@ public struct ParsedCertificate: Hashable, Sendable {
     return all
   }
 
-  /// The error for a file without certificates. Its hint says what the file holds, if that is known.
+  /// Returns the error for a file without certificates. Its hint says what the file contains
+  /// instead, if that is known.
   private static func noCertificate(in text: Bytes, _ parts: [PEMPart], of file: String)
     -> CertificateProblem
   {
-    let sentence = "\(file) holds no certificate in PEM form"
+    let sentence = "\(file) contains no certificate in PEM format"
     if let label = parts.first?.label {
-      let hint = label.hasSuffix("PRIVATE KEY") ? "it holds a private key" : "it holds a \(label)"
+      let hint =
+        label.hasSuffix("PRIVATE KEY")
+        ? "it contains a private key" : "it contains a \(label) block"
       return CertificateProblem(sentence, hint: hint)
     }
     // A certificate in DER form begins with these bytes.
@@ -78,13 +82,13 @@ public struct ParsedCertificate: Hashable, Sendable {
   /// The SHA-256 of `der`, which other tools print as the certificate's fingerprint.
   public var fingerprint: ContentHash { ContentHash(of: der) }
 
-  /// Whether a server at `host` may show this certificate. Addresses may be spelled in any way.
+  /// Whether the certificate is valid for a server at `host`. IP addresses may use any notation.
   public func covers(host: String) -> Bool {
     guard let host = HostName(host) else { return false }
     return hosts.contains { HostName($0)?.covers(host) ?? false }
   }
 
-  /// Whether `authority` may sign certificates and signed this one. Looks at no date.
+  /// Whether `authority` is a CA and signed this certificate. Validity periods are not checked.
   public func isIssued(by authority: ParsedCertificate) -> Bool {
     guard issuer == authority.subject, authority.isAuthority, let key = authority.parsed?.publicKey
     else { return false }
@@ -94,9 +98,10 @@ public struct ParsedCertificate: Hashable, Sendable {
     return key.isValidSignature(certificate.signature, for: certificate)
   }
 
-  /// Why nobody here can check who issued it; nil if its signature is of a known kind.
+  /// Returns an error if the certificate's signature cannot be verified because of its algorithm,
+  /// and otherwise nil.
   ///
-  /// - Parameter name: what the sentence calls this certificate.
+  /// - Parameter name: the certificate's description in the message.
   public func signatureProblem(_ name: String) -> CertificateProblem? {
     guard (try? Certificate(derEncoded: der)) == nil,
       let algorithm = (try? ForeignSignature(der: der))?.unsupportedName
@@ -105,7 +110,8 @@ public struct ParsedCertificate: Hashable, Sendable {
       "\(name) is signed with \(algorithm)", hint: ForeignSignature.supported)
   }
 
-  /// A certificate may hold any text, and it goes to terminals and logs.
+  /// Truncates text from a certificate and replaces its control characters, so that it is safe for
+  /// terminals and logs.
   public static func printable(_ text: String) -> String {
     let scalars = text.prefix(bytes: 100).unicodeScalars.map { scalar in
       scalar.properties.generalCategory == .control ? "\u{FFFD}" : scalar
@@ -113,17 +119,18 @@ public struct ParsedCertificate: Hashable, Sendable {
     return String(String.UnicodeScalarView(scalars))
   }
 
-  /// Whether it may sign others. Certificates of version 1 cannot say so, and may if they signed
-  /// themselves.
+  /// Whether this is a CA certificate. Version 1 certificates cannot say so, and count as CAs if
+  /// they are self-signed.
   public var isAuthority: Bool {
     guard let certificate = parsed else { return false }
-    // TLS follows no chain through a certificate whose key usage forbids this.
+    // TLS rejects chains through a certificate whose key usage forbids signing certificates.
     if let usage = try? certificate.extensions.keyUsage, !usage.keyCertSign { return false }
     if case .isCertificateAuthority? = try? certificate.extensions.basicConstraints { return true }
     return certificate.version == .v1 && certificate.subject == certificate.issuer
   }
 
-  /// The library's form, which takes several times the memory. It is there, since `der` was read.
+  /// The library's representation, which is not stored because it takes several times the memory.
+  /// Never nil, because `der` was parsed before.
   var parsed: Certificate? { try? ParsedCertificate.fields(of: der) }
 
   static func fields(of der: Bytes) throws -> Certificate {
@@ -144,7 +151,7 @@ public struct ParsedCertificate: Hashable, Sendable {
   }
 }
 
-/// The names of a certificate that mean something here.
+/// The subject alternative names that Carillon uses.
 private struct AlternativeNames {
   var hosts: [String] = []
   var node: String?
@@ -164,7 +171,7 @@ private struct AlternativeNames {
         continue
       }
     }
-    // Who claims to be two nodes is neither.
+    // A certificate that names several nodes counts as none of them.
     node = nodes.count == 1 ? nodes[0] : nil
   }
 }

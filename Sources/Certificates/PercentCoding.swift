@@ -1,6 +1,6 @@
 import Units
 
-/// `%2F` in place of `/`: writes text where only some bytes are allowed.
+/// Percent-encoding, such as `%2F` for `/`, for places where only some bytes are allowed.
 enum PercentCoding {
   private static let digits = Bytes("0123456789ABCDEF".utf8)
 
@@ -16,7 +16,8 @@ enum PercentCoding {
     return String(decoding: encoded, as: UTF8.self)
   }
 
-  /// Nil if a `%` has no two digits after it, or if the bytes are not UTF-8.
+  /// Returns nil if a `%` is not followed by two hexadecimal digits, or if the result is not valid
+  /// UTF-8.
   static func decode(_ text: some StringProtocol) -> String? {
     var decoded = Bytes()
     var rest = Bytes(text.utf8)[...]

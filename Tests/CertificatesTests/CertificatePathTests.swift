@@ -44,7 +44,7 @@ import X509
       let problem = #expect(throws: CertificateProblem.self) {
         try read(chain: chain, trusting: trusted, after: 21)
       }
-      #expect(problem?.sentence.hasSuffix("authority.pem ended on 2026-03-21") == true)
+      #expect(problem?.sentence.hasSuffix("authority.pem expired on 2026-03-21") == true)
     }
   }
 
@@ -61,7 +61,8 @@ import X509
       let problem = #expect(throws: CertificateProblem.self) {
         try read(chain: chain, trusting: trusted, after: 41)
       }
-      #expect(problem?.sentence == "'CN=between' in \(folder.path)/\(file).pem ended on 2026-04-10")
+      #expect(
+        problem?.sentence == "'CN=between' in \(folder.path)/\(file).pem expired on 2026-04-10")
     }
   }
 

@@ -79,7 +79,9 @@ import Units
     _ = try node.pki.certificates.renew(["n1"], days: nil, at: node.now)
     try node.copy("certificate.pem")
     #expect(node.poll() == .unchanged)
-    #expect(node.poll() == .refused("used/key.pem does not belong to used/certificate.pem"))
+    #expect(
+      node.poll()
+        == .refused("the key used/key.pem does not match the certificate used/certificate.pem"))
     for _ in 0..<3 { #expect(node.poll() == .unchanged) }
     node.pki.remove("used/certificate.pem")
     #expect(node.poll() == .unchanged)

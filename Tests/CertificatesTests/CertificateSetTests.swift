@@ -42,44 +42,50 @@ import X509
     Refusal(
       "pki/n1", authority: "other/authority.pem",
       "pki/n1/certificate.pem was issued by 'ISSUER', which is not in other/authority.pem",
-      hint: "take both from the same pki directory"),
+      hint: "use both files from the same pki directory"),
     Refusal(
-      "pki/n2", "pki/n2/certificate.pem names the node 'n2', and this node is 'n1'",
-      hint: "copy pki/n1, or start with --name n2"),
+      "pki/n2", "pki/n2/certificate.pem belongs to node 'n2', but this node is 'n1'",
+      hint: "use the files from pki/n1, or start with --name n2"),
     Refusal(
-      "pki/alice", "pki/alice/certificate.pem is a client's certificate, and a node needs a node's",
-      hint: "clusterctl cert init pki --node n1=HOST"),
+      "pki/alice", "pki/alice/certificate.pem is a client certificate, not a node certificate",
+      hint: "create one with 'clusterctl cert init pki --node n1=HOST'"),
     Refusal(
-      "old/n1", "old/n1/certificate.pem ended on 2026-01-02", hint: "clusterctl cert renew old n1"),
+      "old/n1", "old/n1/certificate.pem expired on 2026-01-02",
+      hint: "renew it with 'clusterctl cert renew old n1'"),
     Refusal(
-      "old/n1", node: nil, "old/n1/certificate.pem ended on 2026-01-02",
-      hint: "clusterctl cert renew old n1"),
+      "old/n1", node: nil, "old/n1/certificate.pem expired on 2026-01-02",
+      hint: "renew it with 'clusterctl cert renew old n1'"),
     Refusal(
       "early/n1",
-      "early/n1/certificate.pem is valid from 2026-03-03 on, and this machine's clock says "
+      "early/n1/certificate.pem is not valid until 2026-03-03, but this host's clock shows "
         + "2026-03-01",
-      hint: "set the clock"),
+      hint: "check the system clock"),
     Refusal(
-      "pki/n1", key: "pki/n2/key.pem", "pki/n2/key.pem does not belong to pki/n1/certificate.pem",
-      hint: "copy both from the same directory"),
+      "pki/n1", key: "pki/n2/key.pem",
+      "the key pki/n2/key.pem does not match the certificate pki/n1/certificate.pem",
+      hint: "copy both files from the same directory"),
     Refusal(
       "pki/n1", key: "pki/n1/certificate.pem",
-      "pki/n1/certificate.pem holds no private key in PEM form"
+      "pki/n1/certificate.pem contains no private key in PEM format"
     ),
-    Refusal("text", "text/certificate.pem holds no certificate in PEM form"),
+    Refusal("text", "text/certificate.pem contains no certificate in PEM format"),
     Refusal(
-      "pki/n1", authority: "pki/n1/key.pem", "pki/n1/key.pem holds no certificate in PEM form",
-      hint: "it holds a private key"),
-    Refusal("pki", "pki is the directory of all certificates", hint: "use pki/n1"),
-    Refusal("pki", node: nil, "pki is the directory of all certificates", hint: "use pki/NAME"),
+      "pki/n1", authority: "pki/n1/key.pem", "pki/n1/key.pem contains no certificate in PEM format",
+      hint: "it contains a private key"),
     Refusal(
-      "pki", node: "n9", "pki is the directory of all certificates",
-      hint: "clusterctl cert init pki --node n9=HOST, then use pki/n9"),
+      "pki", "pki is the pki directory, not the directory of a single node or client",
+      hint: "use pki/n1"),
+    Refusal(
+      "pki", node: nil, "pki is the pki directory, not the directory of a single node or client",
+      hint: "use pki/NAME"),
+    Refusal(
+      "pki", node: "n9", "pki is the pki directory, not the directory of a single node or client",
+      hint: "run 'clusterctl cert init pki --node n9=HOST', then use pki/n9"),
     Refusal("none", "none/authority.pem cannot be read: no such file or directory"),
     Refusal("pki/n1", key: "pki", "pki cannot be read: is a directory"),
     Refusal(
-      "pki/n1", authority: "leaf.pem", "leaf.pem holds no certificate of an authority",
-      hint: "take authority.pem from the pki directory"),
+      "pki/n1", authority: "leaf.pem", "leaf.pem contains no CA certificate",
+      hint: "use authority.pem from the pki directory"),
   ]
 
   @Test(arguments: refusals)
@@ -118,11 +124,11 @@ import X509
       return error.map { pki.shortened($0.sentence) }
     }
     let withoutKey = problem { $0.key = nil }
-    #expect(withoutKey == "pki/n1/certificate.pem is given without its key")
+    #expect(withoutKey == "the certificate pki/n1/certificate.pem was specified without its key")
     let withoutCertificate = problem { $0.certificate = nil }
-    #expect(withoutCertificate == "pki/n1/key.pem is given without its certificate")
+    #expect(withoutCertificate == "the key pki/n1/key.pem was specified without its certificate")
     let withoutBoth = problem { $0 = CertificateFiles(authority: $0.authority) }
-    #expect(withoutBoth == "the node 'n1' has no certificate")
+    #expect(withoutBoth == "node 'n1' has no certificate")
   }
 
   @Test func clientNeedsTheAuthorityOnly() throws {
@@ -164,7 +170,7 @@ import X509
     let problem = #expect(throws: CertificateProblem.self) {
       try CertificateSet(reading: files, at: TestDirectory.now, node: nil)
     }
-    #expect(problem?.sentence == "\(folder.path)/authority.pem ended on 2026-02-27")
+    #expect(problem?.sentence == "\(folder.path)/authority.pem expired on 2026-02-27")
     #expect(problem?.hint == "clusterctl cert renew pki ca")
   }
 
@@ -173,11 +179,11 @@ import X509
     let problem = #expect(throws: CertificateProblem.self) {
       try pki.set("n1", at: time("1969-12-31T23:00:00Z"))
     }
-    #expect(problem?.sentence.hasSuffix("this machine's clock says 1969-12-31") == true)
+    #expect(problem?.sentence.hasSuffix("this host's clock shows 1969-12-31") == true)
     let hour = #expect(throws: CertificateProblem.self) {
       try pki.set("n1", at: TestDirectory.now - .hours(2))
     }
-    #expect(hour?.sentence.hasSuffix("this machine's clock says an earlier hour") == true)
+    #expect(hour?.sentence.hasSuffix("this host's clock shows an earlier time that day") == true)
   }
 
   @Test func keyIsInNoText() throws {

@@ -8,7 +8,7 @@ import X509
 
 /// Certificates that every other end of TLS would refuse are refused where they are read.
 @Suite struct CertificateUseTests {
-  static let both = "certificate.pem is not for both servers and clients"
+  static let both = "certificate.pem is not valid for both server and client authentication"
 
   private func authority(_ name: String, issuer: CustomCertificate? = nil) throws
     -> CustomCertificate
@@ -47,7 +47,7 @@ import X509
         Certificate.PrivateKey(P521.Signing.PrivateKey()),
       ] {
         let problem = try refusal(node: node, authority: root, key: key)
-        #expect(problem?.sentence == "certificate.pem has a key that other ends of TLS refuse")
+        #expect(problem?.sentence == "certificate.pem has a key type that TLS peers do not accept")
         #expect(problem?.hint == "use P-256, P-384 or RSA")
       }
       let accepted = Certificate.PrivateKey(P384.Signing.PrivateKey())
@@ -63,9 +63,9 @@ import X509
   @Test(
     arguments: [
       (nil, nil, nil), ([.serverAuth, .clientAuth], nil, nil), ([.clientAuth], both, nil),
-      ([.serverAuth], both, "certificate.pem is not for clients"),
+      ([.serverAuth], both, "certificate.pem is not valid for client authentication"),
       // TLS does not take it for the others.
-      ([.any], both, "certificate.pem is not for clients"),
+      ([.any], both, "certificate.pem is not valid for client authentication"),
     ] as [([ExtendedKeyUsage.Usage]?, String?, String?)])
   func nodeIsServerAndClient(
     _ uses: [ExtendedKeyUsage.Usage]?, _ asNode: String?, _ asClient: String?
@@ -73,10 +73,12 @@ import X509
     let root = try authority("root")
     let node = try refusal(node: "n1", authority: root, uses: uses)
     #expect(node?.sentence == asNode)
-    #expect(node?.hint == asNode.map { _ in "issue it for serverAuth and clientAuth" })
+    #expect(
+      node?.hint
+        == asNode.map { _ in "issue it with the extended key usage serverAuth and clientAuth" })
     let client = try refusal(node: nil, authority: root, uses: uses)
     #expect(client?.sentence == asClient)
-    #expect(client?.hint == asClient.map { _ in "issue it for clientAuth" })
+    #expect(client?.hint == asClient.map { _ in "issue it with the extended key usage clientAuth" })
   }
 
   /// The authority of a web server's certificate is often for servers only.
@@ -95,13 +97,13 @@ import X509
     let root = try authority("root")
     let own = try refusal(
       node: "n1", authority: root, keyUsage: KeyUsage(keyEncipherment: true))
-    #expect(own?.sentence == "certificate.pem has a key that may not sign")
+    #expect(own?.sentence == "the key usage of certificate.pem does not allow signing")
     #expect(own?.hint == "issue it with the key usage digitalSignature")
     let mute = try CustomCertificate(
       "mute", constraints: .isCertificateAuthority(maxPathLength: 0),
       keyUsage: KeyUsage(digitalSignature: true))
     #expect(
       try refusal(node: "n1", authority: mute)?.sentence
-        == "authority.pem holds no certificate of an authority")
+        == "authority.pem contains no CA certificate")
   }
 }

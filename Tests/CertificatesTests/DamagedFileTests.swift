@@ -23,17 +23,18 @@ import Units
   @Test(arguments: [
     (
       "certificate.pem", "CERTIFICATE",
-      "clusterctl cert init pki --client alice, or --node alice=HOST"
+      "'clusterctl cert init pki' and either --client alice or --node alice=HOST"
     ),
-    ("key.pem", "PRIVATE KEY", "clusterctl cert renew pki alice"),
-    ("authority.pem", "CERTIFICATE", "clusterctl cert renew pki alice"),
+    ("key.pem", "PRIVATE KEY", "'clusterctl cert renew pki alice'"),
+    ("authority.pem", "CERTIFICATE", "'clusterctl cert renew pki alice'"),
   ])
   func othersAreRenewed(_ file: String, _ kind: String, _ command: String) throws {
     let pki = try directory(damaging: file)
     #expect(try renew(["n1"], in: pki) == ["pki/n1"])
     #expect(try renew([], in: pki) == ["pki/short"])
     let expected =
-      "pki/alice/\(file) ends within a \(kind): delete it, and make it again: \(command)"
+      "pki/alice/\(file) is truncated in the middle of a \(kind) block: delete it, and create it "
+      + "again with \(command)"
     #expect(try pki.certificates.problems().map { pki.shortened("\($0)") } == [expected])
     let named = #expect(throws: CertificateProblem.self) { try renew(["n1", "alice"], in: pki) }
     #expect(named.map { pki.shortened("\($0)") } == expected)
@@ -60,7 +61,7 @@ import Units
       ])
     #expect(
       contents.problems.map { pki.shortened($0.sentence) } == [
-        "pki/alice/certificate.pem ends within a CERTIFICATE"
+        "pki/alice/certificate.pem is truncated in the middle of a CERTIFICATE block"
       ])
   }
 
@@ -70,7 +71,7 @@ import Units
     let text = PEMTests.part("AAEC", label: "ENCRYPTED PRIVATE KEY")
     try pki.write(text, to: "pki/alice/key.pem")
     let problem = try #require(try pki.certificates.problems().first)
-    #expect(problem.hint?.hasPrefix("openssl pkey -in ") == true)
+    #expect(problem.hint?.hasPrefix("convert it with 'openssl pkey -in ") == true)
   }
 
   @Test func authorityForClientsIsMadeAgain() throws {
@@ -79,8 +80,8 @@ import Units
     let problem = #expect(throws: CertificateProblem.self) { try renew([], in: pki) }
     #expect(
       problem.map { pki.shortened("\($0)") }
-        == "pki/authority.pem ends within a CERTIFICATE: delete it, and make it again: clusterctl "
-        + "cert init pki")
+        == "pki/authority.pem is truncated in the middle of a CERTIFICATE block: delete it, and "
+        + "create it again with 'clusterctl cert init pki'")
     pki.remove("pki/authority.pem")
     #expect(try pki.create(nodes: []) == [])
     #expect(try pki.text("pki/authority.pem") == pki.text("pki/ca/authority.pem"))

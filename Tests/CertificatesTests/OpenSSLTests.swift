@@ -94,6 +94,6 @@ enum OpenSSL {
     let problem = #expect(throws: CertificateProblem.self) {
       try read(keyMadeBy: ["genpkey", "-algorithm", "ed25519", "-out", "key.pem"])
     }
-    #expect(problem?.sentence.hasSuffix("has a key that other ends of TLS refuse") == true)
+    #expect(problem?.sentence.hasSuffix("has a key type that TLS peers do not accept") == true)
   }
 }

@@ -49,12 +49,21 @@ import Units
 
   @Test(
     arguments: [
-      ("-----BEGIN CERTIFICATE-----\nAAEC\n", "a.pem ends within a CERTIFICATE"),
-      (part("AAEC") + "-----BEGIN CERTIFICATE-----\nAA", "a.pem ends within a CERTIFICATE"),
-      ("-----BEGIN CERTIFICATE-----\nAAEC\n" + part("AAEC"), "a.pem ends within a CERTIFICATE"),
-      (part("AA*C"), "a.pem is damaged: a CERTIFICATE in it is not in base64"),
-      (part("AAE"), "a.pem is damaged: a CERTIFICATE in it is not in base64"),
-      (part(""), "a.pem is damaged: a CERTIFICATE in it is not in base64"),
+      (
+        "-----BEGIN CERTIFICATE-----\nAAEC\n",
+        "a.pem is truncated in the middle of a CERTIFICATE block"
+      ),
+      (
+        part("AAEC") + "-----BEGIN CERTIFICATE-----\nAA",
+        "a.pem is truncated in the middle of a CERTIFICATE block"
+      ),
+      (
+        "-----BEGIN CERTIFICATE-----\nAAEC\n" + part("AAEC"),
+        "a.pem is truncated in the middle of a CERTIFICATE block"
+      ),
+      (part("AA*C"), "a.pem is damaged: its CERTIFICATE block is not valid base64"),
+      (part("AAE"), "a.pem is damaged: its CERTIFICATE block is not valid base64"),
+      (part(""), "a.pem is damaged: its CERTIFICATE block is not valid base64"),
     ] as [(String, String)])
   func damagedFilesAreRefused(_ text: String, _ sentence: String) {
     let problem = #expect(throws: CertificateProblem.self) { try PEMTests.read(text) }

@@ -54,7 +54,7 @@ import Units
     for (options, words) in [
       (SignatureTests.pss + "max", "RSASSA-PSS"),
       (SignatureTests.pss + "digest -sigopt rsa_mgf1_md:sha1", "RSASSA-PSS"),
-      ("-sha3-256", "the algorithm 2.16.840.1.101.3.4.3.14"),
+      ("-sha3-256", "the unsupported algorithm 2.16.840.1.101.3.4.3.14"),
     ] {
       let problem = #expect(throws: CertificateProblem.self) { try read(signedWith: options) }
       #expect(problem?.sentence.contains("certificate.pem is signed with \(words)") == true)

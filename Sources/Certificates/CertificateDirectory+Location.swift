@@ -1,19 +1,21 @@
 internal import Files
 
-/// Tells the directory of all certificates from those within it, which are easily mistaken for it.
+/// Distinguishes the pki directory from the node and client directories inside it, which are easily
+/// mistaken for it.
 extension CertificateDirectory {
-  /// The directory of all certificates that `file` is in, directly or in the directory of one node or
-  /// client. For copies elsewhere `pki`, as the manual calls it.
+  /// Returns the pki directory that contains `file`, directly or in a node's or client's directory.
+  /// For a copy stored elsewhere, returns `pki`, the name that the manual uses.
   static func containing(_ file: String) -> String {
     let directory = Files.parent(of: file)
-    for index in [directory, Files.parent(of: directory)]
-    where Files.exists(index + "/ca/authority.pem") {
-      return index
+    for candidate in [directory, Files.parent(of: directory)]
+    where Files.exists(candidate + "/ca/authority.pem") {
+      return candidate
     }
     return "pki"
   }
 
-  /// Refuses the directory of one node or client. An authority in it would be a second one.
+  /// Rejects the directory of a single node or client, where a second CA would otherwise be
+  /// created.
   func checkIsForAll(isRenewal: Bool) throws(CertificateProblem) {
     let file = path + "/certificate.pem"
     guard !Files.exists(authorityPath), Files.exists(file) else { return }
@@ -22,15 +24,14 @@ extension CertificateDirectory {
     let kind = certificate.map { $0.node == nil ? "client" : "node" } ?? "node or client"
     let pki = CertificateDirectory.containing(file)
     throw CertificateProblem(
-      "\(path) is one \(kind)'s directory",
-      hint: "clusterctl cert \(isRenewal ? "renew \(pki) \(name)" : "init \(pki)")")
+      "\(path) is the directory of a single \(kind), not the pki directory",
+      hint: "run 'clusterctl cert \(isRenewal ? "renew \(pki) \(name)" : "init \(pki)")'")
   }
 
-  /// Refuses the directory of all certificates where that of one node or client is needed.
+  /// Rejects the pki directory where the directory of a single node or client is required.
   ///
-  /// - Parameters:
-  ///   - certificate: the file that is expected in it.
-  ///   - node: who needs it; nil for a client.
+  /// - Parameter certificate: the path of the expected certificate file.
+  /// - Parameter node: the name of the node that needs the certificate, or nil for a client.
   static func checkIsForOne(
     _ certificate: String, node: String?
   ) throws(CertificateProblem) {
@@ -44,10 +45,11 @@ extension CertificateDirectory {
         isForAll = true
         hint = "use \(own)"
       } else {
-        hint = "clusterctl cert init \(directory) --node \(node)=HOST, then use \(own)"
+        hint = "run 'clusterctl cert init \(directory) --node \(node)=HOST', then use \(own)"
       }
     }
     guard isForAll else { return }
-    throw CertificateProblem("\(directory) is the directory of all certificates", hint: hint)
+    throw CertificateProblem(
+      "\(directory) is the pki directory, not the directory of a single node or client", hint: hint)
   }
 }
