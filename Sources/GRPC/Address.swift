@@ -1,4 +1,4 @@
-/// Where a server listens: a host name or numeric address, and a port.
+/// A server's address: a host name or IP address, and a port.
 public struct Address: Hashable, Sendable, CustomStringConvertible {
   public var host: String
   /// 0 asks the system for a free port when listening.
@@ -9,7 +9,7 @@ public struct Address: Hashable, Sendable, CustomStringConvertible {
     self.port = port
   }
 
-  /// Parses `host:port` or `[v6]:port`; nil for anything else.
+  /// Parses `host:port` or `[v6]:port`. Returns nil for anything else.
   public init?(_ text: String) {
     guard let colon = text.lastIndex(of: ":"), let port = Int(text[text.index(after: colon)...]),
       (0...65_535).contains(port)
@@ -24,7 +24,8 @@ public struct Address: Hashable, Sendable, CustomStringConvertible {
     self.init(host: String(host), port: port)
   }
 
-  /// Whether what is sent there stays on this machine. A name such as `127.example.org` does not count.
+  /// Whether traffic to this address stays on this host. A name such as `127.example.org` does not
+  /// count.
   public var isLoopback: Bool {
     let plain = host.hasPrefix("::ffff:") ? host.dropFirst(7) : host[...]
     return host == "localhost" || host == "::1"

@@ -5,8 +5,8 @@ internal import Units
 /// The part of a call that client and server share: conversion between messages and DATA frames
 /// (gRPC, doc/PROTOCOL-HTTP2.md "Length-Prefixed-Message"), watermarks, pausing and the deadline.
 class CallStream: HTTP2.Stream {
-  /// Queued output: a message or its first part, sent with the message's prefix; a further part of
-  /// it; or the body of a plain HTTP response.
+  /// An item of queued output: a message or its first part, which is sent with the message's
+  /// prefix, a later part of a message, or the body of a plain HTTP response.
   struct Outgoing {
     enum Framing: UInt8 { case plain = 0, compressed = 1, none = 2, continuation = 3 }
     var bytes: Bytes
@@ -27,7 +27,8 @@ class CallStream: HTTP2.Stream {
   final var wheelSlot = -1
   final var wheelIndex = 0
 
-  /// The call is over for its owner: it gets no more callbacks and cannot queue anything.
+  /// Whether the call has ended for its owner, which then gets no more callbacks and cannot queue
+  /// anything.
   final var isEnded = false
 
   // Output. `queued` is the number of bytes left in `outgoing` after `position`, and in `queue`
@@ -37,11 +38,11 @@ class CallStream: HTTP2.Stream {
   private final var queue: [Outgoing] = []
   private final var queueStart = 0
   private final var queued = 0
-  /// The output ends after the bytes that are queued.
+  /// Whether the output ends after the queued bytes.
   final var isFinishing = false
   /// Set when more than `highWatermark` is queued, until the queue has shrunk to a quarter of it.
   private final var isFull = false
-  /// A call of `becameWritable` is pending.
+  /// Whether a call to `becameWritable` is pending.
   final var awaitsWritable = false
 
   // Input.
@@ -50,12 +51,13 @@ class CallStream: HTTP2.Stream {
   private final var isCompressed = false
   private final var partialMessage: Bytes = []
   private final var messageSize = 0
-  /// Bytes received while paused: at most one stream window, since the peer gets no window back for
-  /// them.
+  /// The bytes received while paused. They fill at most one stream window, because the peer gets no
+  /// window update for them.
   private final var heldInput: Bytes = []
   private final var pauses: Pauses = []
   private final var isPaused: Bool { !pauses.isEmpty }
-  /// The peer's END_STREAM has arrived, but the owner has not yet received everything before it.
+  /// Whether the peer's END_STREAM has arrived before the owner has received everything that
+  /// precedes it.
   final var isEndPending: Bool { hasPendingEnd }
   private final var isReading = false
   private final var hasPendingEnd = false
@@ -65,22 +67,24 @@ class CallStream: HTTP2.Stream {
     super.init()
   }
 
-  // MARK: For subclasses to answer
+  // MARK: Hooks for subclasses
 
-  /// A complete message arrived.
+  /// Called when a complete message has arrived.
   func receivedMessage(_ message: Bytes, isCompressed: Bool) {}
-  /// The peer sent END_STREAM, and all messages have been delivered.
+  /// Called when the peer has sent END_STREAM and all messages have been delivered.
   func receivedLast() {}
-  /// The peer violated the framing or a limit.
+  /// Called when the peer violates the framing or a limit.
   func refuse(_ status: Status) {}
   func deadlinePassed() {}
-  /// `isWritable` is true again; called after a flush.
+  /// Called after a flush when `isWritable` has become true again.
   func becameWritable() {}
-  /// Asks for `becameWritable` after the flush.
+  /// Requests a call to `becameWritable` after the flush.
   func noteWritable() {}
-  /// The output queue grew by `count` bytes; negative if bytes were sent or dropped.
+  /// Called when the output queue grows by `count` bytes. `count` is negative if bytes were sent or
+  /// dropped.
   func accountOutput(_ count: Int) {}
-  /// The buffer for an incomplete message grew by `count` bytes; negative if it shrank.
+  /// Called when the buffer for an incomplete message grows by `count` bytes. `count` is negative
+  /// if it shrank.
   func accountInput(_ count: Int) {}
   var maxMessage: Int { 4 << 20 }
   var highWatermark: Int { 256 << 10 }
@@ -91,7 +95,7 @@ class CallStream: HTTP2.Stream {
 
   final var isWritable: Bool { !isFull && !isEnded && !isFinishing }
   final var bufferedBytes: Int { queued }
-  /// Part of a message has been sent, so only the rest of it may follow.
+  /// Whether part of a message has been sent, so that only the rest of that message may follow.
   final var isInsideMessage: Bool {
     position > 0 || queued > 0 && outgoing.framing == .continuation
   }
@@ -122,7 +126,7 @@ class CallStream: HTTP2.Stream {
     if queued > highWatermark { isFull = true }
   }
 
-  /// Drops what is queued.
+  /// Drops all queued output.
   final func dropOutput() {
     guard queued > 0 else { return }
     accountOutput(-queued)
@@ -223,7 +227,7 @@ class CallStream: HTTP2.Stream {
 
   private func ended() {
     if receivedPrefixBytes > 0 {
-      return refuse(Status(.internal, "the stream ended inside a message"))
+      return refuse(Status(.internal, "the stream ended in the middle of a message"))
     }
     receivedLast()
   }
@@ -280,9 +284,9 @@ class CallStream: HTTP2.Stream {
     connection?.consumeStream(self, isEnded ? chunk.count : position)
   }
 
-  /// How much memory a message of `size` bytes gets when `received` bytes of it do not fit into what
-  /// it has. A large message is hardly copied while it grows, and a peer that only announces one
-  /// gets no memory for it.
+  /// Returns the new buffer capacity for a message of `size` bytes, of which `received` have
+  /// arrived. The buffer grows in large steps to avoid copying, but a peer that only announces a
+  /// large message gets no memory for it.
   static func capacity(for received: Int, of size: Int) -> Int { min(size, 8 * received) }
 
   private static func length(_ chunk: UnsafeBufferPointer<UInt8>, _ at: Int) -> UInt32 {
@@ -290,20 +294,21 @@ class CallStream: HTTP2.Stream {
       bigEndian: UnsafeRawBufferPointer(chunk).loadUnaligned(fromByteOffset: at, as: UInt32.self))
   }
 
-  /// Checks a complete prefix; false if it refused the call.
+  /// Checks a complete prefix. Returns false if the call was rejected.
   private func readPrefix() -> Bool {
     let flag = prefix >> 32
     messageSize = Int(prefix & 0xFFFF_FFFF)
     isCompressed = flag == 1
     prefix = 0
     if flag > 1 {
-      refuse(Status(.internal, "the flag of a message is \(flag), and only 0 and 1 exist"))
+      refuse(Status(.internal, "invalid compression flag \(flag) in a message: expected 0 or 1"))
       return false
     }
     if messageSize > maxMessage {
       refuse(
         Status(
-          .resourceExhausted, "a message of \(messageSize) bytes; at most \(maxMessage) are taken")
+          .resourceExhausted,
+          "the message is \(messageSize) bytes long, but the limit is \(maxMessage) bytes")
       )
       return false
     }
@@ -329,7 +334,7 @@ class CallStream: HTTP2.Stream {
     connection?.consumeStream(self, count)
   }
 
-  /// Who holds back the messages. They flow again when nobody does.
+  /// The reasons why message delivery is paused. Delivery resumes when the set is empty.
   struct Pauses: OptionSet {
     let rawValue: UInt8
     static let owner = Pauses(rawValue: 1)
@@ -352,6 +357,6 @@ class CallStream: HTTP2.Stream {
     }
   }
 
-  /// The connection has something to write: a window update, data.
+  /// Tells the connection that it has something to write, such as data or a window update.
   final func wantsFlush() { connection?.wantsFlush() }
 }

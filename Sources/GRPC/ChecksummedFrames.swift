@@ -2,9 +2,9 @@ internal import HTTP2
 internal import NIOCore
 internal import Units
 
-/// Adds checksums to all bytes between two nodes in plain text, below HTTP/2, so that a flipped bit
+/// Adds checksums to all plaintext traffic between two nodes, below HTTP/2, so that a flipped bit
 /// breaks the connection at once, wherever it is. TCP's own checksum misses one error in 65,536,
-/// and HTTP/2 has none: a corrupted length or WINDOW_UPDATE leaves a stream waiting for ever on a
+/// and HTTP/2 has none: a corrupted length or WINDOW_UPDATE leaves a stream waiting forever on a
 /// healthy connection, and a corrupted payload is accepted.
 ///
 /// A client starts with `magic`; then both sides send frames, at least one for each write:
@@ -27,20 +27,20 @@ final class ChecksummedFrames: ChannelDuplexHandler, RemovableChannelHandler {
   static let magic = Array("CARSEAL1".utf8)
   static let headerSize = 12
   static let maxBytes = 1 << 20
-  /// The size limit of a written frame. It is small because the receiver delivers a frame only when
-  /// all of it has arrived.
+  /// The size limit of a written frame. It is small because the receiver only delivers complete
+  /// frames.
   static let frameBytes = 32 << 10
-  /// How much larger a header list between nodes may be than the server announces: a node adds
-  /// fields to a client's call when it forwards it.
+  /// The number of bytes by which a header list between nodes may exceed the announced limit,
+  /// because a node adds fields to a client's call when it forwards it.
   static let extraHeaders = 2 << 10
 
   private enum State { case undecided, checksummed, plain, broken }
 
   private var state: State
-  /// A client still has to send `magic` before its first frame.
+  /// Whether a client still has to send `magic` before its first frame.
   private var mustSendMagic: Bool
   private var input = ByteBuffer()
-  /// Writes of a server before it knows whether its peer uses checksums; usually none.
+  /// The writes that a server makes before it knows whether its peer uses checksums. Usually empty.
   private var delayedWrites: [(NIOAny, EventLoopPromise<Void>?)] = []
   private var received = CRC32C()
   private var sent = CRC32C()

@@ -1,29 +1,31 @@
 public import Units
 
-/// How a unary call ended.
+/// The result of a call.
 public struct Reply: Sendable {
   public var status: Status
-  /// The response; empty unless `status` is OK.
+  /// The response message. Empty unless `status` is OK.
   public var message: Bytes
   /// The server's headers and trailers, custom fields only.
   public var metadata: Metadata
   public var trailers: Metadata
-  /// The server did not start to process the call: it was never sent, was refused (REFUSED_STREAM)
-  /// or is above the last stream id of a GOAWAY. It is safe to send it again to any server.
+  /// Whether the server is known not to have started the call, because it was never sent, was
+  /// refused (REFUSED_STREAM) or is above the last stream ID of a GOAWAY. It is safe to send it
+  /// again to any server.
   public var wasNotProcessed: Bool
-  /// This side did not send the call, because its headers are larger than the server accepts.
-  /// Sending it again is useless.
+  /// Whether this side did not send the call because its headers exceed the server's limit.
+  /// Retrying cannot help.
   public var wasRefusedHere: Bool
-  /// The server sent `status`; false if it was made here, for example after a lost connection.
+  /// Whether `status` came from the server. False if the client created it, for example after a
+  /// lost connection.
   public var isFromServer: Bool
 }
 
 /// Callbacks of a streaming call, called on the event loop.
 public struct ClientStreamHandlers {
-  /// The server's headers arrived; not called for a trailers-only response.
+  /// Called when the server's headers arrive. Not called for a trailers-only response.
   public var onMetadata: ((Metadata) -> Void)?
   public var onMessage: ((Bytes) -> Void)?
-  /// Called once, last. `message` of the reply is empty.
+  /// Called once, after all other callbacks. The reply's `message` is empty.
   public var onEnd: (Reply) -> Void
   /// Called each time `ClientCall.isWritable` turns from false to true.
   public var onWritable: (() -> Void)?
@@ -39,8 +41,8 @@ public struct ClientStreamHandlers {
   }
 }
 
-/// A call made by this client. A handle like `ServerCall`: confined to the event loop, and safe to
-/// use after the call has ended.
+/// A reference to a call made by this client. Like `ServerCall`, it is confined to the event loop
+/// and is safe to use after the call has ended.
 public struct ClientCall: Hashable {
   let stream: ClientStream
 
@@ -49,8 +51,8 @@ public struct ClientCall: Hashable {
   /// Whether the call is over.
   public var isEnded: Bool { stream.isEnded }
 
-  /// Queues one message. Returns whether to send more now; after false, wait for `onWritable`. Does
-  /// nothing after `halfClose` or the end.
+  /// Queues one message. If the result is false, wait for `onWritable` before sending more. Does
+  /// nothing after `halfClose` or once the call has ended.
   @discardableResult
   public func send(_ message: Bytes) -> Bool { stream.send(message) }
 
@@ -65,14 +67,14 @@ public struct ClientCall: Hashable {
   /// called before this method returns.
   public func cancel() { stream.cancel() }
 
-  /// Whether the output queue has room; see `ClientOptions.highWatermark`.
+  /// Whether the output queue can accept more messages (see `ClientOptions.highWatermark`).
   public var isWritable: Bool { stream.isWritable }
   /// Bytes queued and not yet handed to the connection.
   public var bufferedBytes: Int { stream.bufferedBytes }
 
   /// Stops delivering messages. The server may still send until the stream's window is used up.
   public func pause() { stream.pause() }
-  /// Continues to deliver messages, beginning at once with those that arrived during the pause.
+  /// Resumes delivery, starting immediately with the messages that arrived during the pause.
   public func resume() { stream.resume() }
 
   public static func == (left: ClientCall, right: ClientCall) -> Bool {

@@ -8,7 +8,8 @@ public import Units
 /// on one event loop. The caller chooses among addresses and retries calls.
 public final class ClientConnection {
   public enum State: Hashable, Sendable {
-    /// Not asked to connect yet, or lost while `options.reconnects` is false.
+    /// `connect` has not been called yet, or the connection was lost while `options.reconnects` is
+    /// false.
     case idle
     case connecting
     /// Calls are sent at once.
@@ -30,30 +31,32 @@ public final class ClientConnection {
 
   /// The connection for new calls, set as soon as its socket is open.
   private var transport: ClientTransport?
-  /// Earlier connections that take no new calls but still have running ones.
+  /// Earlier connections that accept no new calls but still have running ones.
   private var draining: [ClientTransport] = []
   private var ticker: Turn.Ticker?
   /// Counts attempts, to recognize the result of an abandoned one.
   private var attempt = 0
   private var connectingSince = Monotonic.zero
   private var retryAt = Monotonic.distantFuture
-  /// The current back-off follows a GOAWAY on a connection without calls, not a failure.
+  /// Whether the current backoff follows a GOAWAY on a connection without calls, rather than a
+  /// failure.
   private var wasEndedIdle = false
-  /// Whether the last attempt to connect came as far as the server, which may then have refused it.
+  /// Whether the last connection attempt reached the server, which may still have rejected it.
   public private(set) var hasReachedPeer = false
-  /// The server does not speak TLS. The attempt that is under way, and only that, is in plain text.
+  /// Whether the current attempt uses plaintext because the server does not support TLS. The next
+  /// attempt tries TLS again.
   private var isInPlaintext = false
   private var backoff: TimeSpan
-  /// `backoff` before the present connection was ready.
+  /// The value of `backoff` before the current connection became ready.
   private var earlierBackoff = TimeSpan.zero
   /// The keepalive interval of the next connection, doubled by each `too_many_pings`.
   private(set) var keepalive: TimeSpan
-  /// All calls that have not ended; a stream's `place` is its index.
+  /// All calls that have not ended. Each stream stores its position here in `callIndex`.
   private var calls: [ClientStream] = []
   /// Calls that wait for a connection, oldest first; ended ones are skipped.
   private var waiting: [ClientStream] = []
   private var lastReason: Reason? { didSet { lastRejection = nil } }
-  /// Set if `lastReason` is a failure of TLS.
+  /// Set if `lastReason` is a TLS failure.
   private var lastRejection: TLSRejection?
   /// The headers for the last path. They are kept since most connections mostly call one method.
   private var lastPath = ""
@@ -86,7 +89,8 @@ public final class ClientConnection {
 
   // MARK: Connecting
 
-  /// Starts to connect, and cuts a back-off short. Does nothing while connecting, ready or closed.
+  /// Starts to connect, skipping any remaining backoff. Does nothing while connecting, ready or
+  /// closed.
   public func connect() {
     switch state {
     case .idle, .backingOff: begin()
@@ -201,8 +205,8 @@ public final class ClientConnection {
     wasEndedIdle = true
   }
 
-  /// The server speaks TLS only. It will refuse the next connection too, so this one counts as a
-  /// failure to connect.
+  /// Handles a server that only accepts TLS. It will reject the next connection too, so this counts
+  /// as a failure to connect.
   private func refused(_ transport: ClientTransport, _ text: String) {
     backoff = earlierBackoff
     let reason = Reason.unreachable(text)
@@ -215,8 +219,8 @@ public final class ClientConnection {
     }
   }
 
-  /// The connection has used all stream ids: running calls continue on it, new ones use the next
-  /// connection.
+  /// Retires a connection that has used all its stream IDs. Running calls continue on it, and new
+  /// calls use the next connection.
   private func retire(_ transport: ClientTransport) {
     self.transport = nil
     draining.append(transport)
@@ -233,7 +237,7 @@ public final class ClientConnection {
         onEvent?(.disconnected(reason))
         if state == .idle, options.reconnects { reconnect() }
       } else if transport.failure?.cause == .notTLS, options.security.allowsPlaintext {
-        // At once, and within the time limit of this attempt.
+        // Retries immediately, within the timeout of the current attempt.
         isInPlaintext = true
         dial()
       } else {
@@ -311,13 +315,13 @@ public final class ClientConnection {
     case .connecting where now - connectingSince >= options.connectTimeout:
       let transport = transport
       self.transport = nil
-      failed(.unreachable("no answer within \(options.connectTimeout)"))
+      failed(.unreachable("no response within \(options.connectTimeout)"))
       if let transport { detach(transport) }
     default: break
     }
   }
 
-  /// Ends all calls with UNAVAILABLE and closes the connection for good.
+  /// Ends all calls with UNAVAILABLE and closes the connection permanently.
   public func close() {
     if state == .closed { return }
     state = .closed
@@ -338,7 +342,7 @@ public final class ClientConnection {
     onEvent?(.disconnected(.local))
   }
 
-  /// Running and waiting calls.
+  /// The number of running and waiting calls.
   public var openCalls: Int { calls.count }
 
   // MARK: Calls
@@ -392,26 +396,27 @@ public final class ClientConnection {
     headers.append(metadata.block)
     let stream = ClientStream(
       client: self, headers: headers, deadline: deadline, waitsForReady: waitForReady, kind: kind)
-    stream.place = calls.count
+    stream.callIndex = calls.count
     calls.append(stream)
     return stream
   }
 
   func remove(_ stream: ClientStream) {
-    guard stream.place >= 0 else { return }
+    guard stream.callIndex >= 0 else { return }
     let last = calls.count - 1
-    if stream.place != last {
-      calls[last].place = stream.place
-      calls[stream.place] = calls[last]
+    if stream.callIndex != last {
+      calls[last].callIndex = stream.callIndex
+      calls[stream.callIndex] = calls[last]
     }
     calls.removeLast()
-    stream.place = -1
+    stream.callIndex = -1
   }
 
   private func start(_ stream: ClientStream) {
     if stream.deadline != .distantFuture {
       if stream.deadline <= turn.now {
-        return fail(stream, Status(.deadlineExceeded, "the deadline had passed before the call"))
+        return fail(
+          stream, Status(.deadlineExceeded, "the deadline expired before the call was sent"))
       }
       turn.watch(stream, stream.deadline)
     }
@@ -425,7 +430,13 @@ public final class ClientConnection {
       }
       if waiting.count >= options.maxWaiting {
         return fail(
-          stream, Status(.unavailable, "\(options.maxWaiting) calls wait for \(address) already"))
+          stream,
+          Status(
+            .unavailable,
+            """
+            too many calls (\(options.maxWaiting)) are already waiting for a connection to \
+            \(address)
+            """))
       }
       waiting.append(stream)
       if state == .idle || state == .draining || wasEndedIdle { connect() }
@@ -448,8 +459,10 @@ public final class ClientConnection {
       // If the peer could not decode the headers, it would end the connection with all its calls.
       let status = Status(
         .resourceExhausted,
-        "the call's headers have \(headers.listSize) bytes, \(address) takes \(maximum); send less "
-          + "metadata")
+        """
+        the call's headers are \(headers.listSize) bytes long, but \(address) accepts at most \
+        \(maximum): send less metadata
+        """)
       return turn.atEnd { stream.refusePermanently(status) }
     }
     guard transport.submitRequest(stream, headers, hasBody: true) else {

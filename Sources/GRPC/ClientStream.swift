@@ -16,7 +16,7 @@ final class ClientStream: CallStream {
   let headers: HeaderBlock
   let waitsForReady: Bool
   /// Index in the client's list of open calls.
-  var place = -1
+  var callIndex = -1
   private let isUnary: Bool
 
   private var head = ResponseHead()
@@ -80,7 +80,7 @@ final class ClientStream: CallStream {
   }
 
   override func deadlinePassed() {
-    abort(Status(.deadlineExceeded, "the deadline passed"), reset: .cancel)
+    abort(Status(.deadlineExceeded, "the call timed out"), reset: .cancel)
   }
 
   override func refuse(_ status: Status) { abort(status, reset: .cancel) }
@@ -101,7 +101,7 @@ final class ClientStream: CallStream {
     }
   }
 
-  // MARK: The answer
+  // MARK: The response
 
   override func received(
     name: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>
@@ -113,7 +113,8 @@ final class ClientStream: CallStream {
     if isEnded { return }
     if isTooLarge {
       return abort(
-        Status(.resourceExhausted, "the server's headers are larger than 16 KiB"), reset: .cancel)
+        Status(.resourceExhausted, "the server's response headers exceed the limit of 16 KiB"),
+        reset: .cancel)
     }
     if !hasHead, (100..<200).contains(head.httpStatus) {
       head = ResponseHead()
@@ -139,7 +140,7 @@ final class ClientStream: CallStream {
     if isCompressed {
       guard head.encoding == .gzip else {
         return refuse(
-          Status(.internal, "a message is marked compressed, and grpc-encoding is not gzip"))
+          Status(.internal, "received a compressed message, but grpc-encoding is not gzip"))
       }
       do throws(Gzip.Failure) {
         bytes = try Gzip.decompress(bytes, limit: limit)
@@ -166,7 +167,7 @@ final class ClientStream: CallStream {
       return endWithStatus(Status(.internal, "the server ended the stream without grpc-status"))
     }
     if status.isOK, isUnary, message == nil {
-      return endWithStatus(Status(.internal, "the server answered OK without a message"))
+      return endWithStatus(Status(.internal, "the server returned OK without a response message"))
     }
     endWithStatus(status)
   }
@@ -194,7 +195,7 @@ final class ClientStream: CallStream {
     let wasNotProcessed = !wasSent || code == .refusedStream
     var status = Status.reset(code)
     if code == .cancel, deadline <= turn.now {
-      status = Status(.deadlineExceeded, "the deadline passed on the server")
+      status = Status(.deadlineExceeded, "the call timed out on the server")
     }
     end(status, isFromServer: !wasNotProcessed, wasNotProcessed: wasNotProcessed)
   }

@@ -3,7 +3,7 @@ internal import HTTP2
 internal import NIOCore
 internal import Units
 
-/// One HTTP/2 connection of a `ClientConnection`, from the socket to its end.
+/// One HTTP/2 connection of a `ClientConnection`, from the moment its socket opens until it closes.
 final class ClientTransport: Connection, SecuredConnection {
   /// Nil after the client has closed this connection and needs no more events from it.
   unowned var client: ClientConnection?
@@ -11,7 +11,7 @@ final class ClientTransport: Connection, SecuredConnection {
   var writable: [ClientStream] = []
   /// The text of the last GOAWAY.
   private(set) var goAwayText = ""
-  /// How much larger a header list may be than the server announces.
+  /// The number of bytes by which a header list may exceed the limit that the server announces.
   var extraHeaders = 0
   /// Why TLS failed.
   private(set) var failure: TLSFailure?

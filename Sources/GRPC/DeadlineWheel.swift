@@ -18,9 +18,9 @@ struct DeadlineWheel {
 
   init(now: Monotonic) { current = now.nanoseconds >> DeadlineWheel.tickBits }
 
-  /// Watches `stream`; returns when the wheel must be advanced for it.
+  /// Watches `stream`, and returns the time at which the wheel must be advanced for it.
   mutating func insert(_ stream: CallStream, _ deadline: Monotonic, now: Monotonic) -> Monotonic {
-    precondition(stream.wheelSlot < 0, "a stream is watched once")
+    precondition(stream.wheelSlot < 0, "the stream is already being watched")
     if count == 0 { current = max(current, now.nanoseconds >> DeadlineWheel.tickBits) }
     return place(stream, deadline)
   }
@@ -93,7 +93,7 @@ struct DeadlineWheel {
     return passed
   }
 
-  /// When `advance` must be called next; nil if no stream is watched.
+  /// The time at which `advance` must be called next, or nil if no stream is watched.
   var nextWakeUp: Monotonic? {
     if count == 0 { return nil }
     var next = UInt64.max

@@ -2,7 +2,8 @@ internal import Units
 
 /// `grpc-timeout`: at most eight digits and a unit (gRPC, doc/PROTOCOL-HTTP2.md "Requests").
 enum GRPCTimeout {
-  /// Nil if the text is not a timeout. Values too large for `TimeSpan` become its maximum.
+  /// Returns nil if the text is not a valid timeout. Values that are too large for `TimeSpan`
+  /// become its maximum.
   static func parse(_ text: UnsafeBufferPointer<UInt8>) -> TimeSpan? {
     guard (2...9).contains(text.count) else { return nil }
     var value: Int64 = 0
@@ -22,7 +23,8 @@ enum GRPCTimeout {
     }
   }
 
-  /// The text in the finest unit that fits into eight digits, rounded up; at least `1u`.
+  /// Formats a timeout in the finest unit that fits into eight digits. The value is rounded up, and
+  /// is at least `1u`.
   static func text(_ timeout: TimeSpan) -> String {
     let value = max(timeout.microseconds, 1)
     var last = (per: Int64(1), unit: "u")

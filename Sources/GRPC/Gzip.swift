@@ -3,7 +3,7 @@ package import Units
 
 /// The message encoding `gzip` (RFC 1952), applied to whole messages.
 package enum Gzip {
-  /// Compression makes smaller messages larger or saves nothing.
+  /// The minimum size worth compressing. Smaller messages would grow or save nothing.
   package static let minimumSize = 512
 
   enum Failure: Error {
@@ -14,9 +14,10 @@ package enum Gzip {
 
     func status(limit: Int) -> Status {
       switch self {
-      case .malformed: Status(.internal, "a message cannot be decompressed with gzip")
+      case .malformed: Status(.internal, "a compressed message is not valid gzip data")
       case .tooLarge:
-        Status(.resourceExhausted, "a message is over \(limit) bytes once decompressed")
+        Status(
+          .resourceExhausted, "a message exceeds the limit of \(limit) bytes after decompression")
       }
     }
   }
@@ -26,7 +27,7 @@ package enum Gzip {
     // Fails only with Z_MEM_ERROR (no memory) and Z_VERSION_ERROR (not the zlib that this was
     // compiled for).
     let started = unsafe carillon_deflateInit2(&stream, 1)
-    precondition(started == Z_OK, "zlib cannot start: \(started)")
+    precondition(started == Z_OK, "cannot initialize zlib: error \(started)")
     defer { unsafe deflateEnd(&stream) }
     let bound = unsafe Int(deflateBound(&stream, UInt(message.count)))
     return unsafe Bytes(unsafeUninitializedCapacity: bound) { output, count in
@@ -36,7 +37,8 @@ package enum Gzip {
         unsafe stream.avail_in = UInt32(input.count)
         unsafe stream.next_out = output.baseAddress
         unsafe stream.avail_out = UInt32(bound)
-        // Z_OK and Z_BUF_ERROR mean too little room, which `deflateBound` excludes.
+        // Z_OK and Z_BUF_ERROR would mean that the output buffer is too small, which `deflateBound`
+        // rules out.
         let result = unsafe deflate(&stream, Z_FINISH)
         precondition(result == Z_STREAM_END, "zlib cannot compress: \(result)")
         unsafe count = bound - Int(stream.avail_out)
@@ -48,7 +50,7 @@ package enum Gzip {
   static func decompress(_ message: Bytes, limit: Int) throws(Failure) -> Bytes {
     var stream = unsafe z_stream()
     let started = unsafe carillon_inflateInit2(&stream)
-    precondition(started == Z_OK, "zlib cannot start: \(started)")
+    precondition(started == Z_OK, "cannot initialize zlib: error \(started)")
     defer { unsafe inflateEnd(&stream) }
     var output: Bytes = []
     var step = Bytes(repeating: 0, count: 32 << 10)

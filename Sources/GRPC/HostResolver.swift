@@ -4,10 +4,11 @@ internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 
-/// Looks host names up, each on a thread of its own; those who ask meanwhile share the answer.
+/// Resolves each host name on its own thread. Concurrent requests for the same address share one
+/// lookup.
 ///
-/// NIO's resolver takes one name after the other, so a name server that is silent about one peer would
-/// keep a node from all others.
+/// NIO's resolver handles one name at a time, so a name server that does not respond for one peer
+/// would block a node's connections to all others.
 final class HostLookups: Sendable {
   struct Unknown: Error, CustomStringConvertible {
     let description: String
@@ -43,7 +44,7 @@ final class HostLookups: Sendable {
     let error = unsafe getaddrinfo(address.host, String(address.port), &hints, &first)
     guard error == 0 else {
       let reason = unsafe String(cString: gai_strerror(error)).lowercased()
-      throw Unknown(description: "\(address.host) cannot be resolved: \(reason)")
+      throw Unknown(description: "cannot resolve \(address.host): \(reason)")
     }
     defer { unsafe freeaddrinfo(first) }
     var found: [SocketAddress] = []
@@ -61,7 +62,8 @@ final class HostLookups: Sendable {
   }
 }
 
-/// Resolves the host of one attempt to connect. NIO asks for both families; one look-up gives them.
+/// Resolves the host for one connection attempt. NIO queries IPv4 and IPv6 separately, but one
+/// lookup provides both.
 final class HostResolver: Resolver, Sendable {
   private let found: EventLoopFuture<[SocketAddress]>
 

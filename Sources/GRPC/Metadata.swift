@@ -22,12 +22,12 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
   /// The number of fields.
   public var count: Int { block.count }
 
-  /// Appends a text field; upper case in `key` becomes lower case. Returns false and appends
-  /// nothing if the key or the value is not allowed (see `Metadata.isLegal`).
+  /// Appends a text field, with `key` converted to lower case. Returns false and appends nothing if
+  /// the key or the value is not allowed (see `Metadata.isLegal`).
   ///
-  /// - Parameter isVolatile: the value changes with every call, like a key, or is a secret, like
-  ///   a token. It is kept out of the header compression table: this is cheaper for the first and
-  ///   safer for the second.
+  /// - Parameter isVolatile: whether to keep the value out of the header compression table. That is
+  ///   cheaper for a value that changes with every call, such as an idempotency key, and safer for
+  ///   a secret, such as a token.
   @discardableResult
   public mutating func add(_ key: String, _ value: String, isVolatile: Bool = false) -> Bool {
     let key = Metadata.lowercased(key)
@@ -59,8 +59,9 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
     return all
   }
 
-  /// All values of `key` (lower case, ends in `-bin`), decoded. Invalid base64 is left out;
-  /// comma-joined values are split first, as the specification demands.
+  /// Returns all decoded values of `key`, which must be lower case and end in `-bin`.
+  /// Comma-separated values are split first, as the specification requires, and invalid Base64 is
+  /// skipped.
   public func binaryValues(_ key: String) -> [Bytes] {
     var all: [Bytes] = []
     block.forEach { field in
@@ -77,7 +78,7 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
     block.forEach { field in body(text(field.name), text(field.value)) }
   }
 
-  /// The same fields without those whose key (lower case) is in `keys`.
+  /// Returns a copy without the fields whose lower-case key is in `keys`.
   public func removing(_ keys: [String]) -> Metadata {
     var kept = HeaderBlock()
     block.forEach { field in

@@ -10,6 +10,6 @@ public final class PollCounter: NIOEventLoopMetricsDelegate {
 
   var value: UInt64 { count.load(ordering: .relaxed) }
 
-  /// The loop has run all tasks that were due and polls next.
+  /// Called when the loop has run all due tasks and is about to poll.
   public func processedTick(info: NIOEventLoopTickInfo) { count.add(1, ordering: .relaxed) }
 }

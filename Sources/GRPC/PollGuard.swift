@@ -6,7 +6,7 @@ import Units
 /// again (`SelectableEventLoop.runOneLoopTick`). When the disk threads report something during
 /// every turn, a leader would never read its followers' responses, although no single turn is long.
 struct PollGuard {
-  /// The longest time without a poll: well below a heartbeat interval.
+  /// The maximum time without a poll, which is well below a heartbeat interval.
   static let interval = TimeSpan.milliseconds(20)
   static let minDelay = TimeSpan.microseconds(100)
   static let maxDelay = TimeSpan.microseconds(3_200)
@@ -18,12 +18,11 @@ struct PollGuard {
   private var since = Monotonic.zero
   private var nextDelay = PollGuard.minDelay
 
-  /// How long to delay the end of a turn so that the loop runs out of tasks and polls. Nil if the
-  /// turn may end.
+  /// Returns how long to delay the end of a turn so that the loop runs out of tasks and polls, or
+  /// nil if the turn may end.
   ///
-  /// - Parameters:
-  ///   - polls: the number of polls so far; nil if nobody counts them.
-  ///   - began: when the turn began.
+  /// - Parameter polls: the number of polls so far, or nil if they are not counted.
+  /// - Parameter began: when the turn began.
   mutating func delay(polls: UInt64?, began: Monotonic, now: () -> Monotonic) -> TimeSpan? {
     guard let polls else {
       defer { requiresPoll = false }

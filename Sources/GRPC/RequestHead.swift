@@ -2,11 +2,11 @@ internal import Glibc
 internal import HTTP2
 internal import Units
 
-/// Parses the headers of a request and finds out what is wrong with them.
+/// Parses and validates the headers of a request.
 ///
-/// The checks, in this order: content-type (415), method (405), both answered in plain HTTP; header
-/// list too large (RESOURCE_EXHAUSTED); unknown method (UNIMPLEMENTED); unknown grpc-encoding
-/// (UNIMPLEMENTED); malformed grpc-timeout (INTERNAL).
+/// The checks run in this order: content-type (415) and method (405), which both get a plain HTTP
+/// response; header list too large (RESOURCE_EXHAUSTED); unknown method (UNIMPLEMENTED); unknown
+/// grpc-encoding (UNIMPLEMENTED); malformed grpc-timeout (INTERNAL).
 struct RequestHead {
   enum Encoding { case identity, gzip, unknown }
 
@@ -93,7 +93,7 @@ struct RequestHead {
     return false
   }
 
-  /// `application/grpc`, alone or followed by `+` or `;`.
+  /// Whether the content type is `application/grpc`, alone or followed by `+` or `;`.
   static func isGRPC(_ value: UnsafeBufferPointer<UInt8>) -> Bool {
     guard value.count >= 16,
       unsafe UnsafeBufferPointer(rebasing: value[..<16])
@@ -104,7 +104,7 @@ struct RequestHead {
     return next == UInt8(ascii: "+") || next == UInt8(ascii: ";")
   }
 
-  /// The plain HTTP response to a request that is not a gRPC call; nil if it is one.
+  /// Returns the plain HTTP response for a request that is not a gRPC call, or nil for a gRPC call.
   func plainResponse(isTooLarge: Bool) -> PlainHTTPResponse? {
     if isTooLarge, !isGRPC { return .headersTooLarge }
     if !isGRPC { return hasContentType ? .wrongContentType : .noContentType }
@@ -112,20 +112,20 @@ struct RequestHead {
     return nil
   }
 
-  /// Why the call is refused, or nil.
+  /// Returns the status with which the call is rejected, or nil if it is accepted.
   func refusal(isTooLarge: Bool) -> Status? {
     if isTooLarge {
       return Status(
-        .resourceExhausted, "the request's headers are larger than 16 KiB; send less metadata")
+        .resourceExhausted, "the request headers exceed the limit of 16 KiB: send less metadata")
     }
     if route < 0 { return Status(.unimplemented, "unknown method \(unknownPath)") }
     if encoding == .unknown {
       return Status(
-        .unimplemented, "grpc-encoding names a coding that this server lacks; use identity or gzip")
+        .unimplemented, "unsupported grpc-encoding: use identity or gzip")
     }
     if hasBadTimeout {
       return Status(
-        .internal, "grpc-timeout is not one to eight digits and one of H, M, S, m, u, n")
+        .internal, "invalid grpc-timeout: use one to eight digits followed by H, M, S, m, u or n")
     }
     return nil
   }
@@ -152,7 +152,8 @@ struct PlainHTTPResponse {
   static let headersTooLarge = PlainHTTPResponse(
     "431", "The request's headers are larger than 16 KiB.")
   static func wrongMethod(_ method: String) -> PlainHTTPResponse {
-    PlainHTTPResponse("405", "A gRPC call is a POST, not a \(method).", allow: true)
+    PlainHTTPResponse(
+      "405", "This is a gRPC server: the method must be POST, not \(method).", allow: true)
   }
 }
 

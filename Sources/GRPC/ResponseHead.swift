@@ -15,14 +15,14 @@ struct ResponseHead {
   /// The status, if the block contains one.
   var status: Status? { code.map { Status($0, message, details: details) } }
 
-  /// Why these are not the headers of a gRPC response, or nil.
+  /// The error if these are not the headers of a gRPC response, and otherwise nil.
   var problem: Status? {
     if httpStatus != 200 {
-      return Status(Status.code(http: httpStatus), "the server answered with HTTP \(httpStatus)")
+      return Status(Status.code(http: httpStatus), "the server responded with HTTP \(httpStatus)")
     }
-    if !isGRPC { return Status(.unknown, "the answer's content-type is not application/grpc") }
+    if !isGRPC { return Status(.unknown, "the response's content-type is not application/grpc") }
     if encoding == .unknown {
-      return Status(.internal, "the answer's grpc-encoding is neither identity nor gzip")
+      return Status(.internal, "the response's grpc-encoding is neither identity nor gzip")
     }
     return nil
   }
@@ -61,7 +61,7 @@ struct ResponseHead {
     unsafe metadata.add(name: name, value: value)
   }
 
-  /// One to five digits.
+  /// Parses one to five digits.
   private static func number(_ text: UnsafeBufferPointer<UInt8>) -> Int? {
     guard (1...5).contains(text.count) else { return nil }
     var number = 0

@@ -23,7 +23,8 @@ enum ResponseHeaders {
   }
 }
 
-/// The trailers of the last successful call. The calls that one turn answers mostly have the same.
+/// Caches the trailers of the last successful call, because most calls that finish in one turn have
+/// the same trailers.
 struct TrailerCache {
   private var custom = Metadata()
   private var common: Metadata?

@@ -47,7 +47,7 @@ public struct Router {
     add(Route(path: path, handler: .unary(handler)))
   }
 
-  /// The same as `unary`, for methods that answer with a stream: use `send` and `finish`.
+  /// Like `unary`, for methods that respond with a stream. The handler uses `send` and `finish`.
   public mutating func serverStream(_ path: String, _ handler: @escaping UnaryHandler) {
     add(Route(path: path, handler: .unary(handler)))
   }
@@ -60,8 +60,8 @@ public struct Router {
   private mutating func add(_ route: Route) {
     precondition(
       route.path.hasPrefix("/") && route.path.dropFirst().contains("/"),
-      "a method's path is /package.Service/Method, not \(route.path)")
-    precondition(!routes.contains { $0.path == route.path }, "\(route.path) is served twice")
+      "invalid method path \(route.path): expected /package.Service/Method")
+    precondition(!routes.contains { $0.path == route.path }, "\(route.path) is registered twice")
     routes.append(route)
     if routes.count * 2 > table.count { table = Array(repeating: -1, count: table.count * 2) }
     rebuild()

@@ -18,15 +18,15 @@ public final class Server {
   /// (`ChecksummedFrames`).
   public var onAltered: ((String) -> Void)?
 
-  /// Whether the TLS handshakes of this host go before those of others. Asked once a connection.
+  /// Whether the TLS handshakes of this host take priority over others. Called once per connection.
   public var isPreferred: ((_ host: String) -> Bool)?
 
-  /// Called with the address of a client whose handshake failed, or that spoke plain text where
-  /// only TLS is taken, and with the reason.
+  /// Called with the client's address and the reason when a TLS handshake fails, or when a client
+  /// uses plaintext although only TLS is accepted.
   public var onRefused: ((_ peer: String, _ why: String) -> Void)?
 
-  /// Called when a new connection exceeds `ServerOptions.maxConnections`: an idle one was closed
-  /// for it, or the new one is refused.
+  /// Called when a new connection exceeds `ServerOptions.maxConnections`. Either an idle connection
+  /// was closed to make space, or the new one is rejected.
   public var onFull: ((_ isRefused: Bool) -> Void)?
 
   private enum Phase { case serving, draining, closed }
@@ -34,7 +34,7 @@ public final class Server {
   private var listeners: [any Channel] = []
   private var connections: [ServerConnection] = []
   private var whenEmpty: EventLoopPromise<Void>?
-  /// When a server that stops gives up the connections that are left.
+  /// The time at which a stopping server drops its remaining connections.
   private var dropAt = Monotonic.distantFuture
   private var nextNumber: UInt64 = 1
 
@@ -90,7 +90,7 @@ public final class Server {
     }.nonisolated()
   }
 
-  /// Serves a connection, which may also be one in memory.
+  /// Serves a connection, which may be an in-memory channel.
   package func accept(_ channel: any Channel) throws {
     guard phase == .serving, connections.count < options.maxConnections || makeRoom() else {
       refused += 1
@@ -103,7 +103,7 @@ public final class Server {
     let connection = ServerConnection(
       server: self, number: nextNumber, peer: peer.description, now: turn.now)
     nextNumber += 1
-    connection.place = connections.count
+    connection.index = connections.count
     connections.append(connection)
     switch options.security {
     case .plaintext:
@@ -129,18 +129,18 @@ public final class Server {
     return maxIdle != nil
   }
 
-  /// Connections that may be open beyond `maxConnections` while they close.
+  /// The number of closing connections that may be open beyond `maxConnections`.
   private static let maxClosing = 64
 
   func remove(_ connection: ServerConnection) {
-    guard connection.place >= 0 else { return }
+    guard connection.index >= 0 else { return }
     let last = connections.count - 1
-    if connection.place != last {
-      connections[last].place = connection.place
-      connections[connection.place] = connections[last]
+    if connection.index != last {
+      connections[last].index = connection.index
+      connections[connection.index] = connections[last]
     }
     connections.removeLast()
-    connection.place = -1
+    connection.index = -1
     completeIfEmpty()
   }
 
@@ -151,7 +151,8 @@ public final class Server {
     whenEmpty = nil
   }
 
-  /// Checks the timeouts of some connections in turn, and so of each about once a second or more often.
+  /// Checks the timeouts of the next group of connections, so that each is checked at least about
+  /// once a second.
   private func ticked(_ now: Monotonic) {
     if nextTicked >= connections.count { nextTicked = 0 }
     let some = connections[nextTicked...].prefix(max(256, connections.count / 10 + 1))
@@ -159,8 +160,8 @@ public final class Server {
     for connection in some { now < dropAt ? connection.ticked(now) : connection.drop() }
   }
 
-  /// How long a server that stops waits for its last bytes to arrive. An unreachable peer would
-  /// otherwise hold it for the stall timeout.
+  /// How long a stopping server waits for its last bytes to be delivered. An unreachable peer would
+  /// otherwise delay it for the whole stall timeout.
   private static let closingTime = TimeSpan.seconds(2)
 
   /// Stops accepting connections and drains the open ones: each gets a first GOAWAY, and the final
@@ -211,7 +212,7 @@ public final class Server {
     onAltered?(peer)
   }
 
-  /// No TLS connection came about with `peer`.
+  /// Reports that no TLS connection could be established with `peer`.
   func reportRefused(_ peer: String, _ why: String) {
     countEnd("tls")
     onRefused?(peer, why)
@@ -233,7 +234,8 @@ public final class Server {
     return counters
   }
 
-  /// `span` ±10 %, so that connections made together do not end together (grpc/grpc-java#5366).
+  /// Returns `duration` ±10%, so that connections that were opened together do not end together
+  /// (grpc/grpc-java#5366).
   static func jittered(_ duration: TimeSpan) -> TimeSpan {
     let tenth = duration.microseconds / 10
     return .microseconds(duration.microseconds + Int64.random(in: -tenth...tenth))

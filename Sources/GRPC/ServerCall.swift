@@ -32,21 +32,21 @@ public struct ServerCall: Hashable {
   public var isLoopback: Bool { stream.owner.isLoopback }
   /// The number of the connection that carries the call, unique within the server.
   public var connection: UInt64 { stream.connectionNumber }
-  /// Whether the connection has checksums. Nodes use them, and standard clients do not.
+  /// Whether the connection uses checksums. Nodes use them, and standard clients do not.
   public var usesChecksums: Bool { stream.owner.usesChecksums }
   /// Whether the connection uses TLS.
   public var isEncrypted: Bool { stream.owner.isEncrypted }
-  /// What the client showed; nil without a certificate.
+  /// The certificate that the client presented, if any.
   public var certificate: ParsedCertificate? { stream.owner.certificate }
-  /// Whether another node is at the other end: by its certificate, or in plain text by its
-  /// checksums.
+  /// Whether the caller is another node, as indicated by its certificate or, on a plaintext
+  /// connection, by its use of checksums.
   public var isFromNode: Bool { isEncrypted ? certificate?.node != nil : usesChecksums }
   /// When the request's headers were read.
   public var start: Monotonic { stream.start }
-  /// Whether the call is over: answered, cancelled or expired. Nothing can be sent any more.
+  /// Whether the call has finished, been cancelled or timed out. Nothing more can be sent then.
   public var isEnded: Bool { stream.isEnded }
 
-  // MARK: Unary answers
+  // MARK: Unary responses
 
   /// Sends `message`, then status OK with `trailers`.
   public func respond(_ message: Bytes, trailers: Metadata = Metadata()) {
@@ -64,18 +64,18 @@ public struct ServerCall: Hashable {
   /// the first message. Does nothing after the headers were sent.
   public func sendMetadata(_ metadata: Metadata) { stream.sendMetadata(metadata) }
 
-  /// Queues one message. It is sent at the end of the loop's turn, as far as the client's window
-  /// allows. Returns whether to send more now; after false, wait for `onWritable`. Messages queued
-  /// nevertheless are kept up to `ServerOptions.maxBufferedOutput`; above it the call fails with
+  /// Queues one message, which is sent at the end of the loop's turn if the client's window allows
+  /// it. If the result is false, wait for `onWritable` before sending more. Further messages are
+  /// still queued up to `ServerOptions.maxBufferedOutput`, above which the call fails with
   /// RESOURCE_EXHAUSTED.
   @discardableResult
   public func send(_ message: Bytes) -> Bool { stream.send(message) }
 
-  /// Whether the last request message came compressed.
+  /// Whether the last request message was compressed.
   package var wasCompressed: Bool { stream.wasCompressed }
 
-  /// Says whether the next messages are compressed, if the client accepts gzip. The first call has to
-  /// come before anything is sent.
+  /// Sets whether the following messages are compressed, provided that the client accepts gzip. The
+  /// first call to this method must come before anything is sent.
   package func setCompression(_ isOn: Bool) { stream.compresses = isOn }
 
   /// Ends the call after the queued messages.
@@ -83,7 +83,7 @@ public struct ServerCall: Hashable {
     stream.finish(status, trailers: trailers)
   }
 
-  /// Whether the output queue has room; see `ServerOptions.highWatermark`.
+  /// Whether the output queue can accept more messages (see `ServerOptions.highWatermark`).
   public var isWritable: Bool { stream.isWritable }
   /// Bytes queued and not yet handed to the connection.
   public var bufferedBytes: Int { stream.bufferedBytes }
@@ -110,16 +110,16 @@ public struct ServerCall: Hashable {
 
   /// Stops delivering messages. The client may still send until the stream's window is used up.
   public func pause() { stream.pause() }
-  /// Continues to deliver messages, beginning at once with those that arrived during the pause.
+  /// Resumes delivery, starting immediately with the messages that arrived during the pause.
   public func resume() { stream.resume() }
 
   // MARK: From outside the handler
 
-  /// Ends the call with `status` and drops what is queued. The handler receives `onCancel`.
+  /// Ends the call with `status` and drops its queued output. The handler receives `onCancel`.
   public func refuse(_ status: Status) { stream.refuse(status) }
 
-  /// `delay` gets the size of each message of a streaming request, and returns how long the next one
-  /// has to wait, if at all. That is independent of `pause`.
+  /// Throttles a streaming request, independently of `pause`. `delay` receives the size of each
+  /// message, and returns how long the next one has to wait, if at all.
   public func throttle(_ delay: @escaping (Int) -> TimeSpan?) {
     if !stream.isEnded { stream.inputDelay = delay }
   }

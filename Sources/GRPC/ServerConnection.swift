@@ -3,7 +3,7 @@ internal import HTTP2
 internal import NIOCore
 internal import Units
 
-/// One client's connection: creates its streams and keeps the totals for its limits.
+/// One client's connection. It creates the streams and tracks the totals that its limits apply to.
 final class ServerConnection: Connection, SecuredConnection {
   let server: Server
   let number: UInt64
@@ -14,17 +14,17 @@ final class ServerConnection: Connection, SecuredConnection {
   let highWatermark: Int
   private(set) var usesChecksums = false
   private(set) var isEncrypted = false
-  /// What the client has shown over TLS.
+  /// The certificate that the client presented over TLS.
   private(set) var certificate: ParsedCertificate?
-  /// Calls whose handler has not ended them.
+  /// The number of calls that their handlers have not ended yet.
   var running = 0
   /// Bytes of incomplete messages, and of responses not yet handed to the socket.
   var bufferedInput = 0
   private(set) var bufferedOutput = 0
   /// Streams that became writable in the current flush.
   var writable: [ServerStream] = []
-  /// Place in `Server.connections`.
-  var place = -1
+  /// The index of this connection in `Server.connections`.
+  var index = -1
 
   /// When queued output was last sent, or was last added to an empty queue.
   private var lastOutput: Monotonic
@@ -52,7 +52,7 @@ final class ServerConnection: Connection, SecuredConnection {
   /// Whether the connection has no calls and has not sent its final GOAWAY.
   var isIdle: Bool { isOpen && openStreams == 0 && running == 0 && finalGoAway == nil }
 
-  /// The peer is another node: no client uses checksums.
+  /// Called when the peer turns out to use checksums, which only other nodes do.
   func detectedChecksums() {
     usesChecksums = true
     headerLimit += ChecksummedFrames.extraHeaders
@@ -69,7 +69,7 @@ final class ServerConnection: Connection, SecuredConnection {
   }
 
   override func makeStream() -> HTTP2.Stream? {
-    // A handler that still works for a closed stream counts too (CVE-2023-44487).
+    // A handler that is still working on a closed stream counts too (CVE-2023-44487).
     if running >= server.options.maxConcurrentStreams { return nil }
     server.callsStarted += 1
     idleSince = now
@@ -118,7 +118,7 @@ final class ServerConnection: Connection, SecuredConnection {
 }
 
 extension ChecksummedFrames {
-  /// For a server in plain text, whose peer may be another node.
+  /// Creates the handler for a plaintext server connection, whose peer may be another node.
   convenience init(detectingFor connection: ServerConnection) {
     self.init(isServer: true)
     onDetected = { [unowned connection] in connection.detectedChecksums() }

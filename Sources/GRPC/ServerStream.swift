@@ -27,13 +27,14 @@ final class ServerStream: CallStream {
   private var hasHead = false
   private var headersSent = false
   private(set) var wasCompressed = false
-  /// The handler's choice for the next response. Without one, the client's coding and the size decide.
+  /// Whether the handler wants the next response compressed. If nil, the client's encoding and the
+  /// message size decide.
   var compresses: Bool?
   private var trailersBlock = HeaderBlock()
   private var trailersFollow = true
   /// The request message of a unary call, kept until END_STREAM.
   private var message: Bytes?
-  /// The client has ended its side, and `onHalfClose` has not been called yet.
+  /// Whether the client has ended its side and `onHalfClose` has not been called yet.
   private var isHalfCloseDue = false
   private var isRunning = false
 
@@ -95,7 +96,7 @@ final class ServerStream: CallStream {
     owner.server.callsRunning += 1
   }
 
-  /// The handler has ended the call, or has released it and cannot end it any more.
+  /// Stops counting the call as running, once the handler has ended or released it.
   private func release() {
     if !isRunning { return }
     isRunning = false
@@ -109,7 +110,8 @@ final class ServerStream: CallStream {
     if isCompressed {
       guard request.encoding == .gzip else {
         return refuse(
-          Status(.internal, "a message is marked compressed, and grpc-encoding names no coding"))
+          Status(
+            .internal, "received a compressed message, but grpc-encoding specifies no compression"))
       }
       do throws(Gzip.Failure) {
         bytes = try Gzip.decompress(bytes, limit: maxMessage)
@@ -119,7 +121,8 @@ final class ServerStream: CallStream {
     }
     if case .unary = route {
       if message != nil {
-        return refuse(Status(.internal, "a second message on a call that takes one"))
+        return refuse(
+          Status(.internal, "received a second request message, but this method accepts only one"))
       }
       message = bytes
     } else {
@@ -146,10 +149,11 @@ final class ServerStream: CallStream {
     body(request, ServerCall(self))
   }
 
-  /// The client may have ended its side before: a stream that waits for a leader has no handler.
+  /// Sets the callback for a half-close. The client may have ended its side already, because a
+  /// stream that waits for a leader has no handler yet.
   func setHalfCloseHandler(_ body: @escaping () -> Void) {
     onHalfClose = body
-    // Later, because the handler may not have set its other callbacks yet.
+    // Deferred, because the handler may not have set its other callbacks yet.
     if isHalfCloseDue { turn.atEnd { [self] in reportHalfClose() } }
   }
 
@@ -160,7 +164,7 @@ final class ServerStream: CallStream {
     body()
   }
 
-  // MARK: The answer
+  // MARK: The response
 
   func respond(_ message: Bytes, trailers: Metadata) {
     if isEnded { return release() }
@@ -189,7 +193,7 @@ final class ServerStream: CallStream {
       refuse(
         Status(
           .resourceExhausted,
-          "\(bufferedBytes) bytes are queued, and the client does not read them"))
+          "the client is not reading its responses (\(bufferedBytes) bytes are queued)"))
       return false
     }
     if !headersSent { sendHeaders(nil) }
@@ -256,7 +260,7 @@ final class ServerStream: CallStream {
     wantsFlush()
   }
 
-  // MARK: Other ends
+  // MARK: Cancellation and errors
 
   /// Ends a call that violated the protocol or a limit: the client receives `status`, and the
   /// handler receives `onCancel`.
@@ -275,7 +279,7 @@ final class ServerStream: CallStream {
       return
     }
     let notify = onCancel
-    stop(Status(.deadlineExceeded, "the deadline passed on the server"))
+    stop(Status(.deadlineExceeded, "the call timed out on the server"))
     notify?(.deadline)
   }
 
@@ -340,7 +344,7 @@ final class ServerStream: CallStream {
     owner.bufferedInput += count
     if owner.bufferedInput > Int(owner.server.options.maxBufferedInput.rawValue), count > 0 {
       refuse(
-        Status(.resourceExhausted, "too many half-read messages on this connection"))
+        Status(.resourceExhausted, "too much data in incomplete messages on this connection"))
     }
   }
 }

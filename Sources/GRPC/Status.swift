@@ -1,6 +1,6 @@
 public import Units
 
-/// The result of a call: a code, a sentence for people, and details for programs (gRPC,
+/// The result of a call: a code, a human-readable message, and details for programs (gRPC,
 /// doc/statuscodes.md and doc/PROTOCOL-HTTP2.md "Responses").
 public struct Status: Hashable, Sendable, CustomStringConvertible {
   /// The canonical codes, with the numbers they have on the wire.
@@ -23,7 +23,7 @@ public struct Status: Hashable, Sendable, CustomStringConvertible {
     case dataLoss = 15
     case unauthenticated = 16
 
-    /// `DEADLINE_EXCEEDED` and the like, as the specification writes them.
+    /// The code's name as the specification spells it, such as `DEADLINE_EXCEEDED`.
     public var name: String { Code.names[Int(rawValue)] }
 
     private static let names = [
@@ -35,12 +35,12 @@ public struct Status: Hashable, Sendable, CustomStringConvertible {
   }
 
   public var code: Code
-  /// What was wrong, where, and what would be right. Percent-encoded on the wire. Message and
-  /// details together have at most 4 KiB; the details are dropped first.
+  /// Says what failed and how to fix it. Percent-encoded on the wire. The message and the details
+  /// are limited to 4 KiB together, and the details are dropped first.
   public var message: String
   /// A serialized `google.rpc.Status`, sent as `grpc-status-details-bin`; empty for none.
   public var details: Bytes
-  /// Set by the client's own connection if TLS prevented it. It is never sent.
+  /// Set by the client if TLS prevented the connection. It is never sent.
   public var tlsRejection: TLSRejection?
 
   public init(_ code: Code, _ message: String = "", details: Bytes = []) {

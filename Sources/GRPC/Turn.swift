@@ -19,11 +19,12 @@ public final class Turn {
 
   /// The start of the current turn; outdated between turns.
   private var current = Monotonic.zero
-  /// When the current turn began. Unlike `current`, it stays if the turn's end is delayed.
+  /// When the current turn began. Unlike `current`, it does not change if the turn's end is
+  /// delayed.
   private var began = Monotonic.zero
   private var pollGuard = PollGuard()
   private let polls: PollCounter?
-  /// The task that ends the current turn has been submitted.
+  /// Whether the task that ends the current turn has been submitted.
   private var isUnderWay = false
   private var hasRead = false
   private var endings: [() -> Void] = []
@@ -33,7 +34,7 @@ public final class Turn {
   private var flushing: [Connection] = []
 
   private var wheel: DeadlineWheel
-  /// When the loop wakes up for `wheel`; nil if it does not.
+  /// When the loop next wakes up for `wheel`, or nil if no wake-up is scheduled.
   private var wakeUp: Monotonic?
   private var wakeUpTask: Scheduled<Void>?
 
@@ -76,14 +77,14 @@ public final class Turn {
 
   // MARK: For connections
 
-  /// A connection is being read; returns the time of this turn.
+  /// Called when a connection is about to be read. Returns the time of this turn.
   func beganReading() -> Monotonic {
     begin()
     hasRead = true
     return current
   }
 
-  /// `connection` has something to write.
+  /// Flushes `connection` at the end of this turn.
   func flushAtEnd(_ connection: Connection) {
     if connection.awaitsFlush { return }
     connection.awaitsFlush = true
@@ -177,7 +178,8 @@ public final class Turn {
 
   private static let tickInterval = TimeAmount.milliseconds(100)
 
-  /// Calls `body` ten times a second as long as the result is held; `body` must not hold it.
+  /// Calls `body` ten times a second for as long as the result is retained. `body` must not retain
+  /// it.
   func tick(_ body: @escaping (Monotonic) -> Void) -> Ticker {
     let ticker = Ticker(body)
     tickers.append(WeakTicker(ticker: ticker))

@@ -40,7 +40,7 @@ struct CallTests {
       for _ in 0..<12 { metadata.add("a", String(repeating: "b", count: 8_000)) }
       let reply = try await fixture.unary("/t.T/Echo", metadata: metadata)
       #expect(reply.status.code == .resourceExhausted)
-      #expect(reply.status.message.contains("takes 16384"))
+      #expect(reply.status.message.contains("accepts at most 16384"))
       #expect(reply.wasRefusedHere && !reply.isFromServer && !reply.wasNotProcessed)
       #expect(try await fixture.unary("/t.T/Echo").status == .ok)
       #expect(try await fixture.on { $0.server.counters.connectionsAccepted } == 1)

@@ -52,35 +52,39 @@ struct Malformed: Sendable, CustomTestStringConvertible {
     Malformed(name: "unknown path", path: "/", status: "12", expectedMessage: "unknown method /"),
     Malformed(
       name: "unknown coding", more: [("te", "trailers"), ("grpc-encoding", "zstd")], status: "12",
-      expectedMessage: "grpc-encoding", expectedHeader: ("grpc-accept-encoding", "identity,gzip")),
+      expectedMessage: "unsupported grpc-encoding",
+      expectedHeader: ("grpc-accept-encoding", "identity,gzip")),
     Malformed(name: "identity named", more: [("grpc-encoding", "identity")], status: "0"),
     Malformed(name: "no te", more: [], status: "0"),
     Malformed(
       name: "compressed without a coding", body: message([1], flag: 1), status: "13",
-      expectedMessage: "a message is marked compressed"),
+      expectedMessage: "received a compressed message"),
     Malformed(
       name: "compressed with identity", more: [("grpc-encoding", "identity")],
-      body: message([1], flag: 1), status: "13", expectedMessage: "a message is marked compressed"),
+      body: message([1], flag: 1), status: "13", expectedMessage: "received a compressed message"),
     Malformed(
-      name: "flag 2", body: message([1], flag: 2), status: "13", expectedMessage: "the flag"),
+      name: "flag 2", body: message([1], flag: 2), status: "13",
+      expectedMessage: "invalid compression flag"),
     Malformed(
-      name: "flag 255", body: message([], flag: 255), status: "13", expectedMessage: "the flag"),
+      name: "flag 255", body: message([], flag: 255), status: "13",
+      expectedMessage: "invalid compression flag"),
     Malformed(
       name: "second message", body: message([1]) + message([2]), status: "13",
-      expectedMessage: "a second message"),
+      expectedMessage: "received a second request"),
     Malformed(
       name: "no message", body: [], status: "13", expectedMessage: "the request ended without"),
     Malformed(
-      name: "half a prefix", body: [0, 0], status: "13", expectedMessage: "the stream ended inside"),
+      name: "half a prefix", body: [0, 0], status: "13",
+      expectedMessage: "the stream ended in the middle"),
     Malformed(
       name: "half a message", body: message([1], claims: 9), status: "13",
-      expectedMessage: "the stream ended inside"),
+      expectedMessage: "the stream ended in the middle"),
     Malformed(
       name: "4 GiB claimed", body: message([1], claims: 0xFFFF_FFFF), ends: false, status: "8",
-      expectedMessage: "a message of 4294967295 bytes; at most 4194304"),
+      expectedMessage: "the message is 4294967295 bytes long, but the limit is 4194304"),
     Malformed(
       name: "over the limit", body: message(Bytes(repeating: 0, count: 5 << 20)), status: "8",
-      expectedMessage: "a message of 5242880 bytes"),
+      expectedMessage: "the message is 5242880 bytes"),
     Malformed(name: "timeout without unit", more: [("grpc-timeout", "5")], status: "13"),
     Malformed(name: "timeout of 9 digits", more: [("grpc-timeout", "123456789S")], status: "13"),
     Malformed(name: "timeout of no digits", more: [("grpc-timeout", "S")], status: "13"),
@@ -92,22 +96,22 @@ struct Malformed: Sendable, CustomTestStringConvertible {
       name: "deadline passes", path: "/t.T/Hang", more: [("grpc-timeout", "20m")], status: "4"),
     Malformed(
       name: "gzip that is none", more: [("grpc-encoding", "gzip")], body: message([1, 2], flag: 1),
-      status: "13", expectedMessage: "a message cannot be decompressed"),
+      status: "13", expectedMessage: "a compressed message is not valid gzip"),
     Malformed(
       name: "gzip", more: [("grpc-encoding", "gzip")],
       body: message(Gzip.compress([1, 2]), flag: 1), status: "0"),
     Malformed(
       name: "compressed bomb", more: [("grpc-encoding", "gzip")],
       body: message(Gzip.compress(Bytes(repeating: 0, count: 64 << 20)), flag: 1), status: "8",
-      expectedMessage: "a message is over 4194304 bytes once decompressed"),
+      expectedMessage: "a message exceeds the limit of 4194304 bytes after decompression"),
     Malformed(
       name: "large headers",
       more: (0..<16).map { ("k\($0)", String(repeating: "v", count: 1_000)) },
-      status: "8", expectedMessage: "the request's headers are larger"),
+      status: "8", expectedMessage: "the request headers exceed"),
     Malformed(
       name: "very large headers",
       more: (0..<20).map { ("k\($0)", String(repeating: "v", count: 10_000)) },
-      status: "8", expectedMessage: "the request's headers are larger"),
+      status: "8", expectedMessage: "the request headers exceed"),
     Malformed(
       name: "large headers in plain HTTP", contentType: nil,
       more: (0..<20).map { ("k\($0)", String(repeating: "v", count: 1_000)) }, http: "431"),

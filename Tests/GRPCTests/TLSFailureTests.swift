@@ -17,18 +17,21 @@ import Units
 
   @Test(
     arguments: [
-      ("CERTIFICATE_VERIFY_FAILED", .untrusted, "a certificate that is not trusted here"),
-      ("TLSV1_ALERT_UNKNOWN_CA", .unknownAuthority, "does not trust the authority"),
-      ("TLSV1_ALERT_DECRYPT_ERROR", .unknownAuthority, "does not trust the authority"),
-      ("SSLV3_ALERT_CERTIFICATE_EXPIRED", .outOfDate, "has ended or is not valid yet"),
+      ("CERTIFICATE_VERIFY_FAILED", .untrusted, "a certificate that is not trusted"),
+      ("TLSV1_ALERT_UNKNOWN_CA", .unknownAuthority, "does not trust the certificate authority"),
+      ("TLSV1_ALERT_DECRYPT_ERROR", .unknownAuthority, "does not trust the certificate authority"),
+      ("SSLV3_ALERT_CERTIFICATE_EXPIRED", .outOfDate, "expired or not yet valid"),
       ("SSLV3_ALERT_BAD_CERTIFICATE", .refused, "(SSLV3_ALERT_BAD_CERTIFICATE)"),
-      ("SSLV3_ALERT_CERTIFICATE_UNKNOWN", .refused, "does not accept the certificate"),
-      ("UNSUPPORTED_PROTOCOL", .noCommonVersion, "no version of TLS in common"),
-      ("TLSV1_ALERT_PROTOCOL_VERSION", .noCommonVersion, "no version of TLS in common"),
-      ("DECRYPTION_FAILED_OR_BAD_RECORD_MAC", .altered, "altered on the way"),
+      ("SSLV3_ALERT_CERTIFICATE_UNKNOWN", .refused, "rejected this side's certificate"),
+      ("UNSUPPORTED_PROTOCOL", .noCommonVersion, "no TLS version in common"),
+      ("TLSV1_ALERT_PROTOCOL_VERSION", .noCommonVersion, "no TLS version in common"),
+      ("DECRYPTION_FAILED_OR_BAD_RECORD_MAC", .altered, "altered in transit"),
       ("WRONG_VERSION_NUMBER", .altered, "not TLS"),
-      ("HTTP_REQUEST", .notTLS, "the server at A does not speak TLS"),
-      ("NO_SHARED_CIPHER", .other, "TLS with the server at A failed: NO_SHARED_CIPHER"),
+      ("HTTP_REQUEST", .notTLS, "the server at A does not support TLS"),
+      (
+        "NO_SHARED_CIPHER", .other,
+        "the TLS connection with the server at A failed: NO_SHARED_CIPHER"
+      ),
     ] as [(String, TLSFailure.Cause, String)])
   func eachReasonHasASentence(_ reason: String, _ cause: TLSFailure.Cause, _ part: String) {
     let failure = TLSFailure(Reported(reason: reason), from: "the server at A")
@@ -52,15 +55,17 @@ import Units
     let end = own.end.description.prefix(10)
     #expect(
       refusal(own, at: own.end)
-        == "the certificate of \(name) ended on \(end): clusterctl cert renew pki n1")
+        == "the certificate of \(name) expired on \(end): renew it with 'clusterctl cert renew pki n1'"
+    )
     let early = refusal(own, at: own.start - .seconds(1))
-    #expect(early.hasPrefix("the certificate of \(name) is valid from"))
+    #expect(early.hasPrefix("the certificate of \(name) is not valid until"))
     let stranger = try #require(try TestIdentity.stranger.set.own)
     #expect(
       refusal(stranger, at: TLSPeer.now).hasPrefix(
-        "\(name) has a certificate of '\(stranger.issuer)', which is not trusted here"))
+        "\(name) presented a certificate issued by '\(stranger.issuer)', which is not a trusted"))
     let wrongHost = try #require(server.problem(with: own, at: TLSPeer.now))
-    #expect(wrongHost.sentence.hasPrefix("\(name) is n1, and its certificate is for "))
+    #expect(
+      wrongHost.sentence.hasPrefix("\(name) presented the certificate of n1, which is valid for "))
     #expect(wrongHost.sentence.contains("127.0.0.1"))
   }
 

@@ -44,7 +44,7 @@ import Units
   @Test(
     arguments: [
       (.host, nil), (.node(nil), nil), (.node("n1"), nil),
-      (.node("n2"), "is the node 'n1', and 'n2' is expected there"),
+      (.node("n2"), "the certificate of node 'n1' instead of 'n2'"),
     ] as [(ExpectedPeer, String?)])
   func clientSendsNothingToAnotherNode(_ expected: ExpectedPeer, sentence: String?) throws {
     try TLSGateTests.pair(expects: expected) { pair in
@@ -65,7 +65,7 @@ import Units
       try pair.exchange()
       #expect(pair.server.received.isEmpty && !pair.client.isSecured)
       let sentence = try #require(pair.client.failure?.problem.sentence)
-      #expect(sentence.hasSuffix("has a client's certificate, and a node needs a node's"))
+      #expect(sentence.hasSuffix("a client certificate instead of a node certificate"))
     }
   }
 

@@ -45,18 +45,18 @@ struct TLSTests {
     static let all = [
       Refusal(
         testDescription: "server of another authority", server: .stranger,
-        atClient: "which is not trusted here", atServer: "does not trust the authority"),
+        atClient: "which is not a trusted", atServer: "does not trust the certificate authority"),
       Refusal(
         testDescription: "client of another authority", client: .foreignClient,
-        atClient: "does not trust the authority", atServer: "which is not trusted here"),
+        atClient: "does not trust the certificate authority", atServer: "which is not a trusted"),
       Refusal(
         testDescription: "certificate that has ended", server: .endedNode,
-        client: .clientOfEndedNode, atClient: "ended on",
-        atServer: "has ended or is not valid yet"),
+        client: .clientOfEndedNode, atClient: "expired on",
+        atServer: "expired or not yet valid"),
       Refusal(
-        testDescription: "other node", expects: .node("n2"), atClient: "'n2' is expected there"),
+        testDescription: "other node", expects: .node("n2"), atClient: "instead of 'n2'"),
       Refusal(
-        testDescription: "other host", host: "127.0.0.2", atClient: "and its certificate is for"),
+        testDescription: "other host", host: "127.0.0.2", atClient: "which is valid for"),
     ]
   }
 
@@ -91,7 +91,7 @@ struct TLSTests {
     }
     try await LoopbackFixture.run { fixture in
       let error = await #expect(throws: CertificateProblem.self) { try await probe(fixture) }
-      #expect(error?.sentence.contains("does not speak TLS") == true)
+      #expect(error?.sentence.contains("does not support TLS") == true)
     }
   }
 
@@ -138,7 +138,7 @@ struct TLSTests {
     let (_, client) = try TLSTests.options(client: .alice)
     try await LoopbackFixture.run(client: client) { fixture in
       let reply = try await fixture.unary("/t.T/Echo")
-      #expect(reply.status.message.contains("does not speak TLS"), "\(reply.status)")
+      #expect(reply.status.message.contains("does not support TLS"), "\(reply.status)")
       #expect(reply.wasNotProcessed)
     }
   }
@@ -233,7 +233,7 @@ struct TLSTests {
           turn: state.turn, address: state.address, options: state.clientOptions)
       }
       let reply = try await fixture.unary("/t.T/Echo")
-      #expect(reply.status.message.contains("is the node 'n2'"), "\(reply.status)")
+      #expect(reply.status.message.contains("the certificate of node 'n2'"), "\(reply.status)")
     }
   }
 

@@ -46,7 +46,7 @@ import Units
     func close() { _ = try? channel.finish(acceptAlreadyClosed: true) }
   }
 
-  static let sentence = "this node speaks TLS only: give --tls-authority FILE"
+  static let sentence = "this node only accepts TLS connections: use --tls-authority FILE"
 
   @Test func webClientReadsTheReason() throws {
     let accepted = try Accepted()
@@ -85,7 +85,8 @@ import Units
     #expect(!accepted.channel.isActive)
     #expect(
       accepted.refusals == [
-        "a node speaks plain text, and this node TLS only: start it with --tls-directory"
+        "another node connected without TLS, but this node only accepts TLS: start the other node "
+          + "with --tls-directory"
       ])
   }
 

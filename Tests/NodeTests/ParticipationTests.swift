@@ -203,7 +203,7 @@ import Units
     try await cluster.start(2)
     try await cluster.eventually("both logs say why") {
       // A node that has already stored a state of the newer version does not even start.
-      let unread = "knows versions up to \(StateMachine.newestVersion)"
+      let unread = "only supports versions up to \(StateMachine.newestVersion)"
       if cluster.log.lines(of: 2).contains(where: { $0.contains(unread) }) { return true }
       let words = "supports machine versions up to \(StateMachine.newestVersion)"
       return cluster.log.lines(of: 2).contains {

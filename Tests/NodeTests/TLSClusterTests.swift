@@ -60,9 +60,9 @@ import Units
     try await cluster.start(2)
     try await cluster.eventually("both logs and the status say why") {
       let member = try await cluster.status(0)?.members.first { $0.id == NodeID(3) }
-      return member?.connectFailure?.contains("does not speak TLS") == true
+      return member?.connectFailure?.contains("does not support TLS") == true
         && cluster.log.lines(of: 0).contains {
-          $0.contains("cannot connect to a peer") && $0.contains("does not speak TLS")
+          $0.contains("cannot connect to a peer") && $0.contains("does not support TLS")
         }
         && cluster.log.lines(of: 2).contains {
           $0.contains("cannot connect to a peer") && $0.contains("--tls-directory")
@@ -89,7 +89,8 @@ import Units
     try await cluster.start(1)
     try await cluster.eventually("both logs say why") {
       cluster.log.lines(of: 0).contains {
-        $0.hasPrefix("warning rejected a caller") && $0.contains("a node speaks plain text")
+        $0.hasPrefix("warning rejected a caller")
+          && $0.contains("another node connected without TLS")
       }
         && cluster.log.lines(of: 1).contains {
           $0.hasPrefix("warning cannot join the cluster yet") && $0.contains("only accepts TLS")

@@ -4,7 +4,7 @@ internal import NIOCore
 internal import NIOSSL
 internal import Units
 
-/// Puts a client's connection onto a socket: over TLS, over checksums, or as it is.
+/// Attaches a client connection to a socket, using TLS, checksums or neither.
 extension ClientTransport {
   func open(
     _ channel: any Channel, to address: Address, _ options: ClientOptions, inPlaintext: Bool
@@ -20,7 +20,7 @@ extension ClientTransport {
       return try attach(to: channel)
     }
     let contexts = credentials.contexts
-    // A server takes more from whoever has a node's certificate.
+    // A server accepts larger headers from a client with a node certificate.
     if contexts.set.own?.node != nil { extraHeaders = ChecksummedFrames.extraHeaders }
     let peer = TLSPeer(
       server: TLSPeer.Server(address: address, expected: expected),
@@ -36,7 +36,8 @@ extension ClientTransport {
 }
 
 extension Address {
-  /// The host as TLS may name it to the server: no address (RFC 6066, section 3).
+  /// The host name for TLS server name indication, or nil if the host is an IP address or not a
+  /// valid name (RFC 6066, section 3).
   var serverName: String? {
     let isAddress = host.contains(":") || (try? SocketAddress(ipAddress: host, port: port)) != nil
     return isAddress || !(1...255).contains(host.utf8.count) || host.containsNUL ? nil : host

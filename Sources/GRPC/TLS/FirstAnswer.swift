@@ -1,8 +1,8 @@
 internal import NIOCore
 
-/// Finds out, below a client's TLS, whether the server speaks it at all. A server of plain text
-/// answers a handshake with other bytes, or closes the connection. BoringSSL reports the first as a
-/// damaged record, and the second like a server that was stopped.
+/// Sits below a client's TLS handler and detects whether the server supports TLS at all. A
+/// plaintext server responds to a handshake with other bytes, or closes the connection. BoringSSL
+/// would report the first as a damaged record, and the second like a stopped server.
 final class FirstAnswer: ChannelInboundHandler, RemovableChannelHandler {
   typealias InboundIn = ByteBuffer
   typealias InboundOut = ByteBuffer
@@ -19,7 +19,7 @@ final class FirstAnswer: ChannelInboundHandler, RemovableChannelHandler {
     if hasFailed { return }
     guard let first = unwrapInboundIn(data).readableBytesView.first else { return }
     guard FirstAnswer.records.contains(first) else {
-      return fail(context, "\(server) does not speak TLS")
+      return fail(context, "\(server) does not support TLS")
     }
     context.fireChannelRead(data)
     context.pipeline.syncOperations.removeHandler(context: context, promise: nil)
@@ -41,7 +41,9 @@ final class FirstAnswer: ChannelInboundHandler, RemovableChannelHandler {
   }
 
   private func failWithoutAnswer(_ context: ChannelHandlerContext) {
-    fail(context, "\(server) does not speak TLS, or takes no connections", isUnanswered: true)
+    fail(
+      context, "\(server) does not support TLS, or is not accepting connections", isUnanswered: true
+    )
   }
 
   private func fail(

@@ -1,21 +1,21 @@
 /// A client that waits for its TLS handshake to begin.
 protocol WaitingClient: AnyObject {
-  /// Whether it belongs to a member of the cluster.
+  /// Whether the connection comes from a member of the cluster.
   var isPreferred: Bool { get }
-  /// False after `begin`, and once the client is gone.
+  /// False after `begin`, and once the client has disconnected.
   var isWaiting: Bool { get }
   func begin()
 }
 
-/// Begins a few TLS handshakes in each turn of the loop. A handshake computes signatures and keys:
-/// without a limit, thousands of clients that reconnect at once would delay the heartbeats between
-/// nodes for as long as that takes.
+/// Starts only a few TLS handshakes in each turn of the loop. Handshakes compute signatures and
+/// keys, so thousands of clients that reconnect at once would otherwise delay the heartbeats
+/// between nodes.
 final class HandshakeQueue {
   static let maxInATurn = 8
 
   private let turn: Turn
-  /// In the order of their arrival. Each is an open connection, so `ServerOptions.maxConnections`
-  /// limits them.
+  /// The waiting clients, in order of arrival. Each is an open connection, so
+  /// `ServerOptions.maxConnections` limits their number.
   private var waiting: [any WaitingClient] = []
   private var isScheduled = false
 

@@ -1,26 +1,33 @@
 internal import HTTP2
 internal import Units
 
-/// The answer of a server that takes only TLS to a client of plain text, in the client's protocol.
+/// The response of a TLS-only server to a plaintext client, in the client's own protocol.
 struct PlaintextRefusal {
+  /// Clients of release 0.3.0 stop retrying only if this text contains "authority".
   static let sentence =
-    "this node speaks TLS only: give --tls-authority FILE, or --tls-directory to a node"
+    """
+    this node only accepts TLS connections: use --tls-authority FILE for a client, or \
+    --tls-directory for a node
+    """
 
-  /// For the server's log.
+  /// The reason for the server's log.
   let reason: String
-  /// Empty if the client could not read any.
+  /// The bytes to send. Empty if the client could not understand any response.
   let answer: Bytes
 
-  /// - Parameter first: three bytes or more.
+  /// - Parameter first: the client's first bytes, at least three.
   init(toClientThatSent first: Bytes) {
     if first.starts(with: "PRI".utf8) {
-      reason = "the client speaks plain text, and this node TLS only"
+      reason = "the client connected without TLS, but this node only accepts TLS"
       answer = PlaintextRefusal.goAway
     } else if first.starts(with: ChecksummedFrames.magic.prefix(3)) {
-      reason = "a node speaks plain text, and this node TLS only: start it with --tls-directory"
+      reason = """
+        another node connected without TLS, but this node only accepts TLS: start the other \
+        node with --tls-directory
+        """
       answer = []
     } else {
-      reason = "the client speaks neither TLS nor gRPC"
+      reason = "the client uses neither TLS nor gRPC"
       answer = PlaintextRefusal.page
     }
   }

@@ -1,18 +1,20 @@
-/// What a server takes.
+/// The kinds of connections that a server accepts.
 public enum ServerSecurity: Sendable {
-  /// Plain text, between nodes with checksums.
+  /// Plaintext, with checksums between nodes.
   case plaintext
-  /// TLS. `alsoPlaintext`: plain text on the same port too, while a cluster moves to TLS.
+  /// TLS. With `alsoPlaintext`, the same port also accepts plaintext while a cluster migrates to
+  /// TLS.
   case tls(TLSCredentials, alsoPlaintext: Bool)
 }
 
-/// What a client speaks.
+/// The kind of connection that a client opens.
 public enum ClientSecurity: Sendable {
   case plaintext
-  /// TLS. `orPlaintext`: if the server does not speak it, plain text for one connection.
+  /// TLS. With `orPlaintext`, a connection falls back to plaintext if the server does not support
+  /// TLS.
   case tls(TLSCredentials, expects: ExpectedPeer, orPlaintext: Bool)
 
-  /// Whether a server that does not speak TLS may be called in plain text.
+  /// Whether a server without TLS may be called in plaintext.
   var allowsPlaintext: Bool {
     switch self {
     case .plaintext: true
@@ -29,10 +31,11 @@ public enum ClientSecurity: Sendable {
   }
 }
 
-/// Whose certificate a client accepts, among those that a trusted authority has issued.
+/// The identity that a client requires in the server's certificate, which a trusted CA must also
+/// have issued.
 public enum ExpectedPeer: Hashable, Sendable {
-  /// Whoever the certificate names the address's host.
+  /// The certificate must be valid for the host in the address.
   case host
-  /// A node; of that name if one is given.
+  /// The certificate must belong to a node, and to the named node if a name is given.
   case node(String?)
 }

@@ -10,28 +10,29 @@ public enum TLSMinimum: String, Hashable, Sendable, CaseIterable {
   case v13 = "1.3"
 }
 
-/// What this process shows and trusts. Shared by a node's server, its links and its worker. Any
-/// thread may use it.
+/// This process's certificate and trusted certificate authorities (CAs). Shared by a node's server,
+/// its links and its worker, and safe to use from any thread.
 public final class TLSCredentials: Sendable {
-  /// A set of certificates with what NIOSSL makes of it. A connection uses one of these to its end.
+  /// A set of certificates with the NIOSSL contexts built from it. A connection keeps the same
+  /// contexts for its whole lifetime.
   struct Contexts: Sendable {
     let set: CertificateSet
     let client: NIOSSLContext
-    /// Nil without a certificate to show.
+    /// Nil if the set has no certificate to present.
     let server: NIOSSLContext?
   }
 
   private let minimum: TLSMinimum
   private let state: Mutex<Contexts>
 
-  /// - Throws: a problem if the certificates or the key are of a kind that TLS does not know.
+  /// - Throws: a problem if TLS does not support the type of the certificates or the key.
   public init(_ set: CertificateSet, minimum: TLSMinimum = .v13) throws(CertificateProblem) {
     let first = try Contexts(set, minimum: minimum)
     self.minimum = minimum
     state = Mutex(first)
   }
 
-  /// For connections made from now on; open ones stay as they are.
+  /// Replaces the certificates for new connections. Open connections are not affected.
   public func replace(with set: CertificateSet) throws(CertificateProblem) {
     let next = try Contexts(set, minimum: minimum)
     state.withLock { $0 = next }
@@ -45,9 +46,9 @@ public final class TLSCredentials: Sendable {
 extension TLSCredentials.Contexts {
   fileprivate init(_ set: CertificateSet, minimum: TLSMinimum) throws(CertificateProblem) {
     do {
-      // BoringSSL takes the first authority with a name and key, and looks at its end afterwards.
+      // BoringSSL picks the first CA with a matching name and key, and only then checks its expiry.
       let authorities = try set.authorities.sorted { $0.end > $1.end }.flatMap {
-        // Only this reader keeps the settings of trust that make an intermediate the end of a path.
+        // Only the PEM reader keeps the trust settings that make an intermediate CA a trust anchor.
         set.isIntermediateAnchor($0)
           ? try NIOSSLCertificate.fromPEMBytes($0.trustedPEM)
           : [try NIOSSLCertificate(bytes: $0.der, format: .der)]
@@ -74,15 +75,15 @@ extension TLSCredentials.Contexts {
           try NIOSSLPrivateKey(bytes: set.key, format: .pem))
         client.certificateChain = chain
         client.privateKey = key
-        // Clients may have a certificate. If they show one, it has to be valid.
+        // A client certificate is optional, but must be valid if one is presented.
         server = try context(
           .makeServerConfiguration(certificateChain: chain, privateKey: key), .optionalVerification)
       }
-      // `TLSPeer` compares the names, since NIOSSL does not know those of nodes.
+      // `TLSPeer` checks the names, because NIOSSL does not know about node names.
       self.init(set: set, client: try context(client, .noHostnameVerification), server: server)
     } catch {
       throw CertificateProblem(
-        "the certificate of '\(set.own?.subject ?? "nobody")' cannot be used for TLS: "
+        "the certificate for '\(set.own?.subject ?? "unknown")' cannot be used for TLS: "
           + TLSFailure.reason(in: error))
     }
   }

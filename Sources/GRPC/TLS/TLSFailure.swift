@@ -1,22 +1,22 @@
 internal import Certificates
 
-/// Why TLS failed on a connection, in a sentence that says what would be right.
+/// The reason why TLS failed on a connection, with a message that says how to fix it.
 struct TLSFailure: Error, Hashable, CustomStringConvertible {
   enum Cause: Hashable, CaseIterable {
     /// This side does not accept the peer's certificate.
     case untrusted
-    /// The peer does not know the authority that issued this side's certificate.
+    /// The peer does not know the CA that issued this side's certificate.
     case unknownAuthority
-    /// For the peer's clock, this side's certificate has ended or is not valid yet.
+    /// According to the peer's clock, this side's certificate has expired or is not valid yet.
     case outOfDate
     /// The peer does not accept this side's certificate for another reason.
     case refused
     case noCommonVersion
-    /// A record was altered on the way, or plain text came in its place.
+    /// A record was altered in transit, or plaintext arrived instead.
     case altered
     /// The peer closed the connection during the handshake.
     case ended
-    /// The first answer was not TLS, or there was none.
+    /// The first response was not TLS, or there was no response.
     case notTLS
     case other
   }
@@ -28,11 +28,11 @@ struct TLSFailure: Error, Hashable, CustomStringConvertible {
 
   var description: String { problem.description }
 
-  /// BoringSSL's errors reach users of NIOSSL as text only. This is the one place that reads it.
+  /// NIOSSL only exposes BoringSSL's errors as text. This is the only place that parses that text.
   private static let causes: [(reason: String, cause: Cause)] = [
     ("CERTIFICATE_VERIFY_FAILED", .untrusted),
     ("TLSV1_ALERT_UNKNOWN_CA", .unknownAuthority),
-    // An authority with the right name and another key.
+    // The peer trusts a CA with the right name but a different key.
     ("TLSV1_ALERT_DECRYPT_ERROR", .unknownAuthority),
     ("SSLV3_ALERT_CERTIFICATE_EXPIRED", .outOfDate),
     ("SSLV3_ALERT_BAD_CERTIFICATE", .refused),
@@ -55,7 +55,7 @@ struct TLSFailure: Error, Hashable, CustomStringConvertible {
     self.problem = problem
   }
 
-  /// - Parameter peer: as it is called in sentences, for example `the server at 10.0.0.1:7600`.
+  /// - Parameter peer: the peer's description in messages, such as `the server at 10.0.0.1:7600`.
   init(_ error: any Error, from peer: String) {
     let text = "\(error)"
     cause = TLSFailure.causes.first { text.contains($0.reason) }?.cause ?? .other
@@ -66,11 +66,11 @@ struct TLSFailure: Error, Hashable, CustomStringConvertible {
     TLSFailure(
       .notTLS,
       CertificateProblem(
-        sentence, hint: "leave the --tls options out, or give the node certificates"))
+        sentence, hint: "omit the --tls options, or configure certificates on that node"))
   }
 
-  /// `NO_SHARED_CIPHER` of `…:OPENSSL_internal:NO_SHARED_CIPHER at FILE:LINE`; other errors as they
-  /// are. Neither contains any part of a key.
+  /// Extracts the reason, such as `NO_SHARED_CIPHER`, from `…:OPENSSL_internal:NO_SHARED_CIPHER at
+  /// FILE:LINE`. Other errors are returned unchanged. The result never contains key material.
   static func reason(in error: any Error) -> String {
     let text = "\(error)"
     let mark = "OPENSSL_internal:"
@@ -84,27 +84,30 @@ struct TLSFailure: Error, Hashable, CustomStringConvertible {
     switch cause {
     case .untrusted:
       CertificateProblem(
-        "\(peer) has a certificate that is not trusted here",
-        hint: "take both from the same pki directory")
+        "\(peer) presented a certificate that is not trusted",
+        hint: "use certificates from the same pki directory on both sides")
     case .unknownAuthority:
       CertificateProblem(
-        "\(peer) does not trust the authority of the certificate that it was shown",
-        hint: "take both from the same pki directory")
+        """
+        \(peer) does not trust the certificate authority (CA) that issued this side's \
+        certificate
+        """,
+        hint: "use certificates from the same pki directory on both sides")
     case .outOfDate:
       CertificateProblem(
-        "for \(peer), the certificate that it was shown has ended or is not valid yet",
-        hint: "clusterctl cert renew, or compare the clocks of both machines")
+        "\(peer) rejected this side's certificate as expired or not yet valid",
+        hint: "run 'clusterctl cert renew', or check the clocks of both hosts")
     case .refused:
-      CertificateProblem("\(peer) does not accept the certificate that it was shown (\(reason))")
+      CertificateProblem("\(peer) rejected this side's certificate (\(reason))")
     case .noCommonVersion:
       CertificateProblem(
-        "\(peer) and this side have no version of TLS in common",
-        hint: "nodes take older versions with --tls-minimum 1.2")
+        "\(peer) and this side have no TLS version in common",
+        hint: "start the node with --tls-minimum 1.2 to accept TLS 1.2")
     case .altered:
-      CertificateProblem("\(peer) sent bytes that are not TLS, or that were altered on the way")
-    case .ended: CertificateProblem("\(peer) closed the connection during the handshake")
-    case .notTLS: notTLS("\(peer) does not speak TLS").problem
-    case .other: CertificateProblem("TLS with \(peer) failed: \(reason)")
+      CertificateProblem("\(peer) sent data that is not TLS or was altered in transit")
+    case .ended: CertificateProblem("\(peer) closed the connection during the TLS handshake")
+    case .notTLS: notTLS("\(peer) does not support TLS").problem
+    case .other: CertificateProblem("the TLS connection with \(peer) failed: \(reason)")
     }
   }
 }

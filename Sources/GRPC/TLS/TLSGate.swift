@@ -4,18 +4,18 @@ internal import NIOCore
 internal import NIOSSL
 internal import NIOTLS
 
-/// What `TLSGate` reports to its connection.
+/// The events that `TLSGate` reports to its connection.
 protocol SecuredConnection: AnyObject {
-  /// The peer has proved who it is, or is a client without a certificate. Called before the first
-  /// byte passes.
+  /// Called before the first byte passes, when the peer has been authenticated or is a client
+  /// without a certificate.
   func secured(by certificate: ParsedCertificate?)
-  /// TLS failed. The connection ends.
+  /// Called when TLS has failed. The connection then ends.
   func notSecured(_ failure: TLSFailure)
 }
 
-/// Stands between TLS and HTTP/2 at both ends of a connection. It lets nothing pass before the
-/// peer's certificate is known and right, and gives errors of TLS the meaning that they would have
-/// in plain text.
+/// Sits between TLS and HTTP/2 at both ends of a connection. It lets no data pass until the peer's
+/// certificate has been checked, and translates TLS errors into the events that a plaintext
+/// connection would produce.
 final class TLSGate: ChannelDuplexHandler {
   typealias InboundIn = ByteBuffer
   typealias InboundOut = ByteBuffer
@@ -24,16 +24,17 @@ final class TLSGate: ChannelDuplexHandler {
 
   private enum State { case handshaking, open, failed }
 
-  /// NIOSSL keeps a buffer of the size of its largest flush as long as the connection lives. Larger
-  /// writes are flushed in parts of this size, with room for the records' overhead up to 64 KiB.
+  /// NIOSSL keeps a buffer the size of its largest flush for the lifetime of the connection. Larger
+  /// writes are therefore flushed in parts of this size, which stay within 64 KiB including the
+  /// record overhead.
   static let flushSize = 64_000
 
-  /// Makes the handler of TLS that belongs below this one.
+  /// Creates the TLS handler that goes below this one.
   let verification = TLSVerification()
   private let peer: TLSPeer
   private let connection: any SecuredConnection
   private var state = State.handshaking
-  /// Written during the handshake: a client's first frames, or a GOAWAY.
+  /// The writes made during the handshake, such as a client's first frames or a GOAWAY.
   private var heldWrites: [(NIOAny, EventLoopPromise<Void>?)] = []
 
   init(_ peer: TLSPeer, for connection: any SecuredConnection) {
@@ -74,7 +75,7 @@ final class TLSGate: ChannelDuplexHandler {
     if !writes.isEmpty { context.flush() }
   }
 
-  /// The certificate that the peer has shown, even if BoringSSL has refused it.
+  /// Returns the certificate that the peer presented, even if BoringSSL rejected it.
   private static func certificate(_ context: ChannelHandlerContext) throws -> ParsedCertificate? {
     guard let shown = try context.pipeline.syncOperations.nioSSL_peerCertificate() else {
       return nil
@@ -97,25 +98,25 @@ final class TLSGate: ChannelDuplexHandler {
   func errorCaught(context: ChannelHandlerContext, error: any Error) {
     switch error as? NIOSSLError {
     case .uncleanShutdown?:
-      // The peer is gone without a word, as after `kill -9`. The end of file follows, and means the
-      // same as in plain text.
+      // The peer disappeared without a TLS shutdown, as after `kill -9`. An end of file follows,
+      // and means the same as on a plaintext connection.
       return
     case .shutdownFailed?:
-      // This side closes the connection already.
+      // This side is already closing the connection.
       return
     default: break
     }
     if let failure = error as? TLSFailure {
       if state == .handshaking { fail(context, failure) }
     } else if error is NIOSSLError || error is NIOSSLExtraError || error is BoringSSLError {
-      // A failed handshake ends in a second error.
+      // A failed handshake is followed by a second error, which is ignored.
       if state != .failed { explain(error, context) }
     } else {
       context.fireErrorCaught(error)
     }
   }
 
-  /// Finds out what an error of TLS means here, and ends the connection with that.
+  /// Determines the cause of a TLS error, and ends the connection with it.
   private func explain(_ error: any Error, _ context: ChannelHandlerContext) {
     let failure = TLSFailure(error, from: peer.name)
     if failure.cause == .altered, state == .open {
@@ -156,7 +157,8 @@ final class TLSGate: ChannelDuplexHandler {
     context.write(wrapOutboundOut(bytes), promise: promise)
   }
 
-  /// During the handshake nothing of this side can reach the peer, so there is no half to close.
+  /// During the handshake, no data from this side can reach the peer, so a half-close closes the
+  /// whole connection.
   func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
     context.close(mode: state == .open ? mode : .all, promise: promise)
   }

@@ -3,56 +3,65 @@ internal import Glibc
 internal import SystemClock
 internal import Units
 
-/// The peer of a TLS connection: whose certificate it has to show, and what is wrong with another.
+/// The peer of a TLS connection. Checks that its certificate has the expected identity, and
+/// explains why a certificate was rejected.
 ///
-/// BoringSSL has checked who issued a certificate, for what use, and until when. Names are compared
-/// here.
+/// BoringSSL checks a certificate's issuer, usage and validity period. Names are compared here.
 struct TLSPeer: Sendable {
-  /// What a client expects of its server.
+  /// The identity that a client expects of its server.
   struct Server: Sendable {
     let address: Address
     let expected: ExpectedPeer
   }
 
-  /// Nil for a client, which may show any certificate, or none.
+  /// Nil if the peer is a client, which may present any certificate or none.
   let server: Server?
-  /// Whom this side trusts.
+  /// The CAs that this side trusts.
   let authorities: [ParsedCertificate]
 
-  /// As it is called in sentences.
+  /// The peer's description in messages.
   var name: String { server.map { "the server at \($0.address)" } ?? "the client" }
 
-  /// Why the peer may not go on with `certificate`; nil if it may.
+  /// Returns the reason why `certificate` is not acceptable for this peer, or nil if it is.
   func problem(with certificate: ParsedCertificate?, at now: Instant) -> CertificateProblem? {
-    // A client may resume an earlier session, and then BoringSSL looks at no date.
+    // A client may resume an earlier session, in which case BoringSSL checks no dates.
     if let certificate, now > certificate.end { return refusal(of: certificate, at: now) }
     guard let server else { return nil }
-    guard let certificate else { return CertificateProblem("\(name) has no certificate") }
+    guard let certificate else { return CertificateProblem("\(name) presented no certificate") }
     switch server.expected {
     case .host:
       if certificate.covers(host: server.address.host) { return nil }
       let hosts = certificate.hosts.prefix(8).map(TLSPeer.shown).joined(separator: ", ")
       return CertificateProblem(
-        "\(name) is \(TLSPeer.shown(certificate.commonName)), and its certificate is for "
-          + (hosts.isEmpty ? "no host" : hosts),
-        hint: "connect to one of these, or renew it with this host")
+        """
+        \(name) presented the certificate of \(TLSPeer.shown(certificate.commonName)), which is \
+        valid for \(hosts.isEmpty ? "no host" : hosts)
+        """,
+        hint: "connect to a host that the certificate lists, or renew it to include this host")
     case .node(let expected):
       guard let node = certificate.node else {
         return CertificateProblem(
-          "\(name) has a client's certificate, and a node needs a node's",
-          hint: "clusterctl cert init pki --node \(expected ?? "NAME")=\(server.address.host)")
+          "\(name) presented a client certificate instead of a node certificate",
+          hint: """
+            create one with 'clusterctl cert init pki --node \
+            \(expected ?? "NAME")=\(server.address.host)'
+            """)
       }
       guard let expected, expected != node else { return nil }
       return CertificateProblem(
-        "\(name) is the node '\(TLSPeer.shown(node))', and '\(expected)' is expected there",
-        hint: "each node needs its own certificate: copy pki/\(expected) there")
+        """
+        \(name) presented the certificate of node '\(TLSPeer.shown(node))' instead of \
+        '\(expected)'
+        """,
+        hint: "each node needs its own certificate, so copy pki/\(expected) to that node")
     }
   }
 
-  /// BoringSSL looks at no date of an authority that has not signed itself, so this does.
+  /// Checks whether the issuing CA has expired, which BoringSSL does not check for a CA that is not
+  /// self-signed.
   ///
-  /// - Parameter top: the certificate of the peer's path that an authority has issued. It is only
-  ///   read if one of them has ended.
+  /// - Parameter top: the certificate in the peer's chain that a trusted CA issued. It is only
+  ///   evaluated if one of the CAs has expired.
   func endedAuthority(
     above top: @autoclosure () -> ParsedCertificate?, at now: Instant
   ) -> CertificateProblem? {
@@ -61,29 +70,33 @@ struct TLSPeer: Sendable {
     return issuers.max { $0.end < $1.end }.flatMap { problem(withIssuer: $0, at: now) }
   }
 
-  /// What is wrong with the dates of a certificate above the peer's own.
+  /// Checks the validity period of an intermediate or CA certificate in the peer's chain.
   private func problem(withIssuer issuer: ParsedCertificate, at now: Instant) -> CertificateProblem?
   {
     let subject = TLSPeer.shown(issuer.subject)
     let isOurs = authorities.contains(issuer)
     let title =
-      isOurs ? "the authority '\(subject)'" : "the intermediate certificate '\(subject)' of \(name)"
+      isOurs
+      ? "the CA certificate '\(subject)'" : "the intermediate certificate '\(subject)' of \(name)"
     if now < issuer.start {
       return CertificateProblem(
-        "\(title) is valid from \(TLSPeer.day(issuer.start)) on", hint: "set the clock")
+        "\(title) is not valid until \(TLSPeer.day(issuer.start))", hint: "check the system clock")
     }
-    // For BoringSSL a certificate has ended in the second that its end names.
+    // BoringSSL treats a certificate as expired from the very second of its expiry time.
     guard now >= issuer.end else { return nil }
     return CertificateProblem(
-      "\(title) ended on \(TLSPeer.day(issuer.end))",
+      "\(title) expired on \(TLSPeer.day(issuer.end))",
       hint: isOurs
-        ? "renew it (clusterctl cert renew pki ca), and use the new authority.pem here"
-        : "have its issuer renew it, and replace it in the certificate's file there")
+        ? """
+        renew it with 'clusterctl cert renew pki ca', and use the new authority.pem on this \
+        host
+        """
+        : "have its issuer renew it, and replace it in the certificate file on that host")
   }
 
-  /// Says why BoringSSL has refused `certificate`, which it does not tell.
+  /// Explains why BoringSSL rejected `certificate`, because BoringSSL itself gives no reason.
   ///
-  /// - Parameter culprit: the certificate of the path at which BoringSSL stopped.
+  /// - Parameter culprit: the certificate in the chain at which verification failed.
   func refusal(
     of certificate: ParsedCertificate, failingAt culprit: ParsedCertificate? = nil, at now: Instant
   ) -> CertificateProblem {
@@ -92,43 +105,50 @@ struct TLSPeer: Sendable {
     }
     if now >= certificate.end {
       return CertificateProblem(
-        "the certificate of \(name) ended on \(TLSPeer.day(certificate.end))",
-        hint: "clusterctl cert renew pki \(TLSPeer.shown(certificate.commonName))")
+        "the certificate of \(name) expired on \(TLSPeer.day(certificate.end))",
+        hint: "renew it with 'clusterctl cert renew pki \(TLSPeer.shown(certificate.commonName))'")
     }
     if now < certificate.start {
-      // Nodes log this sentence each time it changes, and try again several times a second.
+      // The message omits the time of day, because nodes retry several times a second and log it
+      // whenever it changes.
       let today = TLSPeer.day(now)
-      let clock = today == TLSPeer.day(certificate.start) ? "an earlier hour" : today
+      let clock = today == TLSPeer.day(certificate.start) ? "an earlier time that day" : today
       return CertificateProblem(
-        "the certificate of \(name) is valid from \(TLSPeer.day(certificate.start)) on, and this "
-          + "machine's clock says \(clock)",
-        hint: "set the clock")
+        """
+        the certificate of \(name) is not valid until \(TLSPeer.day(certificate.start)), but \
+        this host's clock shows \(clock)
+        """,
+        hint: "check the system clock")
     }
     if let problem = (culprit ?? certificate).signatureProblem("a certificate of \(name)") {
       return problem
     }
     guard authorities.contains(where: { certificate.isIssued(by: $0) }) else {
       return CertificateProblem(
-        "\(name) has a certificate of '\(TLSPeer.shown(certificate.issuer))', which is not "
-          + "trusted here",
+        """
+        \(name) presented a certificate issued by '\(TLSPeer.shown(certificate.issuer))', which \
+        is not a trusted certificate authority (CA)
+        """,
         hint: server == nil
-          ? "take both from the same pki directory"
-          : "--tls-authority FILE names the right authority")
+          ? "use certificates from the same pki directory on both sides"
+          : "specify the cluster's CA certificate with --tls-authority FILE")
     }
     if let problem = endedAuthority(above: certificate, at: now) { return problem }
     return CertificateProblem(
       server == nil
-        ? "the client has a certificate that is not for clients"
+        ? "the client's certificate is not valid for client authentication"
         : certificate.node == nil
-          ? "\(name) has a client's certificate, and a node needs a node's"
-          : "\(name) has a certificate that is not for servers",
-      hint: server.map { "clusterctl cert init pki --node NAME=\($0.address.host)" })
+          ? "\(name) presented a client certificate instead of a node certificate"
+          : "the certificate of \(name) is not valid for server authentication",
+      hint: server.map {
+        "create a node certificate with 'clusterctl cert init pki --node NAME=\($0.address.host)'"
+      })
   }
 
   private static func day(_ time: Instant) -> Substring { time.description.prefix(10) }
 
   static func shown(_ text: String) -> String { ParsedCertificate.printable(text) }
 
-  /// This machine's clock, by which BoringSSL checks dates too.
+  /// This host's clock, which BoringSSL also uses to check validity periods.
   static var now: Instant { Instant(seconds: WallClock.now.seconds) }
 }

@@ -5,10 +5,10 @@ internal import NIOSSL
 internal import NIOTLS
 public import Units
 
-/// Asks a server for its certificates, before anything is known about whom to trust.
+/// Fetches a server's certificates without knowing which CAs to trust.
 public enum TLSProbe {
-  /// The certificates that a server shows, whoever issued them: its own first. Sends nothing, and
-  /// trusts nothing. Any thread.
+  /// Returns the certificates that a server presents, its own first, regardless of their issuer.
+  /// The probe sends no data and establishes no trust. It may be called from any thread.
   ///
   /// - Returns: a future that fails with a `CertificateProblem`.
   public static func certificates(
@@ -16,13 +16,13 @@ public enum TLSProbe {
   ) -> EventLoopFuture<[ParsedCertificate]> {
     let promise = loop.makePromise(of: [ParsedCertificate].self)
     let tooLate = loop.scheduleTask(in: .microseconds(max(limit.microseconds, 1))) {
-      promise.fail(CertificateProblem("\(address) did not answer within \(limit)"))
+      promise.fail(CertificateProblem("\(address) did not respond within \(limit)"))
     }
     ClientBootstrap(group: loop)
       .resolver(HostResolver(address, on: loop))
       .connectTimeout(.microseconds(max(limit.microseconds, 1)))
       .channelInitializer { channel in
-        // Whatever ends first, the other ends with it.
+        // The channel is closed as soon as the probe has a result.
         promise.futureResult.whenComplete { _ in channel.close(promise: nil) }
         return channel.eventLoop.makeCompletedFuture {
           try addHandlers(to: channel, address, promise)
@@ -47,7 +47,8 @@ public enum TLSProbe {
     configuration.applicationProtocols = ["h2"]
     configuration.shutdownTimeout = .milliseconds(500)
     let receiver = CertificateReceiver(address, promise)
-    // The server would log a refused certificate. This end accepts any, and closes the connection.
+    // The server would log a rejected certificate, so this side accepts any and then closes the
+    // connection.
     let tls = try NIOSSLClientHandler(
       context: NIOSSLContext(configuration: configuration), serverHostname: address.serverName,
       customVerificationCallback: { chain, verdict in
@@ -58,7 +59,7 @@ public enum TLSProbe {
   }
 }
 
-/// Reports the server's certificates when the handshake is over, or why there are none.
+/// Reports the server's certificates when the handshake completes, or the reason why it failed.
 private final class CertificateReceiver: ChannelInboundHandler {
   typealias InboundIn = ByteBuffer
 
@@ -89,7 +90,7 @@ private final class CertificateReceiver: ChannelInboundHandler {
   }
 
   func channelInactive(context: ChannelHandlerContext) {
-    promise.fail(CertificateProblem("\(address) closed the connection during the handshake"))
+    promise.fail(CertificateProblem("\(address) closed the connection during the TLS handshake"))
     context.fireChannelInactive()
   }
 

@@ -1,11 +1,11 @@
 internal import NIOSSL
 
-/// Watches BoringSSL check a peer's path, and changes no verdict. NIOSSL otherwise shows only the
-/// peer's own certificate, which is often not the one at fault.
+/// Observes BoringSSL's verification of a peer's certificate chain without changing the result.
+/// NIOSSL otherwise only exposes the peer's own certificate, which is often not the one at fault.
 final class TLSVerification {
   /// The certificate at which the check failed.
   private(set) var refused: NIOSSLCertificate?
-  /// The accepted certificate that is nearest to the authority. Nil in a resumed session.
+  /// The accepted certificate that is closest to the CA. Nil in a resumed session.
   private(set) var top: NIOSSLCertificate?
 
   func clientHandler(_ context: NIOSSLContext, serverName: String?) throws -> NIOSSLClientHandler {
@@ -16,7 +16,7 @@ final class TLSVerification {
     try (Handlers() as any WatchedHandlers).server(context, note)
   }
 
-  /// An open connection needs neither certificate.
+  /// Releases both certificates, which an established connection no longer needs.
   func forget() { (refused, top) = (nil, nil) }
 
   private func note(
@@ -30,8 +30,8 @@ final class TLSVerification {
   }
 }
 
-/// NIOSSL deprecates this callback in favour of one that replaces BoringSSL's checks, which have to
-/// stay. A call through the protocol raises no warning.
+/// NIOSSL deprecates this callback in favour of one that replaces BoringSSL's checks, which must be
+/// kept. Calling it through a protocol avoids the warning.
 private protocol WatchedHandlers {
   func client(
     _ context: NIOSSLContext, _ serverName: String?, _ watch: @escaping NIOSSLVerificationCallback

@@ -2,8 +2,8 @@ internal import Certificates
 internal import NIOCore
 internal import NIOSSL
 
-/// Finds out by a client's first bytes whether it speaks TLS, and puts the handlers for what it
-/// speaks in its own place. Where only TLS is taken, it tells the others so.
+/// Detects from a client's first bytes whether it uses TLS, and replaces itself with the matching
+/// handlers. If only TLS is accepted, it tells plaintext clients so.
 final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, WaitingClient {
   typealias InboundIn = ByteBuffer
   typealias InboundOut = ByteBuffer
@@ -12,12 +12,13 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
 
   private enum State { case undecided, waiting, decided, refused }
 
-  /// A record of the handshake begins with it (RFC 8446, section 5.1), and no HTTP method does.
+  /// The first byte of a TLS handshake record (RFC 8446, section 5.1). No HTTP method begins with
+  /// it.
   static let handshake: UInt8 = 0x16
-  /// Most bytes of a client that waits for its handshake. A first message has some 2 KiB, and
-  /// BoringSSL takes 16.
+  /// The maximum number of bytes buffered for a client that waits for its handshake. A first
+  /// message has about 2 KiB, and BoringSSL accepts 16 KiB.
   static let maxWaitingBytes = 32 << 10
-  /// How long a refused client has to read why, before its socket is reset.
+  /// How long a rejected client has to read the reason before its socket is reset.
   static let linger = TimeAmount.seconds(1)
 
   let isPreferred: Bool
@@ -27,7 +28,7 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
   private var state = State.undecided
   private var context: ChannelHandlerContext?
   private var input = ByteBuffer()
-  /// Written before the client's first byte; usually nothing.
+  /// The writes made before the client's first byte. Usually empty.
   private var heldWrites: [(NIOAny, EventLoopPromise<Void>?)] = []
 
   init(
@@ -60,7 +61,7 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
     if state == .waiting, input.readableBytes > TransportDetector.maxWaitingBytes {
       stop()
       connection.server.reportRefused(
-        connection.peer, "the client sends more than a handshake begins with")
+        connection.peer, "the client sent too much data before the TLS handshake")
       context.close(promise: nil)
     }
   }
@@ -79,13 +80,13 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
 
   var isWaiting: Bool { state == .waiting }
 
-  /// The queue has reached this client.
+  /// Called when it is this client's turn in the handshake queue.
   func begin() {
     guard state == .waiting, let context else { return }
     let contexts = credentials.contexts
     guard let server = contexts.server else {
       stop()
-      connection.server.reportRefused(connection.peer, "this server has no certificate to show")
+      connection.server.reportRefused(connection.peer, "this server has no certificate to present")
       return context.close(promise: nil)
     }
     let peer = TLSPeer(server: nil, authorities: contexts.set.authorities)
@@ -97,7 +98,8 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
     replace(by: [tls, gate], context)
   }
 
-  /// Puts `handlers` between this one and the connection, passes on what was held, and leaves.
+  /// Inserts `handlers` between this handler and the connection, passes on the buffered data, and
+  /// removes this handler.
   private func replace(by handlers: [any ChannelHandler], _ context: ChannelHandlerContext) {
     let pipeline = context.pipeline.syncOperations
     do {
@@ -110,7 +112,7 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
     state = .decided
     let writes = heldWrites
     heldWrites = []
-    // From the end of the pipeline, so that they pass the handlers above.
+    // The writes start at the end of the pipeline, so that they pass through the new handlers.
     for (data, promise) in writes { pipeline.write(data, promise: promise) }
     if !writes.isEmpty { pipeline.flush() }
     let bytes = input
@@ -127,7 +129,7 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
     guard !refusal.answer.isEmpty else { return context.close(promise: nil) }
     context.writeAndFlush(wrapOutboundOut(ByteBuffer(bytes: refusal.answer)), promise: nil)
     context.close(mode: .output, promise: nil)
-    // A socket that is closed with unread bytes is reset, and the answer could be lost.
+    // Closing a socket with unread bytes resets it, which could lose the response.
     let channel = context.channel
     let end = channel.eventLoop.assumeIsolated().scheduleTask(in: TransportDetector.linger) {
       channel.close(promise: nil)
@@ -155,7 +157,8 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
     }
   }
 
-  /// Before the client is known, nothing of this side can reach it, so there is no half to close.
+  /// Until the client's protocol is known, no data from this side can reach it, so a half-close
+  /// closes the whole connection.
   func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
     let isKnown = state == .decided || state == .refused
     context.close(mode: isKnown ? mode : .all, promise: promise)
