@@ -3,8 +3,8 @@ public import GRPC
 public import Units
 
 extension AccessToken {
-  /// The token in `file`, else in `CARILLON_TOKEN`; nil if there is neither. Reads a file, and so
-  /// blocks.
+  /// Returns the token in `file`, or else in `CARILLON_TOKEN`, or nil if there is neither. This
+  /// blocks while it reads the file.
   public static func reading(file: String?) throws(CertificateProblem) -> AccessToken? {
     try reading(file: file, variable: ClientOptions.environmentVariable("CARILLON_TOKEN"))
   }
@@ -13,40 +13,44 @@ extension AccessToken {
     if let file {
       guard !file.isEmpty, !(file.hasPrefix(prefix) && file.count == length) else {
         throw CertificateProblem(
-          "--token-file names no file", hint: "a token itself goes into CARILLON_TOKEN")
+          "--token-file requires the path of a file",
+          hint: "to pass the token itself, set CARILLON_TOKEN")
       }
       return try AccessToken(saved: FileSystem.read(file), in: file)
     }
-    // In a handler the variable has the fencing token, which is a number.
+    // Inside a handler, this variable holds the fencing token, which is a number.
     guard let variable, !variable.isEmpty, UInt64(variable) == nil else { return nil }
     return try AccessToken(saved: Bytes(variable.utf8), in: "CARILLON_TOKEN")
   }
 
-  /// Reads a token as people save or paste it: in any Unicode encoding, with spaces, line ends or
-  /// quotes around it.
-  public init(saved bytes: Bytes, in place: String) throws(CertificateProblem) {
+  /// Parses a token as users save or paste it: in any Unicode encoding, and possibly surrounded by
+  /// whitespace or quotes.
+  public init(saved bytes: Bytes, in source: String) throws(CertificateProblem) {
     let text = String(decoding: (try? TextFileDecoder.utf8(bytes)) ?? bytes, as: UTF8.self)
     let words = text.split { $0.isWhitespace || $0 == "\"" || $0 == "'" }
     guard words.count == 1 else {
       throw CertificateProblem(
-        "\(place) has \(words.isEmpty ? "no token" : "more than a token")",
-        hint: "it should have one word, which begins with '\(AccessToken.prefix)'")
+        "\(source) contains \(words.isEmpty ? "no token" : "other text besides a token")",
+        hint: "expected a single word that begins with '\(AccessToken.prefix)'")
     }
     do { try self.init(checking: String(words[0])) } catch {
-      throw CertificateProblem("\(place): \(error)")
+      throw CertificateProblem("\(source): \(error)")
     }
   }
 }
 
 extension ClientOptions {
-  /// Sets `token`, unless it could not be sent to one of the addresses.
+  /// Sets `token`. Throws if it would be sent to one of the addresses without encryption.
   public mutating func setToken(
     _ token: AccessToken?, for addresses: [Address]
   ) throws(CertificateProblem) {
     if token != nil, let exposed = addresses.first(where: { !isConfidential($0) }) {
       throw CertificateProblem(
-        "a token is not sent to \(exposed) in plain text",
-        hint: "name the nodes' authority with --tls-authority FILE or CARILLON_TLS_AUTHORITY")
+        "refusing to send a token to \(exposed) without TLS",
+        hint: """
+          specify the cluster's CA certificate with --tls-authority FILE or \
+          CARILLON_TLS_AUTHORITY
+          """)
     }
     self.token = token
   }

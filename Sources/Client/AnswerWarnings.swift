@@ -1,7 +1,7 @@
 public import Messages
 
 extension WireMessage {
-  /// What the answer to a write, or a message of a stream, warns of: its own `warnings`, or those of its
+  /// The warnings in the response to a write or in a stream message, including the warnings of its
   /// items.
   public var answerWarnings: [String] {
     switch self {

@@ -3,24 +3,24 @@ public import Units
 
 /// Options of one call.
 public struct CallOptions: Sendable {
-  /// The time until the call must be over, including all attempts.
+  /// The time limit for the whole call, including all attempts.
   public var timeout = TimeSpan.seconds(10)
-  /// Sent as `idempotency-key`. Repeating a write with the same key returns the first answer.
+  /// Sent as `idempotency-key`. Repeating a write with the same key returns the first response.
   public var idempotencyKey: String?
-  /// Sent as `idempotency-ttl`: for how long the call may be repeated under its key. If it is nil, the
-  /// cluster keeps the key for as long as its setting says, a day by default.
+  /// Sent as `idempotency-ttl`: how long the call may be repeated with its key. If nil, the
+  /// cluster's setting applies, which is one day by default.
   public var idempotencyTTL: TimeSpan?
-  /// Whether only the attempts of this call know the key.
+  /// Whether the key is used only by the attempts of this call.
   private var hasOneTimeKey = false
   /// Whether the call changes nothing and can therefore be sent twice.
   public var isRead = false
   public var retry = CallRetryPolicy()
-  /// Whether later calls go to the leader that the answer names. Turn it off to ask one particular
-  /// node.
+  /// Whether later calls go to the leader that the response names. Turn this off to keep calling
+  /// one particular node.
   public var followsLeader = true
   /// Whether a unary call of `Client` ends with CANCELLED when its task is cancelled.
   public var endsWithTask = false
-  /// Further metadata, such as `authorization` or `carillon-read`.
+  /// Additional metadata, such as `authorization` or `carillon-read`.
   public var metadata = Metadata()
 
   public init() {}
@@ -31,7 +31,8 @@ public struct CallOptions: Sendable {
     hasOneTimeKey = true
   }
 
-  /// The life to ask for. An attempt may still wait at a node when its caller has given up.
+  /// The key lifetime to request. It exceeds the timeout, because an attempt may still be waiting
+  /// on a node after its caller has given up.
   var keyTTL: TimeSpan? {
     idempotencyTTL ?? (hasOneTimeKey && timeout < .hours(24) ? timeout + .minutes(2) : nil)
   }
@@ -40,10 +41,10 @@ public struct CallOptions: Sendable {
   var isRepeatable: Bool { isRead || idempotencyKey != nil }
 }
 
-/// Why a call finally failed, from its last attempt.
+/// The error of a call that has failed for good, taken from its last attempt.
 public struct CallError: Error, Hashable, Sendable, CustomStringConvertible {
   public var status: Status
-  /// The address that was called last; nil if none was reached.
+  /// The address that was called last, or nil if none was reached.
   public var address: Address?
   public var attempts: Int
   /// Whether `status` comes from the server; otherwise it describes a lost connection.
@@ -51,7 +52,7 @@ public struct CallError: Error, Hashable, Sendable, CustomStringConvertible {
   public var trailers: Metadata
 
   public var description: String {
-    let place = address.map { " (\($0), try \(attempts))" } ?? ""
-    return "\(status)\(place)"
+    let suffix = address.map { " (\($0), attempt \(attempts))" } ?? ""
+    return "\(status)\(suffix)"
   }
 }

@@ -2,11 +2,11 @@ public import GRPC
 public import NIOCore
 public import Units
 
-/// A client of a cluster for code outside the event loop: calls are `async` functions over a
+/// A cluster client for code outside the event loop. Its calls are `async` functions over a
 /// `ClusterChannel`.
 ///
-/// Each call hops to the loop and back. Code that makes many calls should run its tasks on the loop,
-/// or use `ClusterChannel` directly.
+/// Each call hops to the loop and back. Code that makes many calls should run its tasks on the
+/// loop, or use `ClusterChannel` directly.
 public struct Client: Sendable {
   /// The response of a call, with its trailers and status.
   public struct Answer: Sendable {
@@ -66,10 +66,10 @@ public struct Client: Sendable {
     return try result.get()
   }
 
-  /// Starts a stream of responses that is opened again from the position of `cursor` whenever a
-  /// node or the leader is lost. It has no deadline.
+  /// Starts a stream of responses that is reopened at the position of `cursor` whenever a node or
+  /// the leader is lost. It has no deadline.
   ///
-  /// - Parameter patience: how long attempts may fail in a row before the stream ends with the last
+  /// - Parameter patience: how long attempts may keep failing before the stream ends with the last
   ///   error.
   public func follow(
     _ cursor: some StreamCursor, _ options: CallOptions = CallOptions(),
@@ -78,8 +78,8 @@ public struct Client: Sendable {
     ResumingStream(cursor, options, patience: patience, channel: channel, eventLoop: eventLoop)
   }
 
-  /// Starts a call with a stream of responses. `request` is sent at once; with `keepsOpen` more
-  /// requests can follow.
+  /// Starts a call with a stream of responses. `request` is sent immediately. With `keepsOpen`,
+  /// more requests can follow.
   public func stream(
     _ path: String, _ request: Bytes?, _ options: CallOptions = CallOptions(),
     keepsOpen: Bool = false

@@ -5,10 +5,10 @@ internal import SystemClock
 internal import Units
 
 extension ClientOptions {
-  /// Options for TLS with the authority's certificate in the file `authority`, and with a client's
-  /// own certificate if one is named. For an argument that is nil, a variable counts unless it is
-  /// empty: `CARILLON_TLS_AUTHORITY`, `CARILLON_TLS_CERTIFICATE`, `CARILLON_TLS_KEY`. Without an
-  /// authority, connections are in plain text. Reads files, and so blocks.
+  /// Returns TLS options with the CA certificate in the file `authority`, and with a client
+  /// certificate if one is specified. A nil argument falls back to its environment variable unless
+  /// that is empty: `CARILLON_TLS_AUTHORITY`, `CARILLON_TLS_CERTIFICATE` or `CARILLON_TLS_KEY`.
+  /// Without a CA certificate, connections use plaintext. This blocks while it reads the files.
   public static func reading(
     authority: String? = nil, certificate: String? = nil, key: String? = nil
   ) throws(CertificateProblem) -> ClientOptions {
@@ -22,7 +22,7 @@ extension ClientOptions {
     for (name, path) in [("authority", authority), ("certificate", certificate), ("key", key)]
     where path == "" {
       throw CertificateProblem(
-        "--tls-\(name) is empty", hint: "name a file, or leave the option out")
+        "--tls-\(name) is empty", hint: "specify a file, or omit the option")
     }
     func value(_ argument: String?, _ variable: String) -> String? {
       argument ?? environment(variable).flatMap { $0.isEmpty ? nil : $0 }
@@ -30,22 +30,22 @@ extension ClientOptions {
     let certificate = value(certificate, "CARILLON_TLS_CERTIFICATE")
     let key = value(key, "CARILLON_TLS_KEY")
     guard let authority = value(authority, "CARILLON_TLS_AUTHORITY") else {
-      // Plain text would surprise whoever named a certificate.
+      // A user who specified a certificate does not expect a plaintext connection.
       guard certificate == nil, key == nil else {
         throw CertificateProblem(
-          "a client's certificate is given, but no authority to check the server with",
-          hint: "name its certificate with --tls-authority FILE or CARILLON_TLS_AUTHORITY")
+          "a client certificate was specified, but no CA certificate to verify the server",
+          hint: "add --tls-authority FILE or set CARILLON_TLS_AUTHORITY")
       }
       return ClientOptions()
     }
     guard (certificate == nil) == (key == nil) else {
       throw certificate == nil
         ? CertificateProblem(
-          "a client's key is given without its certificate",
-          hint: "name it with --tls-certificate FILE or CARILLON_TLS_CERTIFICATE")
+          "a client key was specified without its certificate",
+          hint: "add --tls-certificate FILE or set CARILLON_TLS_CERTIFICATE")
         : CertificateProblem(
-          "a client's certificate is given without its key",
-          hint: "name it with --tls-key FILE or CARILLON_TLS_KEY")
+          "a client certificate was specified without its key",
+          hint: "add --tls-key FILE or set CARILLON_TLS_KEY")
     }
     let set = try CertificateSet(
       reading: CertificateFiles(authority: authority, certificate: certificate, key: key),

@@ -3,9 +3,10 @@ internal import Messages
 internal import NIOCore
 public import Units
 
-/// Makes calls to a cluster, with one connection to each node, opened when it is first needed. A
-/// call goes to the node that last answered well, follows the leader that the trailers name, and is
-/// retried at other nodes according to `CallRetryPolicy`. Create and use it on one event loop.
+/// Makes calls to a cluster, with one connection to each node that is opened on first use. A call
+/// goes to the node that last responded successfully, follows the leader that the trailers name,
+/// and is retried on other nodes according to `CallRetryPolicy`. Create and use a channel on one
+/// event loop.
 public final class ClusterChannel {
   public let turn: Turn
   public let options: ClientOptions
@@ -13,24 +14,24 @@ public final class ClusterChannel {
   /// The index of the address that calls go to first.
   public private(set) var preferred = 0
   private var connections: [ClientConnection?]
-  /// The number of addresses that the user gave. They come first in `addresses`; the others were
-  /// learnt from answers.
+  /// The number of addresses that the user specified. They come first in `addresses`, and the
+  /// others were learnt from responses.
   private let given: Int
   private var generator: SeededGenerator
   private(set) var isClosed = false
   var slowMethods = SlowMethods()
 
-  /// Keeps reconnects frequent: calls wait only a little longer than this for a node that returns.
+  /// Keeps reconnects frequent, so that calls wait only slightly longer than this for a node that
+  /// has come back.
   static let maxBackoff = TimeSpan.seconds(1)
-  /// Longer, because a learnt address may not be reachable from here.
+  /// The backoff for learnt addresses is longer, because they may not be reachable from this host.
   static let maxLearntBackoff = TimeSpan.seconds(30)
 
-  /// The most addresses, including those learnt from trailers.
+  /// The maximum number of addresses, including those learnt from trailers.
   static let maxAddresses = 64
 
-  /// - Parameters:
-  ///   - addresses: at least one.
-  ///   - seed: for the jitter of the back-off.
+  /// - Parameter addresses: at least one address.
+  /// - Parameter seed: the seed for the backoff jitter.
   public init(turn: Turn, addresses: [Address], options: ClientOptions, seed: UInt64) {
     precondition(!addresses.isEmpty, "a channel needs an address")
     turn.eventLoop.assertInEventLoop()
@@ -42,7 +43,7 @@ public final class ClusterChannel {
     generator = SeededGenerator(seed: seed)
   }
 
-  /// The connection to the address at index `place`, opened if necessary.
+  /// Returns the connection to the address at `index`, opening it if necessary.
   public func connection(_ index: Int) -> ClientConnection {
     if let made = connections[index] { return made }
     var options = options
@@ -55,9 +56,9 @@ public final class ClusterChannel {
     return made
   }
 
-  /// Sends calls to `address` first. An address that the user did not give is added if there is
-  /// room, and preferred only once it is connected: behind a port forward the cluster's own
-  /// addresses may be unreachable, and the user's address works as well.
+  /// Sends calls to `address` first. An address that the user did not specify is added unless the
+  /// limit is reached, and is only preferred once it is connected. Behind a port forward, the
+  /// cluster's own addresses may be unreachable while the user's address works.
   public func prefer(_ address: Address) {
     if let index = addresses.firstIndex(of: address) {
       if isUsable(index) { preferred = index }
@@ -75,18 +76,19 @@ public final class ClusterChannel {
   /// The indices of the addresses that calls may go to.
   var usable: [Int] { addresses.indices.filter(isUsable) }
 
-  /// The index of the next usable address after `place`; `place` itself if there is no other.
+  /// Returns the index of the next usable address after `index`, or `index` itself if there is no
+  /// other.
   func next(after index: Int) -> Int {
     (1..<max(2, addresses.count)).lazy.map { (index + $0) % self.addresses.count }
       .first(where: isUsable) ?? index
   }
 
-  /// Makes another address the preferred one, if `place` is preferred.
+  /// Makes another address the preferred one if the address at `index` is currently preferred.
   public func avoid(_ index: Int) {
     if preferred == index { preferred = next(after: index) }
   }
 
-  /// Ends all open calls and closes the channel for good.
+  /// Ends all open calls and closes the channel permanently.
   public func close() {
     isClosed = true
     for connection in connections { connection?.close() }
@@ -117,7 +119,7 @@ public final class ClusterChannel {
     return metadata
   }
 
-  /// Prefers the leader that an answer named.
+  /// Prefers the leader that a response named.
   func learn(from trailers: Metadata) {
     if let leader = trailers["carillon-leader"].flatMap({ Address($0) }) { prefer(leader) }
   }

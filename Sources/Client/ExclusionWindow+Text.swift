@@ -1,11 +1,12 @@
 public import Messages
 import Units
 
-/// A window on one line, as `clusterctl` and the console take it.
+/// The one-line text form of a window, which `clusterctl` and the console accept.
 extension ExclusionWindow {
   public static let example = "0 22 * * * for 8h in Europe/Berlin # night"
 
-  /// Zone and note are optional. The cluster checks the expression and the zone.
+  /// Parses a window. The zone and the note are optional. The cluster validates the expression and
+  /// the zone.
   public init?(text: String) {
     let parts = text.split(separator: " # ", maxSplits: 1, omittingEmptySubsequences: false)
     let words = (parts.first ?? "").split(whereSeparator: \.isWhitespace)

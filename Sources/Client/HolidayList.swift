@@ -11,10 +11,10 @@ public enum HolidayList {
 
   private typealias Line = (number: Int, text: Substring)
 
-  /// With a range before it, a name fits into the cluster's 128 bytes.
+  /// A name of this length, preceded by a date range, fits the cluster's limit of 128 bytes.
   private static let maxNameBytes = 100
 
-  /// The cluster checks that the days exist.
+  /// Returns the days in the list. The cluster checks that the dates are valid.
   public static func days(in text: String) throws(Mistake) -> [String] {
     let lines: [Line] = text.drop { $0 == "\u{FEFF}" }
       .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated()
@@ -42,7 +42,10 @@ public enum HolidayList {
       guard dates.count == 1 else {
         throw Mistake(
           line: number,
-          what: "'\(line.prefix(60))' needs one day such as 2027-12-24, 12-24 or 12-24..01-02")
+          what: """
+            '\(line.prefix(60))' must contain exactly one date or range, such as 2027-12-24, \
+            12-24 or 12-24..01-02
+            """)
       }
       days.append(day(String(dates[0]), named: cells.first { !isDay($0) && !$0.isEmpty } ?? ""))
     }
@@ -98,7 +101,7 @@ public enum HolidayList {
       }
     }
     if let open = components.last {
-      throw Mistake(line: open.number, what: "this BEGIN has no END")
+      throw Mistake(line: open.number, what: "this BEGIN has no matching END")
     }
     return days
   }
@@ -106,7 +109,10 @@ public enum HolidayList {
   private static func day(of event: [String: Substring], at line: Int) throws(Mistake) -> String {
     guard let start = event["DTSTART"].flatMap(dayNumber),
       let length = length(of: event, from: start)
-    else { throw Mistake(line: line, what: "the event is not of whole days: make it a window") }
+    else {
+      throw Mistake(
+        line: line, what: "the event is not an all-day event: add it as a window instead")
+    }
     let date = CivilDate(daysSinceEpoch: start)
     let rule = Set(event["RRULE"]?.split(separator: ";") ?? [])
       .subtracting(["INTERVAL=1", "BYMONTH=\(date.month)"])
@@ -117,7 +123,11 @@ public enum HolidayList {
     guard rule.isEmpty || isYearly && length < 365, event["RDATE"] == nil, event["EXDATE"] == nil
     else {
       throw Mistake(
-        line: line, what: "the event repeats, but not on one date of every year: list its days")
+        line: line,
+        what: """
+          only events that repeat on the same date every year are supported: list this event's \
+          dates instead
+          """)
     }
     let ends = (length > 1 ? [start, start + length - 1] : [start]).map {
       Instant(seconds: $0 * 86_400).description.prefix(10).suffix(isYearly ? 5 : 10)
@@ -126,7 +136,7 @@ public enum HolidayList {
     return day(ends.joined(separator: ".."), named: name)
   }
 
-  /// In days. The end of an event is exclusive.
+  /// Returns the event's length in days. The end of an event is exclusive.
   private static func length(of event: [String: Substring], from start: Int64) -> Int64? {
     if let end = event["DTEND"] { return dayNumber(end).flatMap { $0 < start ? nil : $0 - start } }
     guard let duration = event["DURATION"] else { return 1 }

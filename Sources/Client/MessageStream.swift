@@ -39,14 +39,14 @@ public final class MessageStream: AsyncSequence, Sendable {
     }
   }
 
-  /// Queues another request. Does nothing after the end.
+  /// Queues another request. Does nothing once the call has ended.
   public func send(_ message: Bytes) {
     let open = open
     eventLoop.execute { open.value.call?.send(message) }
   }
 
-  /// Waits until there is room for more requests. Returns false if the call has ended. One task at a
-  /// time may wait.
+  /// Waits until more requests can be queued. Returns false if the call has ended. Only one task
+  /// may wait at a time.
   public func waitUntilWritable() async -> Bool {
     let open = open
     return await withTaskCancellationHandler {
@@ -58,7 +58,7 @@ public final class MessageStream: AsyncSequence, Sendable {
     }
   }
 
-  /// Ends the requests of this side.
+  /// Tells the server that no more requests will follow.
   public func halfClose() {
     let open = open
     eventLoop.execute { open.value.call?.halfClose() }
@@ -94,7 +94,7 @@ public final class MessageStream: AsyncSequence, Sendable {
   }
 }
 
-/// A streaming call while it is open; on the loop only.
+/// The state of an open streaming call. Confined to the event loop.
 struct OpenStream {
   fileprivate let box = CallBox()
   var call: ClientCall? { box.call }

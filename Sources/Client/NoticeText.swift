@@ -1,10 +1,10 @@
 public import Messages
 public import Units
 
-/// What `clusterctl` and the console both say about a channel.
+/// Descriptions of a notification channel that `clusterctl` and the console share.
 extension NoticeChannel {
   public var formText: String {
-    if !addresses.isEmpty { return "mail" }
+    if !addresses.isEmpty { return "email" }
     if format == .slack { return "Slack" }
     return (signingSecret.isEmpty ? "webhook" : "signed webhook")
       + (bodyTemplate.isEmpty ? "" : " with a template")
@@ -12,35 +12,37 @@ extension NoticeChannel {
 
   public var receiverText: String {
     if !addresses.isEmpty { return addresses.joined(separator: ", ") }
-    return urlSecret.isEmpty ? url : "the URL in the secret \(urlSecret)"
+    return urlSecret.isEmpty ? url : "the URL in secret \(urlSecret)"
   }
 
   public var scopeText: String {
     if allJobs { return "all jobs" }
-    return (["jobs that name it"] + modules.map { "module \($0)" }).joined(separator: ", ")
+    return (["jobs that select this channel"] + modules.map { "module \($0)" }).joined(
+      separator: ", ")
   }
 }
 
 extension JobNotice {
-  /// Whether it is undelivered for the reason in `lastError`.
+  /// Whether the notification is undelivered because of the error in `lastError`.
   public var isHeldUp: Bool {
     [.waiting, .sending, .rejected].contains(state) && !lastError.isEmpty
   }
 }
 
 extension NoticeSettings {
-  /// Where the heartbeat goes; empty if there is none.
+  /// Describes where the heartbeat is sent. Empty if no heartbeat is configured.
   public var heartbeatTarget: String {
-    heartbeatUrlSecret.isEmpty ? heartbeatUrl : "the URL in the secret \(heartbeatUrlSecret)"
+    heartbeatUrlSecret.isEmpty ? heartbeatUrl : "the URL in secret \(heartbeatUrlSecret)"
   }
 
-  /// The update that changes nothing, and so only has all undelivered notifications tried again.
+  /// An update that changes no setting, and only causes all undelivered notifications to be
+  /// retried.
   public var retryRequest: UpdateNoticeSettingsRequest {
     UpdateNoticeSettingsRequest(
       settings: NoticeSettings(sender: sender), updateMask: ["sender"], expectedVersion: version)
   }
 
-  /// A deadline for TestNotice that outlasts the leader's wait for a slot and its try, so that the
-  /// caller learns the reason.
+  /// A timeout for TestNotice that is longer than the leader's wait for a slot plus its delivery
+  /// attempt, so that the caller receives the reason for a failure.
   public var testTimeout: TimeSpan { (timeout ?? .seconds(30)) * 2 + .seconds(10) }
 }

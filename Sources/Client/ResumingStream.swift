@@ -3,9 +3,9 @@ internal import Messages
 internal import NIOCore
 public import Units
 
-/// The responses of a streaming method, without gap or repeat across lost nodes and changes of
-/// leader. Flow control stops the server while they are not consumed. The call is cancelled when this
-/// object is released.
+/// The responses of a streaming method, without gaps or duplicates when a node is lost or the
+/// leader changes. Flow control stops the server while responses are not consumed. The call is
+/// cancelled when this object is released.
 public final class ResumingStream: Sendable {
   public struct Item: Sendable {
     public var message: Bytes
@@ -38,8 +38,9 @@ public final class ResumingStream: Sendable {
     state.eventLoop.execute { state.value.take()?.cancel() }
   }
 
-  /// Waits for responses and returns all that have arrived: none if `wait` passes first, nil after the
-  /// last one. One task at a time may call it; cancelling that task ends the stream.
+  /// Waits for responses and returns all that have arrived. Returns an empty array if `wait`
+  /// elapses first, and nil after the last response. Only one task may call this at a time, and
+  /// cancelling that task ends the stream.
   public func next(within wait: TimeSpan? = nil) async throws(CallError) -> [Item]? {
     let state = state
     let result: StreamAttempts.Batch = await withTaskCancellationHandler {
@@ -59,14 +60,15 @@ public final class ResumingStream: Sendable {
   }
 }
 
-/// The attempts of a `ResumingStream`, and the responses that wait for its reader; on the loop only.
+/// The attempts of a `ResumingStream`, and the responses that wait for its reader. Confined to the
+/// event loop.
 private final class StreamAttempts {
   typealias Batch = Result<[ResumingStream.Item]?, CallError>
 
   /// The call is paused while this many bytes wait for the reader.
   private static let maxBuffered = 64 << 10
   private static let pause = TimeAmount.milliseconds(100)
-  /// An attempt that lasted this long had reached a working node, even if it brought no response.
+  /// An attempt that lasted this long had reached a working node, even if it received no response.
   private static let healthyAge = TimeSpan.seconds(10)
 
   private var cursor: any StreamCursor
@@ -106,7 +108,7 @@ private final class StreamAttempts {
   }
 
   func read(within wait: TimeSpan?, _ continuation: CheckedContinuation<Batch, Never>) {
-    precondition(reader == nil, "one task at a time reads a stream")
+    precondition(reader == nil, "only one task may read a stream at a time")
     reader = continuation
     guard items.isEmpty, end == nil else { return deliver() }
     guard let wait else { return }
@@ -116,7 +118,7 @@ private final class StreamAttempts {
     }
   }
 
-  func cancel() { fail(Status(.cancelled, "cancelled here")) }
+  func cancel() { fail(Status(.cancelled, "cancelled by the caller")) }
 
   private func received(_ message: Bytes) {
     guard end == nil else { return }
@@ -124,12 +126,13 @@ private final class StreamAttempts {
     do throws(Failure) {
       guard try cursor.advance(past: message) else { return }
     } catch {
-      return fail(Status(.internal, "a response cannot be read: \(error.message)"))
+      return fail(Status(.internal, "cannot decode a response: \(error.message)"))
     }
     items.append(ResumingStream.Item(message: message, position: cursor.position))
     bufferedBytes += message.count
     if bufferedBytes >= StreamAttempts.maxBuffered { call?.pause() }
-    // At the end of the turn, so that the reader gets in one batch what arrives together.
+    // Deferred to the end of the turn, so that the reader gets responses that arrive together in
+    // one batch.
     if items.count == 1, reader != nil { turn.atEnd { if !self.items.isEmpty { self.deliver() } } }
   }
 
@@ -167,7 +170,7 @@ private final class StreamAttempts {
   private static func isTransient(_ error: CallError) -> Bool {
     switch error.status.code {
     case .unavailable: TLSRefusal(error)?.isLasting != true
-    // From this side it looks as if the connection broke.
+    // If the client produced this status itself, the connection broke.
     case .internal, .unknown, .cancelled: !error.isFromServer
     default: false
     }

@@ -2,7 +2,7 @@ internal import GRPC
 internal import NIOCore
 internal import Synchronization
 
-/// A channel that any thread may hold, and that only its event loop uses.
+/// A channel that any thread may retain, but that only its event loop uses.
 final class SharedChannel: Sendable {
   private let box: NIOLoopBoundBox<ClusterChannel?>
   private let isClosed = Atomic(false)
@@ -12,8 +12,9 @@ final class SharedChannel: Sendable {
     box = NIOLoopBoundBox(channel, eventLoop: channel.turn.eventLoop)
   }
 
-  /// A client that is dropped without `close` may be dropped by any thread, and connections have to
-  /// be released on their event loop. Closed ones need not, and their loop may be gone.
+  /// A client that is not closed may be released on any thread, but open connections have to be
+  /// released on their event loop. Closed connections need not be, and their loop may no longer
+  /// exist.
   deinit {
     if isClosed.load(ordering: .acquiring) { return }
     let box = box

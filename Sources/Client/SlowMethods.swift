@@ -1,11 +1,11 @@
 internal import Units
 
-/// The methods whose last call took long at a node that then answered well. Such a node is busy, not
-/// lost, and copies of the next call would multiply the work that makes it slow.
+/// Tracks the methods whose last call was slow but succeeded. The node was busy rather than lost,
+/// so hedging the next call would multiply the work that makes it slow.
 struct SlowMethods {
-  /// Shorter calls are not kept, so that a fast client looks nothing up.
+  /// Faster calls are not recorded, so that a client with only fast calls does no lookups.
   static let slow = TimeSpan.milliseconds(50)
-  /// Bounds the wait after a call that was meant to take long, such as a poll.
+  /// Limits the delay after a call that was meant to take long, such as a poll.
   static let maxWait = TimeSpan.seconds(5)
 
   private var durations: [String: TimeSpan] = [:]
@@ -18,8 +18,9 @@ struct SlowMethods {
     }
   }
 
-  /// For how long no answer is no reason to ask another node. It leaves time for two hedges within
-  /// the call's `timeout`, or a client could stay with a silent node.
+  /// Returns how long to wait for a response before trying another node. The result leaves time for
+  /// two hedged attempts within `timeout`, so that a client does not get stuck on an unresponsive
+  /// node.
   func usualWait(_ path: String, of timeout: TimeSpan) -> TimeSpan {
     guard let duration = durations[path] else { return .zero }
     return min(duration * 2, SlowMethods.maxWait, .microseconds(timeout.microseconds / 4))

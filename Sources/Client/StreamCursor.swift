@@ -1,19 +1,20 @@
 public import Messages
 public import Units
 
-/// Knows how far a stream of responses has come, and the request that continues it.
+/// Tracks the position in a stream of responses, and builds the request that resumes it.
 public protocol StreamCursor: Sendable {
   var path: String { get }
-  /// The request for everything after the responses seen so far; nil if there is none.
+  /// The request for everything after the responses seen so far, or nil if the stream cannot be
+  /// resumed.
   var request: Bytes? { get }
-  /// The place after the last response, as text; nil if the stream has no positions.
+  /// The position after the last response, as text. Nil if the stream has no positions.
   var position: String? { get }
 
-  /// Takes note of a response. Returns false if it only repeats what an earlier attempt has said.
+  /// Records a response. Returns false if it only repeats one from an earlier attempt.
   mutating func advance(past response: Bytes) throws(Failure) -> Bool
 }
 
-/// The cursor of `Subscribe`. A position is the offset of the last event that was looked at.
+/// The cursor of `Subscribe`. A position is the offset of the last event that the server examined.
 public struct EventCursor: StreamCursor {
   private let first: SubscribeRequest
   private var last: UInt64?
@@ -37,7 +38,8 @@ public struct EventCursor: StreamCursor {
     switch try SubscribeResponse(decoding: response).item {
     case .event(let event):
       last = event.offset
-      // A request that continues at an offset has lost its start time.
+      // A request that resumes at an offset no longer carries the start time, so the filter is
+      // applied here.
       if case .startTime(let start)? = first.start, let time = event.time { return time >= start }
     case .gap(let gap): last = gap.lastOffset
     case .mark(let mark):
@@ -64,7 +66,8 @@ public struct ExecutionCursor: StreamCursor {
   public mutating func advance(past response: Bytes) throws(Failure) -> Bool {
     let response = try FollowExecutionResponse(decoding: response)
     defer { next.position = response.position }
-    // Each attempt is sent the present progress and the final state, whatever its position.
+    // Each attempt receives the current progress and the final state again, regardless of its
+    // position.
     switch response.item {
     case .progress(let new):
       defer { progress = new }
@@ -94,7 +97,7 @@ public struct BundleCursor: StreamCursor {
   }
 }
 
-/// The cursor of a stream without positions, which can be opened again only until it has begun.
+/// The cursor of a stream without positions, which can only be reopened before its first response.
 public struct StartCursor: StreamCursor {
   public let path: String
   public private(set) var request: Bytes?

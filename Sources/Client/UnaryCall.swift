@@ -14,12 +14,13 @@ public final class UnaryCall {
   private var completion: ((Result<Reply, CallError>) -> Void)?
   /// The number of attempts so far, including hedged ones.
   public private(set) var attempts = 0
-  /// The open attempts: the index of the address, and the call.
-  private var open: [(number: Int, place: Int, call: ClientCall)] = []
+  /// The open attempts, each with the index of its address and its call.
+  private var open: [(number: Int, index: Int, call: ClientCall)] = []
   private var timer: Scheduled<Void>?
   private var metadata: Metadata
   private var refusals = TLSRefusals()
-  /// A node's answer that it has no leader, which says more than that another node is down.
+  /// A node's error that it has no leader, which is more informative than an error that another
+  /// node is down.
   private var noLeader: CallError?
 
   init(
@@ -47,7 +48,7 @@ public final class UnaryCall {
     finish(
       .failure(
         CallError(
-          status: Status(.cancelled, "cancelled here"), address: nil, attempts: attempts,
+          status: Status(.cancelled, "cancelled by the caller"), address: nil, attempts: attempts,
           isFromServer: false, trailers: Metadata())))
   }
 
@@ -58,21 +59,21 @@ public final class UnaryCall {
       path, request, metadata: metadata, deadline: deadline
     ) { [self] reply in
       if reply.status.isOK { channel.slowMethods.answered(path, after: channel.turn.now - began) }
-      ended(reply, number: number, place: index)
+      ended(reply, number: number, index: index)
     }
     open.append((number, index, call))
   }
 
-  /// Sends the call to further addresses while the earlier ones are silent, each after twice the
-  /// previous wait. One hedge may not be enough: the first node may have no leader, and the second
-  /// may be in the same partition.
+  /// Sends the call to further addresses while the earlier ones have not responded, each after
+  /// twice the previous delay. One hedge may not be enough, because the first node may have no
+  /// leader and the second may be in the same partition.
   private func scheduleHedge(after duration: TimeSpan) {
     guard attempts < maxHedged, duration < deadline - channel.turn.now else { return }
     timer = channel.turn.eventLoop.assumeIsolated().scheduleTask(
       in: .microseconds(duration.microseconds)
     ) {
       guard self.completion != nil, let first = self.open.first else { return }
-      let last = self.open.last?.place ?? first.place
+      let last = self.open.last?.index ?? first.index
       self.attempt(at: self.channel.next(after: last))
       self.scheduleHedge(after: duration * 2)
     }
@@ -83,11 +84,11 @@ public final class UnaryCall {
     min(channel.addresses.count, options.retry.attempts, max(2, options.retry.attempts - 1))
   }
 
-  private func ended(_ reply: Reply, number: Int, place: Int) {
+  private func ended(_ reply: Reply, number: Int, index: Int) {
     open.removeAll { $0.number == number }
     guard completion != nil else { return }
-    // An address that has not answered yet is no longer tried first.
-    if reply.isConclusive { for silent in open { channel.avoid(silent.place) } }
+    // An address that has not responded yet is no longer tried first.
+    if reply.isConclusive { for silent in open { channel.avoid(silent.index) } }
     if reply.isFromServer, options.followsLeader { channel.learn(from: reply.trailers) }
     if reply.status.isOK { return finish(.success(reply)) }
     let failure = Failure(
@@ -98,12 +99,12 @@ public final class UnaryCall {
       code: reply.status.code, reason: failure.reason, retryAfter: failure.retryAfter,
       wasNotProcessed: reply.wasNotProcessed, isFromServer: reply.isFromServer,
       isOutcomeUnknown: failure.metadata.contains { $0.key == "outcome" && $0.value == "unknown" })
-    if outcome.code == .unavailable { channel.avoid(place) }
+    if outcome.code == .unavailable { channel.avoid(index) }
     let error = CallError(
-      status: reply.status, address: channel.addresses[place], attempts: attempts,
+      status: reply.status, address: channel.addresses[index], attempts: attempts,
       isFromServer: reply.isFromServer, trailers: reply.trailers)
     if reply.isFromServer, failure.reason == .noLeader { noLeader = error }
-    refusals.record(TLSRefusal(error), at: place, channel.turn.now)
+    refusals.record(TLSRefusal(error), at: index, channel.turn.now)
     if reply.isConclusive { return finish(.failure(error)) }
     // Another open attempt may still succeed.
     guard open.isEmpty else { return }
@@ -120,11 +121,11 @@ public final class UnaryCall {
       noLeader?.attempts = attempts
       finish(.failure(reply.wasNotProcessed ? noLeader ?? error : error))
     case .nextAddress(let wait):
-      // Retry at the leader that the answer named, or else at the next address.
+      // Retry at the leader that the response named, or else at the next address.
       let next =
-        channel.preferred == place ? channel.next(after: place) : channel.preferred
+        channel.preferred == index ? channel.next(after: index) : channel.preferred
       retry(at: next, after: wait)
-    case .sameAddress(let wait): retry(at: place, after: wait)
+    case .sameAddress(let wait): retry(at: index, after: wait)
     }
   }
 
@@ -151,8 +152,8 @@ public final class UnaryCall {
 }
 
 extension Reply {
-  /// Whether every node would answer the same, so that no other attempt is worth waiting for. Not so
-  /// for refused credentials, which a node that lags may not know yet.
+  /// Whether every node would respond in the same way, so that no other attempt is worth waiting
+  /// for. This excludes rejected credentials, which a lagging node may not know yet.
   fileprivate var isConclusive: Bool {
     switch status.code {
     case .ok: true

@@ -133,7 +133,7 @@ import Units
       let error = try #require(
         try await TLSOptionsTests.failure(at: [address], options, on: loop))
       #expect(!error.isFromServer && error.status.code == .unavailable)
-      #expect(error.status.message.contains("not trusted here"), "\(error)")
+      #expect(error.status.message.contains("not a trusted certificate authority"), "\(error)")
       // Another attempt would end in the same way.
       #expect(error.attempts == 1)
     }
@@ -146,11 +146,11 @@ import Units
       let error = try #require(
         try await TLSOptionsTests.failure(at: [address, address], ClientOptions(), on: loop))
       // Each address is tried once.
-      #expect(error.status.message.contains("speaks TLS only") && error.attempts == 2, "\(error)")
+      #expect(error.status.message.contains("only accepts TLS") && error.attempts == 2, "\(error)")
     }
     try await TLSOptionsTests.withServer(certificates, inPlaintext: true) { address, loop in
       let error = try #require(try await TLSOptionsTests.failure(at: [address], options, on: loop))
-      #expect(error.status.message.contains("does not speak TLS"), "\(error)")
+      #expect(error.status.message.contains("does not support TLS"), "\(error)")
       // The server only closes the connection, so there are some more attempts. In the two seconds
       // for other failures there would be a dozen.
       #expect(error.attempts < 9)
