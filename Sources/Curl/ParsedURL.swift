@@ -32,14 +32,14 @@ internal import CCurl
     let code = unsafe curl_url_set(handle, CURLUPART_URL, text, UInt32(flags))
     guard code == CURLUE_OK else {
       let reason = unsafe String(cString: curl_url_strerror(code))
-      throw Problem(message: "the URL cannot be read: \(reason)")
+      throw Problem(message: "the URL is invalid: \(reason)")
     }
     // libcurl decodes percent signs in a host, and would then map other scripts to ASCII.
     let marks = host.hasPrefix("[") ? "[:.]" : "-._"
     guard !host.isEmpty,
       host.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || marks.contains($0)) }),
       part(CURLUPART_ZONEID) == nil
-    else { throw Problem(message: "the URL's host must be a name in ASCII or an IP address") }
+    else { throw Problem(message: "the URL's host must be an ASCII host name or an IP address") }
   }
 
   deinit { unsafe curl_url_cleanup(handle) }

@@ -71,7 +71,7 @@ final class BatchSender {
   private func ended(_ result: ExportResult, count: Int) {
     switch result {
     case .accepted(let rejected):
-      if rejected > 0 { warn("the collector has rejected some spans") } else { noteSuccess() }
+      if rejected > 0 { warn("the collector rejected some spans") } else { noteSuccess() }
       settle(count, failed: min(count, rejected))
     case .refused(let why):
       warn(why)
@@ -130,7 +130,7 @@ final class BatchSender {
     settle(left, failed: left)
     if left > 0 {
       logger.warning(
-        "spans were not exported before the stop",
+        "some spans were not exported before shutdown",
         metadata: ["collector": "\(collector)", "spans": "\(left)"])
     }
     let closed = loop.makePromise(of: Void.self)
@@ -153,7 +153,7 @@ final class BatchSender {
       warn("the span queue overflowed: lower traces.sample if this continues")
     } else if isWarningOpen {
       isWarningOpen = false
-      logger.info("spans are exported again", metadata: ["collector": "\(collector)"])
+      logger.info("span export has recovered", metadata: ["collector": "\(collector)"])
     }
   }
 
@@ -165,7 +165,7 @@ final class BatchSender {
     isWarningOpen = true
     reportedDrops = counts.dropped
     logger.warning(
-      "spans do not reach the collector",
+      "cannot export spans to the collector",
       metadata: [
         "collector": "\(collector)", "why": "\(why)", "lost": "\(counts.dropped + counts.failed)",
       ])

@@ -51,7 +51,7 @@ final class CollectorConnection: Sendable {
       case .send(let body, let completion):
         handle?.post(body)
         let result = handle.map { ExportResult($0.perform(), timeout: timeout) }
-        completion(result ?? .refused("libcurl could not be started"))
+        completion(result ?? .refused("cannot initialize libcurl"))
       }
     }
   }

@@ -100,7 +100,7 @@ import Units
     ("GET /livez HTTP/1.1\r\n\r\nGET /metrics HTTP/1.1\r\n\r\n", "200", "\r\n\r\nok\n"),
     ("GET /readyz HTTP/1.1\r\n\r\n", "503", "\r\n\r\nno leader\n"),
     ("GET / HTTP/1.1\r\n\r\n", "404", "/readyz\n"),
-    ("POST /metrics HTTP/1.1\r\nContent-Length: 999999999\r\n\r\n", "405", "are served\n"),
+    ("POST /metrics HTTP/1.1\r\nContent-Length: 999999999\r\n\r\n", "405", "are supported\n"),
     ("\u{16}\u{3}\u{1} junk\r\n\r\n", "400", "of headers\n"),
     ("GET /livez HTTP/1.1\r\nX: " + String(repeating: "x", count: 600), "400", "of headers\n"),
     ("GET /" + String(repeating: "x", count: 600), "400", "of headers\n"),
@@ -135,7 +135,7 @@ import Units
     let server = try await watched.start { $0.sourceTime = .milliseconds(20) }
     for path in ["/metrics", "/livez", "/metrics", "/readyz", "/metrics"] {
       let answer = try await Client(server, get: path).answer()
-      #expect(answer.hasPrefix("HTTP/1.1 503 ") && answer.contains("has not answered"))
+      #expect(answer.hasPrefix("HTTP/1.1 503 ") && answer.contains("did not respond"))
     }
     #expect(watched.state.withLock { $0.held.count } == 2)
     // An answer after the end finds no event loop.
@@ -194,7 +194,7 @@ import Units
       try await MetricsServer.start(
         host: "127.0.0.1", port: server.port, source: .init(probe: { _ in }, read: { _ in }))
     }
-    #expect(error?.why == "the port is in use")
+    #expect(error?.why == "the port is already in use")
     await server.stop()
   }
 }

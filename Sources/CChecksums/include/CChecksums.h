@@ -12,7 +12,8 @@
 // Continues a CRC32C (Castagnoli, RFC 3720 appendix B.4); begin with crc = 0.
 uint32_t carillon_crc32c(uint32_t crc, const void *bytes, size_t count);
 
-// The plain table version of the same, for processors without the instruction and for tests.
+// A table-based implementation of the same function, for processors without the instruction and for
+// tests.
 uint32_t carillon_crc32c_table(uint32_t crc, const void *bytes, size_t count);
 
 // Adds blocks of 64 bytes to the state of a SHA-256 (FIPS 180-4, section 6.2.2).

@@ -1,13 +1,13 @@
 public import Logging
 import SystemClock
 
-/// Writes the events that `LogLevels` lets through to a `LogOutput`. All copies of a logger follow a
-/// change of the levels.
+/// Writes the events that pass `LogLevels` to a `LogOutput`. A change of the levels affects all
+/// copies of a logger.
 public struct DaemonLogHandler: LogHandler {
   public let levels: LogLevels
   public var metadata: Logger.Metadata = [:]
   private let output: LogOutput
-  /// The level that was set on this logger, to keep a library quiet.
+  /// A minimum level for this logger, which is used to keep a library quiet.
   private var floor: Logger.Level?
 
   public init(levels: LogLevels, output: LogOutput) {
@@ -30,7 +30,7 @@ public struct DaemonLogHandler: LogHandler {
     write(event.level, "\(event.message)", event.metadata ?? [:])
   }
 
-  /// Writes an event whatever the levels are.
+  /// Writes an event regardless of the log levels.
   public func write(_ level: Logger.Level, _ message: String, _ more: Logger.Metadata) {
     let fields = metadata.merging(more) { $1 }.map { (key: $0.key, value: "\($0.value)") }
     output.write(

@@ -2,12 +2,12 @@ public import Logging
 import Synchronization
 public import Units
 
-/// A part of the daemon that can have a log level of its own.
+/// A part of the daemon that can have its own log level.
 public enum DaemonPart: String, CaseIterable, Sendable {
   case node
   case worker
   case gateway
-  /// Start, stop, metrics, traces, and whatever is no other part.
+  /// Startup, shutdown, metrics, traces, and everything that belongs to no other part.
   case daemon
 
   /// - Parameter source: the module that logs.
@@ -30,16 +30,16 @@ public enum DaemonPart: String, CaseIterable, Sendable {
   }
 }
 
-/// The lowest level that each part logs. Any thread reads it with one atomic load. A change lasts for
-/// a time, and then the configured level returns.
+/// The minimum log level of each part. Any thread can read it with one atomic load. Changes are
+/// temporary, and the configured level applies again when they expire.
 public final class LogLevels: Sendable {
   public let configured: Logger.Level
   private let changes = Mutex<[DaemonPart: (level: Logger.Level, end: Monotonic)]>([:])
-  /// A byte for each part, and after them one for the lowest of all.
+  /// One byte for the level of each part, followed by one for the lowest of all levels.
   private let packed: Atomic<UInt64>
 
   private static let all = Logger.Level.allCases
-  private static let lowestPlace = 4
+  private static let lowestIndex = 4
 
   public init(_ configured: Logger.Level) {
     self.configured = configured
@@ -48,13 +48,13 @@ public final class LogLevels: Sendable {
 
   public func level(of part: DaemonPart) -> Logger.Level { level(at: part.index) }
 
-  /// Nothing below it is logged by any part.
-  var lowest: Logger.Level { level(at: LogLevels.lowestPlace) }
+  /// The lowest level that any part logs.
+  var lowest: Logger.Level { level(at: LogLevels.lowestIndex) }
 
-  /// When `expire` has something to do.
+  /// The time at which the next change expires, if any.
   public var nextEnd: Monotonic? { changes.withLock { $0.values.map(\.end).min() } }
 
-  /// Replaces earlier changes of these parts, and their ends.
+  /// Sets the level of these parts until `end`, replacing any earlier changes to them.
   public func set(_ level: Logger.Level, of parts: [DaemonPart], until end: Monotonic) {
     changes.withLock { changes in
       for part in parts { changes[part] = level == configured ? nil : (level, end) }
@@ -62,7 +62,7 @@ public final class LogLevels: Sendable {
     }
   }
 
-  /// Takes back the changes whose time is over, and returns their parts.
+  /// Reverts the changes that have expired, and returns their parts.
   public func expire(at now: Monotonic) -> [DaemonPart] {
     changes.withLock { changes in
       let over = DaemonPart.allCases.filter { changes[$0].map { $0.end <= now } ?? false }
@@ -88,6 +88,6 @@ public final class LogLevels: Sendable {
       word |= UInt64(rank) << (8 * part.index)
       lowest = min(lowest, rank)
     }
-    return word | UInt64(lowest) << (8 * lowestPlace)
+    return word | UInt64(lowest) << (8 * lowestIndex)
   }
 }

@@ -4,7 +4,7 @@ import Synchronization
 import SystemClock
 import Units
 
-/// Where the log of a process goes.
+/// The destination of a process's log.
 public final class LogOutput: Sendable {
   /// Never `auto`.
   let format: LogFormat
@@ -12,13 +12,13 @@ public final class LogOutput: Sendable {
   private let descriptor: Int32
   private let isJournalStream: Bool
   private let journal: DatagramSocket?
-  /// Entries that nobody had room for, and that the log has not reported yet.
+  /// The number of entries that were dropped because the journal was full, and that have not been
+  /// reported yet.
   private let dropped = Atomic(0)
 
-  /// - Parameters:
-  ///   - identifier: the program's name in the journal.
-  ///   - descriptor: where lines are written.
-  ///   - variable: the value of an environment variable.
+  /// - Parameter identifier: the program's name in the journal.
+  /// - Parameter descriptor: the file descriptor that lines are written to.
+  /// - Parameter variable: returns the value of an environment variable.
   public init(
     _ format: LogFormat, identifier: String, descriptor: Int32 = 2, variable: (String) -> String?
   ) {
@@ -38,7 +38,8 @@ public final class LogOutput: Sendable {
       let lost = dropped.exchange(0, ordering: .relaxed)
       if lost > 0 {
         let report = LogRecord(
-          time: record.time, level: .warning, message: "the journal had no room for some entries",
+          time: record.time, level: .warning,
+          message: "dropped log entries because the journal could not keep up",
           fields: [("dropped", String(lost))])
         if !offer(report) { dropped.add(lost, ordering: .relaxed) }
       }
@@ -46,8 +47,8 @@ public final class LogOutput: Sendable {
     }
   }
 
-  /// Writes why the process ends. It never goes to the journal's socket, because journald may not
-  /// find the unit of a process that has exited.
+  /// Writes the reason why the process exits. This never uses the journal's socket, because
+  /// journald may not find the unit of a process that has exited.
   public func writeLastLine(_ sentence: String) {
     let record = LogRecord(time: WallClock.now, level: .critical, message: sentence)
     if format == .json { return write(record.jsonLine) }
@@ -55,21 +56,21 @@ public final class LogOutput: Sendable {
       Bytes("\(isJournalStream ? "<\(record.priority)>" : "")\(identifier): \(sentence)\n".utf8))
   }
 
-  /// One write, so that lines of several threads do not mix. Its errors are ignored: a closed
-  /// standard error must not stop a node.
+  /// Uses a single write, so that lines from several threads do not mix. Errors are ignored,
+  /// because a closed standard error must not stop a node.
   private func write(_ line: Bytes) {
     _ = unsafe line.withUnsafeBytes { unsafe Glibc.write(descriptor, $0.baseAddress, $0.count) }
   }
 
-  /// Sends to the journal, or else to the descriptor. That may lead to the same journald, which is
-  /// stuck, so this waits for neither.
+  /// Sends to the journal, and falls back to the descriptor. Neither call blocks, because the
+  /// descriptor may lead to the same stuck journald.
   private func offer(_ record: LogRecord) -> Bool {
     if journal?.send(record.journalEntry(identifier: identifier)) == true { return true }
     let text =
       isJournalStream
       ? "<\(record.priority)>\(record.summary)"
       : String(decoding: record.textLine.dropLast(), as: UTF8.self)
-    // A pipe that has room takes PIPE_BUF bytes at once.
+    // A writable pipe accepts PIPE_BUF bytes without blocking.
     let line = Bytes(text.prefix(bytes: 4_095).utf8) + [10]
     let (sent, error) = unsafe line.withUnsafeBytes { bytes in
       (unsafe send(descriptor, bytes.baseAddress, bytes.count, DatagramSocket.atOnce), errno)

@@ -2,8 +2,8 @@ import Logging
 import Units
 
 extension LogRecord {
-  /// One JSON object (RFC 8259) and a line end. It begins with `time`, `level` and `message`; a field
-  /// with one of these names gets underscores after it until its name is unique.
+  /// One JSON object (RFC 8259) and a newline. It begins with `time`, `level` and `message`.
+  /// Underscores are appended to a field with one of these names until its name is unique.
   var jsonLine: Bytes {
     let fixed = [("time", "\(time)"), ("level", level.rawValue), ("message", message)]
     var line: Bytes = []

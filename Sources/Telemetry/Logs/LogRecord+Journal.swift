@@ -3,12 +3,12 @@ import Units
 
 /// The journal's native protocol: https://systemd.io/JOURNAL_NATIVE_PROTOCOL/
 extension LogRecord {
-  /// The most bytes of a value, and of an entry. An entry fits into a datagram at the kernel's default
-  /// buffer size.
+  /// The maximum size of a value and of an entry. An entry fits into a datagram at the kernel's
+  /// default buffer size.
   static let journalValueLimit = 8 << 10
   static let journalEntryLimit = 64 << 10
 
-  /// As in syslog(3).
+  /// The priority as defined in syslog(3).
   var priority: Int {
     switch level {
     case .trace, .debug: 7
@@ -20,8 +20,9 @@ extension LogRecord {
     }
   }
 
-  /// One datagram. MESSAGE has the fields too, since plain `journalctl` shows nothing else. If
-  /// anything was cut or left out, the entry has TRUNCATED=1.
+  /// Encodes the record as one datagram. MESSAGE also contains the fields, because plain
+  /// `journalctl` shows nothing else. If anything was truncated or omitted, the entry has
+  /// TRUNCATED=1.
   func journalEntry(identifier: String) -> Bytes {
     let mark = Bytes("TRUNCATED=1\n".utf8)
     var entry: Bytes = []
@@ -48,8 +49,8 @@ extension LogRecord {
     return isCut ? entry + mark : entry
   }
 
-  /// journald accepts names of up to 64 capitals, digits and underscores. The prefix keeps a field
-  /// apart from those that mean something to the journal.
+  /// journald accepts names of up to 64 capital letters, digits and underscores. The prefix avoids
+  /// conflicts with the journal's own fields.
   static func journalName(_ key: String) -> String {
     let letters = key.utf8.prefix(54).map { byte -> UInt8 in
       switch byte {

@@ -1,9 +1,9 @@
 import Logging
 import Units
 
-/// One event of the log, ready to be written as text, as JSON or to the journal.
+/// One log event, ready to be written as text, as JSON or to the journal.
 ///
-/// Payloads and secrets are not logged anywhere; there is nothing to mask here.
+/// Payloads and secrets are never logged, so there is nothing to mask here.
 struct LogRecord {
   var time: Instant
   var level: Logger.Level
@@ -11,7 +11,8 @@ struct LogRecord {
   /// Sorted by key.
   var fields: [(key: String, value: String)] = []
 
-  /// `2026-11-25T10:41:07.120000Z info    leading node=n1 term=2`, and a line end.
+  /// A line such as `2026-11-25T10:41:07.120000Z info    leader changed leader=n1 term=2`,
+  /// including the newline.
   var textLine: Bytes {
     var line = "\(time) \(level)"
     while line.utf8.count < 35 { line += " " }

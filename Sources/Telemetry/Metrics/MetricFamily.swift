@@ -3,7 +3,7 @@ public struct MetricFamily: Sendable {
   public enum Kind: Sendable, Equatable {
     case counter
     case gauge
-    /// With the ascending upper bounds of its buckets, `+Inf` left out.
+    /// A histogram with the ascending upper bounds of its buckets, excluding `+Inf`.
     case histogram([Double])
 
     public var name: String {

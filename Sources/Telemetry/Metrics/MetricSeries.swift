@@ -1,7 +1,7 @@
 import CoreMetrics
 import Synchronization
 
-/// The values behind one handle of swift-metrics. Updates take no lock and allocate nothing.
+/// The values behind one swift-metrics handle. Updates take no lock and allocate nothing.
 protocol MetricSeries: AnyObject, Sendable {
   func write(_ family: MetricFamily, _ labels: [String], to text: inout MetricsText)
 }
@@ -11,7 +11,7 @@ final class CounterSeries: MetricSeries, CounterHandler {
 
   var value: UInt64 { count.load(ordering: .relaxed) }
 
-  /// A negative amount is ignored: Prometheus would take it for a restart.
+  /// A negative amount is ignored, because Prometheus would interpret the decrease as a restart.
   func increment(by amount: Int64) { count.wrappingAdd(UInt64(max(0, amount)), ordering: .relaxed) }
 
   func reset() { count.store(0, ordering: .relaxed) }
@@ -32,7 +32,8 @@ final class GaugeSeries: MetricSeries, RecorderHandler {
   }
 }
 
-/// Its count is the sum of its buckets, so the two agree although a reader takes no lock.
+/// A histogram. Its count is computed from its buckets, so the two agree although readers take no
+/// lock.
 final class HistogramSeries: MetricSeries, RecorderHandler, TimerHandler {
   private let bounds: [Double]
   private let boundTexts: [String]
@@ -49,7 +50,7 @@ final class HistogramSeries: MetricSeries, RecorderHandler, TimerHandler {
   func record(_ value: Int64) { record(Double(value)) }
 
   func record(_ value: Double) {
-    // One such value would spoil the sum for ever.
+    // A single NaN or infinity would corrupt the sum permanently.
     guard value.isFinite else { return }
     buckets[bounds.firstIndex { value <= $0 } ?? bounds.count].increment(by: 1)
     var seen = sum.load(ordering: .relaxed)

@@ -2,18 +2,18 @@ import NIOCore
 import NIOHTTP1
 import Units
 
-/// A connection of `MetricsServer`. It answers one request and closes, so that a client can queue neither
-/// requests nor answers.
+/// A connection of `MetricsServer`. It serves one request and closes, so that a client can queue
+/// neither requests nor responses.
 final class MetricsConnection: ChannelInboundHandler {
   typealias InboundIn = HTTPServerRequestPart
 
-  /// What all connections have in common.
+  /// The state that all connections share.
   final class Shared {
     let limits: MetricsServer.Limits
     fileprivate let tokens: [ContentHash]
     fileprivate let probes: SharedReading<String?, String?>
     fileprivate let pages: SharedReading<MetricsServer.Printer, ByteBuffer>
-    /// Oldest first.
+    /// The open connections, oldest first.
     fileprivate var open: [MetricsConnection] = []
 
     init(
@@ -52,7 +52,7 @@ final class MetricsConnection: ChannelInboundHandler {
 
   func channelActive(context: ChannelHandlerContext) {
     if shared.open.count >= shared.limits.connections {
-      // Clients that connect and say nothing must not keep a probe out.
+      // Clients that connect but send nothing must not lock out a probe.
       let index = shared.open.firstIndex { $0.phase == .reading } ?? 0
       shared.open.remove(at: index).close()
     }
@@ -74,7 +74,7 @@ final class MetricsConnection: ChannelInboundHandler {
     isHead = head.method == .HEAD
     _ = channel.setOption(.autoRead, value: false)
     guard head.method == .GET || isHead else {
-      return answer(.methodNotAllowed, "only GET and HEAD are served")
+      return answer(.methodNotAllowed, "only GET and HEAD requests are supported")
     }
     route(head.uri.prefix { $0 != "?" }, head.headers)
   }
@@ -89,10 +89,13 @@ final class MetricsConnection: ChannelInboundHandler {
     _ = channel.setOption(.autoRead, value: false)
     answer(
       .badRequest,
-      "this port takes plain HTTP/1.1 with at most \(shared.limits.headerBytes) bytes of headers")
+      """
+      this port only accepts unencrypted HTTP/1.1 with at most \(shared.limits.headerBytes) \
+      bytes of headers
+      """)
   }
 
-  /// Compares hashes, so that the time says nothing about a token.
+  /// Compares hashes, so that the timing reveals nothing about a token.
   private func isAuthorized(_ headers: HTTPHeaders) -> Bool {
     guard !shared.tokens.isEmpty else { return true }
     let words = headers.first(name: "Authorization")?.split(separator: " ") ?? []
@@ -114,11 +117,11 @@ final class MetricsConnection: ChannelInboundHandler {
       shared.probes.wait(id) { [self] why in
         answer(why == nil ? .ok : .serviceUnavailable, why ?? "ok")
       }
-    default: return answer(.notFound, "the paths are /metrics, /livez and /readyz")
+    default: return answer(.notFound, "not found: use /metrics, /livez or /readyz")
     }
     let limit = shared.limits.sourceTime
     after(limit) { [self] in
-      answer(.serviceUnavailable, "the event loop has not answered for \(limit)")
+      answer(.serviceUnavailable, "the event loop did not respond within \(limit)")
     }
   }
 
@@ -142,9 +145,9 @@ final class MetricsConnection: ChannelInboundHandler {
     }
   }
 
-  private func after(_ span: TimeSpan, _ body: @escaping () -> Void) {
+  private func after(_ delay: TimeSpan, _ body: @escaping () -> Void) {
     let loop = channel.eventLoop.assumeIsolated()
-    timers.append(loop.scheduleTask(in: .microseconds(span.microseconds), body))
+    timers.append(loop.scheduleTask(in: .microseconds(delay.microseconds), body))
   }
 
   private func close() { channel.close(promise: nil) }

@@ -1,10 +1,11 @@
 public import CoreMetrics
 import Synchronization
 
-/// A backend of swift-metrics that prints its series for Prometheus. Timers are histograms in seconds.
+/// A swift-metrics backend that formats its series for Prometheus. Timers are histograms in
+/// seconds.
 ///
-/// It prints only what was declared. A handle of another name, kind or labels works and is not printed,
-/// and so does one beyond `seriesLimit`.
+/// Only declared families are exported. A handle with another name, kind or labels works but is not
+/// exported, and neither is a handle beyond `seriesLimit`.
 public final class MetricsRegistry: MetricsFactory {
   private struct Entry {
     var labels: [String]
@@ -13,10 +14,10 @@ public final class MetricsRegistry: MetricsFactory {
 
   private let families: [MetricFamily]
   private let seriesLimit: Int
-  /// For each family, in the order in which they were made.
+  /// The series of each family, in order of creation.
   private let entries: Mutex<[[Entry]]>
 
-  /// - Parameter seriesLimit: the most series of one family.
+  /// - Parameter seriesLimit: the maximum number of series per family.
   public init(_ families: [MetricFamily], seriesLimit: Int = 4_096) {
     self.seriesLimit = seriesLimit
     self.families = families
@@ -24,7 +25,7 @@ public final class MetricsRegistry: MetricsFactory {
   }
 
   public func write(to text: inout MetricsText) {
-    // Printed without the lock, since an event loop may be making a handle.
+    // Formatted without holding the lock, because an event loop may need it to create a handle.
     for (family, entries) in zip(families, entries.withLock { $0 }) {
       for entry in entries { entry.series.write(family, entry.labels, to: &text) }
     }
@@ -57,7 +58,8 @@ public final class MetricsRegistry: MetricsFactory {
     return found ?? HistogramSeries(bounds: [])
   }
 
-  /// Finds or makes a series; nil if it is not to be printed. O(series of the family).
+  /// Finds or creates a series. Returns nil if the series must not be exported. O(series in the
+  /// family).
   private func series<Series: MetricSeries>(
     _ name: String, _ dimensions: [(String, String)], make: (MetricFamily.Kind) -> Series?
   ) -> Series? {

@@ -4,15 +4,17 @@ import NIOHTTP1
 import NIOPosix
 public import Units
 
-/// Serves `/metrics`, `/livez` and `/readyz` over plain HTTP/1.1. It has a thread of its own, so that
-/// printing costs the watched event loop nothing, and a blocked loop gets a 503 and not silence.
+/// Serves `/metrics`, `/livez` and `/readyz` over plain HTTP/1.1. It has its own thread, so that
+/// formatting does not load the monitored event loop, and a blocked loop results in a 503 instead
+/// of no response.
 public final class MetricsServer: Sendable {
-  /// Prints what was read before. It runs on the server's thread.
+  /// Formats the values of an earlier reading. It runs on the server's thread.
   public typealias Printer = @Sendable (inout MetricsText) -> Void
 
-  /// What is watched. Both functions must return at once, and answer once, from any thread.
+  /// The monitored process. Both functions must return immediately and call their callback once,
+  /// from any thread.
   public struct Source: Sendable {
-    /// Answers why it is not ready; nil if it is.
+    /// Reports the reason why the process is not ready, or nil if it is ready.
     public var probe: @Sendable (_ answer: @escaping @Sendable (String?) -> Void) -> Void
     public var read: @Sendable (_ answer: @escaping @Sendable (@escaping Printer) -> Void) -> Void
 
@@ -26,14 +28,15 @@ public final class MetricsServer: Sendable {
   }
 
   public struct Limits: Sendable {
-    /// One more closes the oldest that has sent no request, or else the oldest.
+    /// The maximum number of connections. Another one closes the oldest connection that has sent no
+    /// request, or else the oldest overall.
     public var connections = 64
     public var headerBytes = 8 << 10
-    /// For a connection's one request and its answer.
+    /// The time limit for a connection's request and response.
     public var connectionTime = TimeSpan.seconds(10)
     /// How long a request waits for the source before it gets 503.
     public var sourceTime = TimeSpan.seconds(3)
-    /// The least time between two readings of the source, and between two probes.
+    /// The minimum time between two readings of the source, and between two probes.
     public var pause = TimeSpan.milliseconds(100)
 
     public init() {}
@@ -43,7 +46,7 @@ public final class MetricsServer: Sendable {
     public let why: String
   }
 
-  /// The actual one, if port 0 was asked for.
+  /// The port that the server listens on. If port 0 was requested, this is the actual port.
   public let port: Int
   private let group: MultiThreadedEventLoopGroup
   private let shared: NIOLoopBound<MetricsConnection.Shared>
@@ -57,7 +60,8 @@ public final class MetricsServer: Sendable {
     self.shared = shared
   }
 
-  /// - Parameter tokens: hashes of the bearer tokens for `/metrics`; without any it is open.
+  /// - Parameter tokens: the hashes of the bearer tokens for `/metrics`. If empty, no token is
+  ///   required.
   public static func start(
     host: String, port: Int, source: Source, limits: Limits = Limits(), tokens: [ContentHash] = []
   ) async throws(CannotListen) -> MetricsServer {
@@ -100,12 +104,12 @@ public final class MetricsServer: Sendable {
   }
 
   private static func describe(_ error: any Error) -> String {
-    if error is SocketAddressError.UnknownHost { return "the host is not known" }
+    if error is SocketAddressError.UnknownHost { return "the host name cannot be resolved" }
     guard let error = error as? IOError else { return "\(error)" }
     return switch error.errnoCode {
-    case EADDRINUSE: "the port is in use"
-    case EACCES: "the port needs privileges"
-    case EADDRNOTAVAIL: "the address is not of this machine"
+    case EADDRINUSE: "the port is already in use"
+    case EACCES: "the port requires additional privileges"
+    case EADDRNOTAVAIL: "the address does not belong to this host"
     default: error.description
     }
   }

@@ -1,7 +1,7 @@
 public import Units
 
-/// A page in Prometheus' text format, version 0.0.4. The format wants the series of a family in one
-/// group, so add them one after the other.
+/// A page in the Prometheus text format, version 0.0.4. The format requires the series of a family
+/// to be grouped, so add them consecutively.
 public struct MetricsText: Sendable {
   public static let contentType = "text/plain; version=0.0.4; charset=utf-8"
 
@@ -30,13 +30,13 @@ public struct MetricsText: Sendable {
     add(family, labels, flag ? 1 : 0)
   }
 
-  /// In seconds.
+  /// Adds a duration, in seconds.
   public mutating func add(_ family: MetricFamily, _ labels: [String] = [], duration: TimeSpan) {
     add(family, labels, Double(duration.microseconds) / 1e6)
   }
 
-  /// - Parameter buckets: the text of each upper bound, and the values that fell into that bucket
-  ///   and no lower one.
+  /// - Parameter buckets: the text of each upper bound, and the number of values in that bucket
+  ///   alone (not cumulative).
   mutating func add(
     histogram family: MetricFamily, _ labels: [String], buckets: [(bound: String, count: UInt64)],
     sum: Double
@@ -69,7 +69,7 @@ public struct MetricsText: Sendable {
     }
   }
 
-  /// As Go's `ParseFloat` reads it. Whole numbers have no fraction and no exponent.
+  /// Formats a value for Go's `ParseFloat`. Whole numbers have no fraction and no exponent.
   static func text(of value: Double) -> String {
     if let whole = Int64(exactly: value) { return String(whole) }
     if value.isNaN { return "NaN" }

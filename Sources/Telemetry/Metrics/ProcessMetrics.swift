@@ -4,7 +4,8 @@ import Synchronization
 import SystemClock
 import Units
 
-/// The metrics that Prometheus' client libraries give for every process. What cannot be read is left out.
+/// The standard process metrics of the Prometheus client libraries. Values that cannot be read are
+/// omitted.
 public enum ProcessMetrics {
   static let cpu = MetricFamily(
     "process_cpu_seconds_total", .counter, "User and system CPU time of the process.")
@@ -50,7 +51,7 @@ public enum ProcessMetrics {
     }
   }
 
-  /// Computed once: a start time that changes looks like a restart.
+  /// Computed only once, because a changing start time would look like a restart.
   private static let bootTime =
     Double(WallClock.now.microseconds) / 1e6 - seconds(on: CLOCK_BOOTTIME)
 
@@ -66,8 +67,9 @@ public enum ProcessMetrics {
 
   private static let lastListing = Mutex<(count: Int, validUntil: Double)>((0, 0))
 
-  /// From Linux 6.2 on the directory's size is the count. Before, it has to be listed, and the result
-  /// is kept for a thousand times as long as that took.
+  /// Since Linux 6.2, the directory's size is the number of open files. On older kernels, the
+  /// directory has to be listed, and the result is cached for a thousand times as long as the
+  /// listing took.
   private static func countOpenFiles() -> Int? {
     var status = stat()
     if unsafe stat("/proc/self/fd", &status) == 0, status.st_size > 0 { return status.st_size }

@@ -1,9 +1,9 @@
 import NIOCore
 import Synchronization
 
-/// Asks another thread on behalf of all who wait, and gives them one value made from its answer. At most
-/// one question is open, and questions are `pause` apart, so no number of requests can load that thread.
-/// Confined to `loop`.
+/// Requests a value from another thread on behalf of all waiting callers, who share the result. At
+/// most one request is outstanding, and requests are at least `pause` apart, so no number of
+/// callers can overload that thread. Confined to `loop`.
 final class SharedReading<Answer: Sendable, Value> {
   typealias Ask = @Sendable (@escaping @Sendable (Answer) -> Void) -> Void
 
@@ -16,7 +16,7 @@ final class SharedReading<Answer: Sendable, Value> {
   private var isAsking = false
   private var nextQuestion = NIODeadline.distantPast
 
-  /// An answer that comes after `close` must not touch the loop, which may have ended.
+  /// A result that arrives after `close` must not touch the loop, which may have shut down.
   private final class Gate: Sendable {
     let isOpen = Mutex(true)
   }

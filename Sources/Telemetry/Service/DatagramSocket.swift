@@ -1,22 +1,22 @@
 import Glibc
 import Units
 
-/// Sends datagrams to a local socket. It is not connected, so the receiver may start again at any
-/// time.
+/// Sends datagrams to a local socket. The socket is not connected, so the receiver may restart at
+/// any time.
 final class DatagramSocket: Sendable {
   static let atOnce = Int32(MSG_DONTWAIT) | Int32(MSG_NOSIGNAL)
 
   private let descriptor: Int32
   private let address: Bytes
 
-  /// Nil if `name` is no address, or no descriptor is left.
+  /// Returns nil if `name` is not a valid address or no file descriptor is available.
   init?(to name: String) {
     guard let address = DatagramSocket.address(name) else { return nil }
     let descriptor = socket(AF_UNIX, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
     guard descriptor >= 0 else { return nil }
     self.address = address
     self.descriptor = descriptor
-    // Room for a burst; the kernel grants as much of it as it allows.
+    // Requests a buffer for bursts. The kernel caps it at its own limit.
     var size: Int32 = 8 << 20
     _ = unsafe setsockopt(descriptor, SOL_SOCKET, SO_SNDBUF, &size, 4)
     var patience = timeval(tv_sec: 5, tv_usec: 0)
@@ -39,13 +39,13 @@ final class DatagramSocket: Sendable {
     }
   }
 
-  /// Returns whether the receiver's queue took it.
+  /// Returns whether the receiver's queue accepted the datagram.
   ///
-  /// - Parameter waits: for up to five seconds, if the queue is full.
+  /// - Parameter waits: whether to wait up to five seconds if the queue is full.
   @discardableResult
   func send(_ datagram: Bytes, waits: Bool = false) -> Bool {
     let flags = waits ? Int32(MSG_NOSIGNAL) : DatagramSocket.atOnce
-    // Only the kernel reads the address, and as many bytes as it has.
+    // Only the kernel reads the address, and only within the given length.
     return unsafe address.withUnsafeBytes { address in
       unsafe sendto(
         descriptor, datagram, datagram.count, flags,

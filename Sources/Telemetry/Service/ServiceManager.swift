@@ -3,27 +3,29 @@ public import NIOCore
 import Synchronization
 public import Units
 
-/// Tells the service manager that started this process how it is doing, by the protocol of
-/// sd_notify(3).
+/// Reports this process's state to the service manager that started it, using the sd_notify(3)
+/// protocol.
 public final class ServiceManager: Sendable {
   private let socket: DatagramSocket
-  /// After this much silence the manager kills the process; nil without a watchdog.
+  /// The manager kills the process after this long without a keepalive. Nil if there is no
+  /// watchdog.
   let watchdog: TimeSpan?
   private let shown = Mutex((status: "", isStopping: false))
 
-  /// A start is given more time in steps, and not for ever: it may hang on a dead disk.
+  /// The start timeout is extended in steps and only up to a limit, because a start may hang on a
+  /// dead disk.
   private static let startStep = TimeSpan.seconds(5)
   private static let maxStart = TimeSpan.minutes(30)
 
-  /// Nil if NOTIFY_SOCKET names no local socket.
+  /// Returns nil if NOTIFY_SOCKET does not name a local socket.
   ///
-  /// - Parameter variable: the value of an environment variable.
+  /// - Parameter variable: returns the value of an environment variable.
   public init?(variable: (String) -> String?) {
     guard let socket = variable("NOTIFY_SOCKET").flatMap({ DatagramSocket(to: $0) }) else {
       return nil
     }
     self.socket = socket
-    // The variables may be meant for a process above this one (sd_watchdog_enabled(3)).
+    // The variables may be meant for a parent process (sd_watchdog_enabled(3)).
     let isMeant = variable("WATCHDOG_PID").map { Int32($0) == getpid() } ?? true
     let microseconds = variable("WATCHDOG_USEC").flatMap { Int64($0) } ?? 0
     watchdog = isMeant && microseconds > 0 ? .microseconds(microseconds) : nil
@@ -42,7 +44,8 @@ public final class ServiceManager: Sendable {
     }
   }
 
-  /// Not for an event loop: this message must arrive, so it waits for room.
+  /// Reports that the process is ready. This message must arrive, so the call may block and must
+  /// not run on an event loop.
   public func ready() { socket.send(Bytes("READY=1\n".utf8), waits: true) }
 
   /// Sets the line that `systemctl status` shows. Sends it only if it has changed.
@@ -53,16 +56,16 @@ public final class ServiceManager: Sendable {
     }
   }
 
-  /// - Parameter span: the longest that the stop takes.
-  public func stopping(within span: TimeSpan) {
+  /// - Parameter duration: the maximum time that the shutdown takes.
+  public func stopping(within duration: TimeSpan) {
     shown.withLock { $0.isStopping = true }
     socket.send(
-      Bytes("STOPPING=1\nEXTEND_TIMEOUT_USEC=\(span.microseconds)\n".utf8)
+      Bytes("STOPPING=1\nEXTEND_TIMEOUT_USEC=\(duration.microseconds)\n".utf8)
         + ServiceManager.line("stopping"))
   }
 
-  /// Feeds the watchdog from `loop`, so that it starves when the loop hangs. Calls `body` there each
-  /// time, at least once a second.
+  /// Sends watchdog keepalives from `loop`, so that they stop if the loop hangs. Also calls `body`
+  /// on the loop each time, at least once a second.
   public func watch(
     _ loop: any EventLoop, _ body: @escaping @Sendable () -> Void = {}
   ) -> RepeatedTask {
@@ -73,7 +76,7 @@ public final class ServiceManager: Sendable {
     }
   }
 
-  /// A line break in a name must not begin another assignment.
+  /// Replaces control characters, so that a line break in a name cannot start another assignment.
   private static func line(_ status: String) -> Bytes {
     Bytes("STATUS=".utf8) + status.prefix(bytes: 1_024).utf8.map { max($0, 0x20) } + [10]
   }

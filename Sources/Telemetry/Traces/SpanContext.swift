@@ -1,7 +1,7 @@
 public import Logging
 import Units
 
-/// Names a span, and says whether its trace is recorded: what a `traceparent` carries (W3C Trace
+/// Identifies a span and says whether its trace is sampled, like a `traceparent` header (W3C Trace
 /// Context, section 3.2).
 public struct SpanContext: Hashable, Sendable {
   public let trace: TraceID
@@ -9,12 +9,12 @@ public struct SpanContext: Hashable, Sendable {
   let span: UInt64
   let flags: UInt8
 
-  /// The metadata by which a worker tells the leader that its attempts have spans, which can then be
-  /// the parents of what they cause.
+  /// The metadata key with which a worker tells the leader that its attempts have spans, which can
+  /// then be the parents of the work that they cause.
   public static let attemptSpansKey = "carillon-attempt-spans"
 
   private static let sampledFlag: UInt8 = 1
-  /// "Sampled", and "random" of Level 2. Others must not be passed on.
+  /// The "sampled" flag, and the "random" flag of Level 2. Other flags must not be propagated.
   private static let knownFlags: UInt8 = 3
   private static let length = 55
 
@@ -29,7 +29,7 @@ public struct SpanContext: Hashable, Sendable {
     self.init(trace: trace, span: RandomID.next(), flags: isSampled ? SpanContext.sampledFlag : 0)
   }
 
-  /// The first span of a trace that every process derives alike from `words`.
+  /// The first span of a trace, derived from `words` so that every process gets the same IDs.
   init(rootFrom words: [UInt64], _ sampler: TraceSampler) {
     let hash = SpanContext.hash(words)
     let trace = TraceID(high: hash.high, low: hash.low)
@@ -38,7 +38,8 @@ public struct SpanContext: Hashable, Sendable {
       flags: sampler.samples(trace) ? SpanContext.sampledFlag : 0)
   }
 
-  /// Nil if the text is no valid `traceparent`. Of a later version, the fields of version 00 are read.
+  /// Returns nil if the text is not a valid `traceparent`. For a later version, only the fields of
+  /// version 00 are read.
   public init?(traceparent: String) {
     guard traceparent.utf8.count >= SpanContext.length else { return nil }
     let bytes = Bytes(traceparent.utf8.prefix(SpanContext.length + 1))
@@ -53,22 +54,23 @@ public struct SpanContext: Hashable, Sendable {
   }
 
   public var traceparent: String {
-    "00-\(trace)-\(durationText)-\(Hex.text(UInt64(flags), digits: 2))"
+    "00-\(trace)-\(spanText)-\(Hex.text(UInt64(flags), digits: 2))"
   }
   public var isSampled: Bool { flags & SpanContext.sampledFlag != 0 }
 
-  /// The fields by which a log line is joined with its trace.
-  public var logFields: Logger.Metadata { ["trace_id": "\(trace)", "span_id": "\(durationText)"] }
+  /// The fields that correlate a log line with its trace.
+  public var logFields: Logger.Metadata { ["trace_id": "\(trace)", "span_id": "\(spanText)"] }
 
-  private var durationText: String { Hex.text(span, digits: 16) }
+  private var spanText: String { Hex.text(span, digits: 16) }
 
   /// A new span of the same trace.
   public func child() -> SpanContext {
     SpanContext(trace: trace, span: RandomID.next(), flags: flags)
   }
 
-  /// The span that belongs to this one and to a lease's token. Leader and worker name the same span
-  /// by it without a message, also in different releases, so the derivation must not change.
+  /// Derives a child span from this span and a lease's token. The leader and the worker use this to
+  /// identify the same span without exchanging a message, even across releases, so the derivation
+  /// must not change.
   public func child(forLease token: UInt64) -> SpanContext {
     SpanContext(
       trace: trace, span: SpanContext.hash([trace.high, trace.low, span, token]).low, flags: flags)

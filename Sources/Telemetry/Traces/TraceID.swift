@@ -1,7 +1,8 @@
 import Synchronization
 import Units
 
-/// The 16 bytes that all spans of a trace share, and the id of a request in logs. Never all zero.
+/// The 16-byte ID that all spans of a trace share, which is also the request ID in logs. Never all
+/// zeros.
 public struct TraceID: Hashable, Sendable, CustomStringConvertible {
   let high: UInt64
   let low: UInt64
@@ -11,7 +12,7 @@ public struct TraceID: Hashable, Sendable, CustomStringConvertible {
     self.low = high == 0 && low == 0 ? 1 : low
   }
 
-  /// Reads 32 digits of lower-case hexadecimal; nil for anything else, and for all zeros.
+  /// Parses 32 lower-case hexadecimal digits. Returns nil for anything else, and for all zeros.
   public init?(text: String) { self.init(digits: Bytes(text.utf8)[...]) }
 
   init?(digits: ArraySlice<UInt8>) {
@@ -26,7 +27,8 @@ public struct TraceID: Hashable, Sendable, CustomStringConvertible {
   public var description: String { Hex.text(high, digits: 16) + Hex.text(low, digits: 16) }
 }
 
-/// Ids have to be unique and evenly spread, not secret, so they need no system call each.
+/// Generates IDs without a system call for each. They must be unique and evenly distributed, but
+/// need not be secret.
 enum RandomID {
   private static let generator = Mutex(SeededGenerator(seed: .random(in: .min ... .max)))
 
@@ -36,7 +38,7 @@ enum RandomID {
 
 /// Lower-case hexadecimal, the only kind that W3C Trace Context allows.
 enum Hex {
-  /// At most 16 digits.
+  /// Parses at most 16 digits.
   static func read(_ digits: ArraySlice<UInt8>) -> UInt64? {
     var value: UInt64 = 0
     for digit in digits {

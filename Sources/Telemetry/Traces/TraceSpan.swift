@@ -1,9 +1,9 @@
 public import Units
 
-/// A piece of work that has ended. It holds names, ids and codes: never a payload, a credential or
-/// the text of an error, which may quote either.
+/// A finished unit of work. It holds names, IDs and codes, but never a payload, a credential or an
+/// error message, which may quote either.
 public struct TraceSpan: Sendable {
-  /// The numbers are those of OTLP.
+  /// The raw values are those of OTLP.
   public enum Kind: UInt64, Sendable {
     case local = 1
     case server = 2
@@ -16,7 +16,7 @@ public struct TraceSpan: Sendable {
     case number(Int64)
   }
 
-  /// Longer names and values are cut.
+  /// The maximum length of a name or value, in bytes. Longer ones are truncated.
   static let maxText = 256
 
   public let name: String
@@ -25,12 +25,12 @@ public struct TraceSpan: Sendable {
   public let parent: SpanContext?
   public let start: Instant
   public let end: Instant
-  /// A cause in another trace.
+  /// A span in another trace that caused this one.
   public var link: SpanContext?
   public private(set) var attributes: [String: Value] = [:]
   public private(set) var isFailed = false
 
-  /// An `end` before `start`, which a step of the clock can cause, is moved to `start`.
+  /// If `end` is before `start`, which a clock step can cause, it is set to `start`.
   public init(
     _ name: String, _ kind: Kind, _ context: SpanContext, parent: SpanContext?,
     from start: Instant, to end: Instant

@@ -1,15 +1,15 @@
 import Synchronization
 
-/// Begins traces, and keeps the spans of a process until its exporter takes them. Any thread may
-/// use it, and none waits for the collector.
+/// Starts traces, and queues a process's spans until its exporter takes them. Any thread may use
+/// it, and never has to wait for the collector.
 public final class Tracer: Sendable {
-  /// What became of the recorded spans, since the start.
+  /// The number of recorded spans by outcome, since the process started.
   public struct Counts: Hashable, Sendable {
-    /// Accepted by the collector.
+    /// Spans that the collector accepted.
     public var exported = 0
-    /// Recorded while the queue was full.
+    /// Spans that were dropped because the queue was full.
     public var dropped = 0
-    /// Refused by the collector, or given up after retries.
+    /// Spans that the collector rejected, or that were abandoned after retries.
     public var failed = 0
   }
 
@@ -22,20 +22,21 @@ public final class Tracer: Sendable {
   private let capacity: Int
   private let state = Mutex(State())
 
-  /// - Parameters:
-  ///   - ratio: the share of the traces that begin here which is recorded, 0 to 1.
-  ///   - capacity: how many spans may wait. Further ones are dropped and counted.
+  /// - Parameter ratio: the fraction of new traces to record, from 0 to 1.
+  /// - Parameter capacity: the maximum number of queued spans. Further spans are dropped and
+  ///   counted.
   public init(ratio: Double, capacity: Int = 16_384) {
     sampler = TraceSampler(ratio: ratio)
     self.capacity = capacity
   }
 
-  /// The first span of a trace. All others follow their parent's decision to sample.
+  /// Returns the first span of a trace. All other spans follow their parent's sampling decision.
   public func root(of trace: TraceID) -> SpanContext {
     SpanContext(rootOf: trace, isSampled: sampler.samples(trace))
   }
 
-  /// The first span of a trace that every process derives alike from `words`.
+  /// Returns the first span of a trace, derived from `words` so that every process gets the same
+  /// IDs.
   public func root(from words: [UInt64]) -> SpanContext { SpanContext(rootFrom: words, sampler) }
 
   /// Queues a span, if its trace is sampled.
@@ -50,7 +51,7 @@ public final class Tracer: Sendable {
     }
   }
 
-  /// Removes and returns the spans that wait, oldest first.
+  /// Removes and returns the queued spans, oldest first.
   public func takeAll() -> [TraceSpan] {
     state.withLock { state in
       defer { state.spans = [] }

@@ -77,7 +77,7 @@ import Units
     await exporter.stop(within: .seconds(60))
     if let warning = test.warning {
       #expect(log.lines.first?.contains(warning) == true, "\(log.lines)")
-      #expect(log.lines.dropFirst() == ["spans are exported again"])
+      #expect(log.lines.dropFirst() == ["span export has recovered"])
     } else {
       #expect(log.lines == [])
     }
@@ -149,7 +149,7 @@ import Units
     try await eventually("the request") { mock.bodies.count == 1 }
     await exporter.stop(within: .milliseconds(10))
     #expect(tracer.counts == Tracer.Counts(failed: 2))
-    #expect(log.lines == ["spans were not exported before the stop"])
+    #expect(log.lines == ["some spans were not exported before shutdown"])
     try await mock.close()
   }
 
