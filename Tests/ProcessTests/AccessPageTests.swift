@@ -3,7 +3,7 @@ import TestKit
 import Testing
 import Units
 
-/// Access control as operators use it: the commands of `docs/operate/access.md`.
+/// Runs the commands of `docs/operate/access.md` against real nodes.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct AccessPageTests {
     @Test func commandsOfThePageSucceedAndNoTokenIsStored() async throws {
@@ -12,19 +12,26 @@ extension ProcessTests {
         in: directory.path, ports: 3, within: .seconds(150))
       let expected = [
         ["3 of 3 voters up"],
-        ["token for alice, shown once: cl_", "known by the certificate"],
-        ["would be refused from now on:", "access control is on. admin token, shown once: cl_"],
-        ["you are night-shift, by token", "logged out"],
+        ["token for alice (shown only once): cl_", "identified by the certificate"],
         [
-          "COMPLETED", "yes, by binding night-shift-operator", "no: alice may view jobs",
-          "error: night-shift may run and pause jobs of module datacenter; deleting needs admin",
+          "would be denied from now on:",
+          "access control is enabled. admin token (shown only once): cl_",
+        ],
+        ["you are night-shift, authenticated by token", "logged out"],
+        [
+          "COMPLETED", "yes, through binding night-shift-operator",
+          "no: running a job requires the operator role", "but alice may only view jobs",
+          "error: deleting a job requires the admin role",
+          "but night-shift may only run and pause jobs of module datacenter",
         ],
         ["tickets", "deploy.finished"],
-        ["the old one serves for at most 1d", "this token was revoked", "LAST_ADMIN"],
+        [
+          "the old token remains valid for at most 1d", "this token has been revoked", "LAST_ADMIN",
+        ],
         ["at most 100 calls/s, 10 streams"],
         ["ExecuteJob", "refused (PERMISSION_DENIED)", "kept for 400"],
-        ["admin token, shown once: cl_", "you are admin", "owner:n2"],
-        ["access control is off"],
+        ["admin token (shown only once): cl_", "you are admin", "owner:n2"],
+        ["access control is disabled"],
       ]
       #expect(parts.count == expected.count + 1)
       for (part, texts) in zip(parts, expected) {

@@ -10,8 +10,8 @@ import TestKit
 import Testing
 import Units
 
-/// Certificates as operators use them: the commands of `docs/operate/certificates.md`, and what happens to
-/// calls meanwhile.
+/// Runs the commands of `docs/operate/certificates.md`, and checks how renewals and wrong certificates
+/// affect calls.
 extension ProcessTests {
   @Suite struct CertificatePageTests {
     @Test func commandsOfThePageSucceed() async throws {
@@ -19,14 +19,14 @@ extension ProcessTests {
       #expect(page.blocks.count == 10)
       let directory = try TemporaryDirectory()
       let parts = try await page.run(in: directory.path, ports: 3, within: .seconds(150))
-      #expect(parts[0].contains("made pki/ca: a private authority"))
-      #expect(parts[0].contains("made pki/n1, pki/n2, pki/n3: copy each to its node"))
+      #expect(parts[0].contains("created pki/ca: a private certificate authority"))
+      #expect(parts[0].contains("created pki/n1, pki/n2, pki/n3: copy each directory to its node"))
       #expect(parts[0].contains("node n3"))
       #expect(parts[2].contains("3 of 3 voters up"))
-      #expect(parts[3].contains("nothing ends within 30 days"))
+      #expect(parts[3].contains("no certificate expires within 30 days"))
       #expect(parts[3].contains("renewed pki/n1, pki/n2, pki/n3"))
       #expect(parts[4].contains("node n1") && parts[4].contains("node n3"))
-      #expect(parts[6].contains("warning: n3 still accepts plain text"))
+      #expect(parts[6].contains("warning: n3 still accepts unencrypted connections"))
       #expect(parts[8].contains("report"))
       #expect(parts[9].contains("3 of 3 voters up"))
     }

@@ -13,8 +13,8 @@ extension ProcessTests {
       #expect(page.blocks.count == 9)
       let directory = try TemporaryDirectory()
       let parts = try await page.run(in: directory.path, ports: 3, within: .seconds(120))
-      #expect(parts[1].contains("every checksum read back and right"))
-      #expect(parts[2].contains("CHECKSUMS all right"))
+      #expect(parts[1].contains("all checksums verified"))
+      #expect(parts[2].contains("CHECKSUMS all valid"))
       #expect(parts[2].contains("jobs 1"))
       #expect(parts[3].contains("restored into r1"))
       #expect(parts[3].contains("cluster.restored") && parts[3].contains("report"))
@@ -48,12 +48,13 @@ extension ProcessTests {
       let saved = try await run("snapshot", "save", file, "--endpoint", "\(address)")
       #expect(saved.0 == 0, "\(saved.1)")
       let again = try await run("snapshot", "save", file, "--endpoint", "\(address)")
-      #expect(again.0 == 65 && again.1.contains("there is a file already"), "\(again.1)")
+      #expect(
+        again.0 == 65 && again.1.contains("refusing to overwrite the existing file"), "\(again.1)")
 
       let live = try await run(
         "snapshot", "restore", file, "--data", directory.path + "/d", "--name", "n1", "--address",
         "\(address)")
-      #expect(live.0 == 75 && live.1.contains("process \(node.pid) runs"), "\(live.1)")
+      #expect(live.0 == 75 && live.1.contains("process \(node.pid)"), "\(live.1)")
       let running = try await run("recover", "--data", directory.path + "/d", "--yes")
       #expect(running.0 == 75 && running.1.contains("process \(node.pid)"), "\(running.1)")
       node.kill(SIGTERM)
@@ -69,11 +70,11 @@ extension ProcessTests {
       try bytes.prefix(header).write(to: URL(filePath: truncated))
       let rest = try await run("snapshot", "inspect", truncated)
       #expect(rest.0 == 65 && rest.1.contains("MISSING"), "\(rest.1)")
-      #expect(!rest.1.contains(" right"), "\(rest.1)")
+      #expect(!rest.1.contains(" valid"), "\(rest.1)")
       bytes[bytes.count / 2] ^= 8
       try bytes.write(to: URL(filePath: file))
       let seen = try await run("snapshot", "inspect", file)
-      #expect(seen.0 == 65 && seen.1.contains("does not match its checksum"), "\(seen.1)")
+      #expect(seen.0 == 65 && seen.1.contains("do not match the file's checksum"), "\(seen.1)")
       let refused = try await run(
         "snapshot", "restore", file, "--data", directory.path + "/r", "--name", "n1", "--address",
         "\(address)")
