@@ -104,11 +104,14 @@ extension ProcessTests {
         node.output.contains("listening")
       }
       let cases: [(options: [String], expected: String)] = [
-        ([], "\(address): this node speaks TLS only"),
-        (["--tls-authority", path("other/authority.pem")], "which is not trusted here"),
+        ([], "\(address): this node only accepts TLS connections"),
+        (
+          ["--tls-authority", path("other/authority.pem")],
+          "which is not a trusted certificate authority"
+        ),
         (
           ["--tls-authority", path("pki/authority.pem")],
-          "the server at \(address) is n1, and its certificate is for 127.0.0.1, localhost"
+          "the server at \(address) presented the certificate of n1, which is valid for 127.0.0.1"
         ),
       ]
       for (number, (options, expected)) in cases.enumerated() {
