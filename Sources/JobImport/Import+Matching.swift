@@ -96,7 +96,7 @@ extension Import {
       \(count) of the new jobs \(count == 1 ? "duplicates a job" : "duplicate jobs") imported \
       for another host (in \(sets.prefix(3).joined(separator: ", "))\(more)). Once enabled, \
       both copies will run. To move the jobs instead, run 'clusterctl import move \(sets[0]) \
-      --on host=\(target)'
+      --on \(target)'
       """)
   }
 

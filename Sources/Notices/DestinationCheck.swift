@@ -114,7 +114,7 @@ public enum DestinationCheck {
       throw SendFailure(
         message: """
           \(url.hostAndPort) is not an allowed host; an administrator can allow it with: \
-          clusterctl notice setup --allow \(url.hostAndPort)
+          clusterctl notification setup --allow \(url.hostAndPort)
           """)
     }
     return url

@@ -138,7 +138,7 @@ struct MergeTests {
     cluster.load("@daily a\n@daily b")
     var copying = cluster
     #expect(copying.load("@daily a", host: "db2").map(\.job.name) == ["db2-a"])
-    #expect(copying.warnings.contains("clusterctl import move db1-user-ada --on host=db2"))
+    #expect(copying.warnings.contains("clusterctl import move db1-user-ada --on db2"))
     for index in 0...1 { cluster.jobs[index].placement?.required = "host = db2" }
     #expect(outcomes(cluster.load("@daily a", host: "db2")) == ["set CHANGED"])
     #expect(cluster.jobs.count == 2 && cluster.warnings.contains("db1-b was moved to this host"))

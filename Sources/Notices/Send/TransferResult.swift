@@ -73,13 +73,13 @@ struct TransferResult {
         message:
           """
           cannot verify the certificate of \(receiver): it has expired, is for another name, or \
-          was issued by an unknown CA; to trust a CA, run: clusterctl notice setup --trust FILE
+          was issued by an unknown CA; to trust a CA, run: clusterctl notification setup --trust FILE
           """)
     case CURLE_USE_SSL_FAILED:
       return SendFailure(
         message: """
           \(receiver) does not offer STARTTLS; to send unencrypted and without logging in, run: \
-          clusterctl notice setup --smtp-plaintext
+          clusterctl notification setup --smtp-plaintext
           """)
     case CURLE_SSL_CONNECT_ERROR:
       let hint = request.url.scheme == "smtps" ? "; use smtp:// for ports 25 and 587" : ""

@@ -8,13 +8,16 @@ extension Findings {
       let recipients = Findings.list(facts.notices.blocked.map(\.recipient))
       problems.append("notifications for \(recipients) are not being delivered: \(first.reason)")
       fixes.append(
-        "'clusterctl notice list --undelivered' shows each reason; 'clusterctl notice retry' sends them "
-          + "again, and 'clusterctl notice discard RECIPIENT' discards them")
+        """
+        'clusterctl notification list --undelivered' shows each reason; 'clusterctl notification \
+        retry' sends them again, and 'clusterctl notification discard RECIPIENT' discards them
+        """)
     }
     if !facts.notices.heartbeatError.isEmpty {
       problems.append("the heartbeat is not being delivered: \(facts.notices.heartbeatError)")
       fixes.append(
-        "check the heartbeat URL with 'clusterctl notice setup', and that the leader can reach it")
+        "check the heartbeat URL with 'clusterctl notification setup', and that the leader can reach it"
+      )
     }
     guard !problems.isEmpty else { return nil }
     return .warning(problems.joined(separator: "; "), fixes.joined(separator: "; "))

@@ -42,7 +42,7 @@ struct LogExcerpt: Sendable {
     let gap =
       """
       \(start.last == 0x0A ? "" : "\n")[\(omitted) bytes omitted. To read them, run: clusterctl \
-      execution logs \(execution)]\n
+      logs \(execution)]\n
       """
     text = Bytes(start) + gap.utf8 + end
   }

@@ -28,8 +28,8 @@ extension NoticeMessage {
     self.init(id: outgoing.id + (outgoing.isShortened ? "-short" : ""), notices: contents)
   }
 
-  /// The message that `notice test` sends. It is as long as a real one, so that it runs into the
-  /// same size limits at the receiver.
+  /// The message that `notification test` sends. It is as long as a real one, so that it runs into
+  /// the same size limits at the receiver.
   static func sample(link: String, at time: Instant) -> NoticeMessage {
     var sample = NoticeContent(kind: .test, job: "test", time: time)
     sample.link = link
@@ -77,7 +77,7 @@ extension NoticeContent {
     user = job?.user ?? ""
     if notice.count > 1 { notes.append(notice.foldingNote) }
     let logs =
-      execution.isEmpty ? "" : " To read the log, run: clusterctl execution logs \(execution)"
+      execution.isEmpty ? "" : " To read the log, run: clusterctl logs \(execution)"
     guard !isShortened else {
       notes.append(
         "The full message was rejected, so the job's log and command are omitted." + logs)
@@ -139,7 +139,9 @@ extension JobNotice {
   private var failure: String {
     let reported = error.isEmpty ? "" : ": \(error)"
     switch reason {
-    case "TIMEOUT": return "the run reached its timeout\(reported)"
+    case "TIMEOUT":
+      // Workers usually report "timed out after 5m", and the timeout should be mentioned only once.
+      return error.hasPrefix("timed out") ? "the run \(error)" : "the run timed out\(reported)"
     case "ATTEMPT_LOST": return "the attempt was interrupted and will not be retried\(reported)"
     case "POISONED": return "too many attempts in a row were interrupted\(reported)"
     default:

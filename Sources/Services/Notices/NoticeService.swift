@@ -154,7 +154,7 @@ final class NoticeService {
       guard !settings.mailDomain.isEmpty else {
         var failure = Refusal.notFound(.noticeChannel, name: recipient).clientFailure
         failure.message +=
-          "; to send email to a user name, run 'clusterctl notice setup --mail-domain DOMAIN'"
+          "; to send email to a user name, run 'clusterctl notification setup --mail-domain DOMAIN'"
         throw failure
       }
       let address = settings.address(of: recipient)

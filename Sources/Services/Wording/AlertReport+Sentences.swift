@@ -65,7 +65,7 @@ extension AlertReport {
       nextStep:
         """
         Fix the mail server or the channel. If the recipient is wrong, discard its \
-        notifications with 'clusterctl notice discard \(AlertReport.argument(recipient.name))'.
+        notifications with 'clusterctl notification discard \(AlertReport.argument(recipient.name))'.
         """,
       time: recipient.since)
   }

@@ -38,7 +38,7 @@ extension JobHealth {
           "\(runs) expired before it could start",
           """
           Use 'clusterctl worker list' to check that a worker is available for the job, then \
-          run the job again with 'clusterctl job run \(job)'.
+          run the job again with 'clusterctl run \(job)'.
           """
         )
       }
@@ -48,12 +48,11 @@ extension JobHealth {
       let look =
         host.isEmpty
         ? "Inspect the run with 'clusterctl execution get"
-        : "Read the run's log with 'clusterctl execution logs"
+        : "Read the run's log with 'clusterctl logs"
       return (
         "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",
         """
-        \(look) \(execution)', fix the cause, and run the job again with 'clusterctl job run \
-        \(job)'.
+        \(look) \(execution)', fix the cause, and run the job again with 'clusterctl run \(job)'.
         """
       )
     case .runningTooLong:
@@ -80,7 +79,7 @@ extension JobHealth {
         "\(run) is waiting for a suitable worker",
         """
         Start a suitable worker, or move \(subject) to another host with 'clusterctl job update \
-        \(step.isEmpty ? job : "JOB") --on host=HOST'.
+        \(step.isEmpty ? job : "JOB") --on HOST'.
         """
       )
     case .waitingTooLong:
@@ -101,7 +100,7 @@ extension JobHealth {
         "The job has had no successful run for more than \(limitText)",
         """
         Check the job's schedule with 'clusterctl job get \(job)', or run the job now with \
-        'clusterctl job run \(job)'.
+        'clusterctl run \(job)'.
         """
       )
     case .unspecified, .unrecognized: return ("", "")
@@ -110,7 +109,7 @@ extension JobHealth {
 
   private func sentencesForSkippedRuns(job: String) -> (what: String, next: String) {
     let runs = count == 1 ? "A scheduled run was" : "\(count) scheduled runs in a row were"
-    let runNow = "Wait for the next run, or start one now with 'clusterctl job run \(job)'."
+    let runNow = "Wait for the next run, or start one now with 'clusterctl run \(job)'."
     let next =
       execution.isEmpty
       ? runNow + " If runs always take this long, schedule the job less often."

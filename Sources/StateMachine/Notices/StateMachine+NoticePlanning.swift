@@ -52,13 +52,13 @@ extension StateMachine {
         return
           """
           there is no channel '\(recipient)' and no mail domain is set: to send email to \
-          \(recipient)@DOMAIN, run 'clusterctl notice setup --mail-domain DOMAIN', or create \
-          the channel with 'clusterctl notice channel create'
+          \(recipient)@DOMAIN, run 'clusterctl notification setup --mail-domain DOMAIN', or create \
+          the channel with 'clusterctl notification channel create'
           """
       }
     }
     return noticeState.settings.smtpUrl.isEmpty
-      ? "no mail server is configured: run 'clusterctl notice setup --smtp URL --from ADDRESS'"
+      ? "no mail server is configured: run 'clusterctl notification setup --smtp URL --from ADDRESS'"
       : nil
   }
 

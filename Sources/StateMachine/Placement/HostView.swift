@@ -153,7 +153,7 @@ extension Rendering {
     return [
       """
       the placement of these jobs still names host '\(host)': \(shown)\(rest). Move each job \
-      with 'clusterctl job update JOB --on host=NAME'
+      with 'clusterctl job update JOB --on HOST'
       """
     ]
   }

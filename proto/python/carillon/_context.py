@@ -81,7 +81,7 @@ class Context:
     def secret_bytes(self, name: str) -> bytes:
         """Like `secret`, but returns the value as bytes."""
         if name not in self._secrets:
-            raise LookupError(f'the job has no secret {name!r}: add it to the "secrets" of the job')
+            raise LookupError(f'the job has no secret {name!r}: add it to the job\'s "secrets"')
         return self._secrets[name]
 
     def progress(self, percent: float, message: str = "") -> None:
@@ -121,7 +121,7 @@ class Context:
 
     def retry_after(self, seconds: float) -> None:
         """If this attempt fails, waits at least `seconds` before the next attempt."""
-        self._retry = {"retry_after": _span(seconds, 0)}
+        self._retry = {"retry_after": _delay(seconds, 0)}
 
     def no_retry(self) -> None:
         """If this attempt fails, does not retry the execution."""
@@ -129,7 +129,7 @@ class Context:
 
     def snooze(self, seconds: float) -> None:
         """Runs the execution again after `seconds`. This attempt does not count as a retry."""
-        self._retry = {"snooze": _span(seconds, 1)}
+        self._retry = {"snooze": _delay(seconds, 1)}
 
     def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also delays other executions for the same time.
@@ -139,10 +139,10 @@ class Context:
         if scope not in ("key", "job", "queue", "pool"):
             raise ValueError(f"invalid hold scope {scope!r}: use key, job, queue or pool")
         name = self._attempt.masker.secrets(str(name))
-        self._retry = {"hold": api.Hold(scope=scope.upper(), name=name, span=_span(seconds, 1))}
+        self._retry = {"hold": api.Hold(scope=scope.upper(), name=name, span=_delay(seconds, 1))}
 
 
-def _span(seconds: float, min_seconds: float) -> Duration | None:
+def _delay(seconds: float, min_seconds: float) -> Duration | None:
     if not isinstance(seconds, (int, float)) or not 0 <= seconds <= _MAX_DELAY:
         raise ValueError(
             f"invalid delay {seconds!r}: use a number of seconds from 0 to {_MAX_DELAY}"

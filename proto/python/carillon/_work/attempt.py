@@ -68,7 +68,7 @@ class Attempt:
 
     def log_failure(self) -> api.WorkRequest | None:
         if self.log and self.log.overflow and self.lease.logs.overflow == api.LogPolicy.FAIL:
-            return self.failure("FAILED", "the handler exceeded its output limit", "OUTPUT_LIMIT")
+            return self.failure("FAILED", "the job exceeded its output limit", "OUTPUT_LIMIT")
         return None
 
     def reduced(self, end: api.WorkRequest, refusal: Error) -> api.WorkRequest | None:

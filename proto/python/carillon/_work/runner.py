@@ -66,7 +66,7 @@ class Runner:
             attempt.log.flush(is_cut=attempt.stop is not None)
         if "snooze" in context._retry or "hold" in context._retry:
             end = attempt.failure(
-                "SNOOZED", "the handler asked to be run later", "SNOOZED", **context._retry
+                "SNOOZED", "the handler asked to be run again later", "SNOOZED", **context._retry
             )
         return attempt.log_failure() or end
 

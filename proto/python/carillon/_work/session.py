@@ -23,6 +23,7 @@ MAX_ABANDONED = 64
 _MAX_UNANSWERED = 1024
 #: Limits the size of a batch, because a heartbeat may have to wait behind one.
 _MAX_BATCH_BYTES = 32 << 10
+_DRAINING = "interrupted because the worker is draining"
 _LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL", "NOT_FOUND")
 _PASSING = (
     StatusCode.UNAVAILABLE,
@@ -223,9 +224,9 @@ class Session:
         attempt = self.attempts[lease.token] = Attempt(lease, self._id, now)
         if self.stop_time is not None or now >= self._lease_end:
             why = (
-                "the lease expired before it arrived"
+                "the worker's lease expired before the attempt could start"
                 if self.stop_time is None
-                else "the worker is draining"
+                else _DRAINING
             )
             return self._conclude(attempt, attempt.failure("INTERRUPTED", why, "NOT_STARTED"), now)
         self.running.add(attempt)
@@ -242,15 +243,16 @@ class Session:
         timeout, patience = seconds(lease.timeout), seconds(lease.progress_timeout)
         stop, grace = attempt.log_failure(), attempt.grace
         if now >= self._lease_end + seconds(lease.without_contact):
-            stop = attempt.failure("INTERRUPTED", "the lease was not renewed in time", "LEASE_LOST")
+            why = "interrupted because the worker could not renew its lease in time"
+            stop = attempt.failure("INTERRUPTED", why, "LEASE_LOST")
         elif timeout and now >= attempt.start + timeout:
-            stop = attempt.failure("TIMEOUT", f"the attempt timed out after {timeout:g} s")
+            stop = attempt.failure("TIMEOUT", f"timed out after {timeout:g} s")
         elif patience and now >= attempt.activity_time + patience:
             stop = attempt.failure(
-                "TIMEOUT", f"the handler reported no progress for {patience:g} s", "NO_PROGRESS"
+                "TIMEOUT", f"no output or progress for {patience:g} s", "NO_PROGRESS"
             )
         elif now >= self._drain_time or (self.stop_time is not None and now >= self.stop_time):
-            stop = attempt.failure("INTERRUPTED", "the worker is draining", "DRAIN")
+            stop = attempt.failure("INTERRUPTED", _DRAINING, "DRAIN")
         if stop is not None:
             self._signal(attempt, stop, now + grace)
         if attempt.stop is not None and now >= attempt.abandon_time:
@@ -268,7 +270,7 @@ class Session:
         if cancel.void:
             return self._void(attempt, now)
         if cancel.reason == "timeout":
-            stop = attempt.failure("TIMEOUT", "the attempt timed out")
+            stop = attempt.failure("TIMEOUT", "timed out")
         else:
             stop = attempt.failure("CANCELLED", cancel.reason, "CANCELLED")
         self._signal(
