@@ -1,5 +1,6 @@
-// Preloaded into a node, so that its time passes only when tools/cost says so. By the real clock, a node
-// under callgrind would see a light load and silent peers, and do other work than at full speed.
+// A fake clock that is preloaded into a node, and that only tools/cost advances. With the real clock, a
+// node slowed down by callgrind would see a light load and unresponsive peers, so it would not do the same
+// work as at full speed.
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <signal.h>
@@ -12,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-// Nanoseconds since the boot, and the wall clock's time at the boot.
+// Two values in nanoseconds, shared with tools/cost: the time since boot, and the wall-clock time at boot.
 static const volatile int64_t *shared;
 
 enum { max_files = 256, max_short_wait_ns = 400000, max_short_waits = 16 };
@@ -20,7 +21,7 @@ static volatile sig_atomic_t is_timer[max_files];
 static __thread int is_loop, short_waits;
 static __thread int64_t waited, waited_at;
 
-// SIGURG says that the clock has moved. Each event loop then looks for tasks that are due.
+// Handles SIGURG, which signals that the clock has advanced. Wakes each event loop to run its due tasks.
 static void fire_timers(int number) {
   (void)number;
   struct itimerspec at_once = {.it_value.tv_nsec = 1};
@@ -28,8 +29,8 @@ static void fire_timers(int number) {
     if (is_timer[file]) syscall(SYS_timerfd_settime, file, 0, &at_once, NULL);
 }
 
-// Event loops set relative times, unlike Dispatch. Short waits, with which a loop yields to its sockets,
-// pass by themselves.
+// Intercepts the timers of event loops, which use relative times, unlike Dispatch. A loop uses short waits
+// to yield to its sockets, so those expire without waiting for tools/cost to advance the clock.
 int timerfd_settime(int file, int flags, const struct itimerspec *wanted, struct itimerspec *old) {
   if (flags & TFD_TIMER_ABSTIME) return (int)syscall(SYS_timerfd_settime, file, flags, wanted, old);
   struct itimerspec rarely = {.it_value.tv_sec = 1};
@@ -50,14 +51,15 @@ __attribute__((constructor)) static void map_clock(void) {
   int file = path ? open(path, O_RDONLY) : -1;
   shared = mmap(NULL, 2 * sizeof *shared, PROT_READ, MAP_SHARED, file, 0);
   if (shared == MAP_FAILED) {
-    perror("COST_CLOCK names no readable file");
+    perror("cannot read the file in COST_CLOCK");
     exit(69);
   }
   close(file);
   signal(SIGURG, fire_timers);
 }
 
-// Other threads keep the real CLOCK_MONOTONIC: they give the kernel the ends of their waits by it.
+// Threads other than event loops keep the real CLOCK_MONOTONIC, because they use it to compute the
+// deadlines that they pass to the kernel.
 int clock_gettime(clockid_t clock, struct timespec *time) {
   int64_t now;
   if (shared && clock == CLOCK_BOOTTIME) now = shared[0];

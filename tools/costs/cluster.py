@@ -1,4 +1,4 @@
-"""Three nodes on a clock that this program moves. Two of them run under callgrind."""
+"""Runs three nodes on a fake clock that this program advances. Two of them run under callgrind."""
 
 import json
 import mmap
@@ -33,7 +33,7 @@ class ClockedCluster:
         with open(folder / "clock", "w+b") as file:
             file.truncate(16)
             self.clock = memoryview(mmap.mmap(file.fileno(), 16)).cast("q")
-        # Both are ahead of the real time, or a wait until one of their times would end at once.
+        # Both clocks start ahead of real time. Otherwise, waits with a deadline would end immediately.
         self.clock[0] = (int(time.monotonic()) // DAY + 2) * DAY * 10**9
         self.clock[1] = (int(time.time()) // DAY + 2) * DAY * 10**9 - self.clock[0]
 
@@ -44,8 +44,8 @@ class ClockedCluster:
         )
         leader = self.start_node("leader")
         self.port = leader.port
-        # Cluster.start would wait in vain, because the nodes' clock stands still.
-        self.until("the start", lambda: " leading " in leader.output(), 20)
+        # Cluster.start would time out, because it does not advance the nodes' clock.
+        self.until("starting the leader", lambda: " leading " in leader.output(), 20)
         for name in ("follower", "third"):
             self.start_node(name)
         self.control("member", "list", "--wait-voters", "3")
@@ -92,11 +92,11 @@ class ClockedCluster:
         return False
 
     def until(self, what: str, is_done: Callable[[], bool], milliseconds: int = 1) -> None:
-        """Waits until that holds and all nodes rest. Time passes only while they rest."""
+        """Waits until all nodes are idle and `is_done` is true. Advances the clock only while idle."""
         deadline = time.monotonic() + MAX_WAIT_SECONDS
         while time.monotonic() < deadline:
             time.sleep(0.025)
-            # Twice, because work may move to a thread that was already looked at.
+            # Check twice, because work may move to a thread that has already been checked.
             if self.is_busy() or self.is_busy():
                 continue
             if is_done():

@@ -29,7 +29,7 @@ from cluster import ROLES, ClockedCluster
 BUDGETS = Path(__file__).with_name("budgets.json")
 MEASURES = ("instructions", "allocations")
 ROUNDS = 16
-# Just enough for the load to count as heavy; until then the nodes hold back few changes.
+# The rounds needed before the nodes treat the load as heavy. Until then, they buffer few changes.
 WARM_UP_ROUNDS = {"enqueue": 8, "keyed": 8, "publish": 8, "life": 3}
 MAX_EXCESS_PERCENT = 5
 
@@ -129,7 +129,7 @@ def print_table(results: dict[str, dict]) -> None:
             print(f"{work:9}{role:9}" + "".join(cells))
 
 
-def hold_budgets(results: dict[str, dict], write: bool) -> None:
+def check_or_write_budgets(results: dict[str, dict], write: bool) -> None:
     machines = json.loads(BUDGETS.read_text())
     budgets = machines.setdefault(platform.machine(), {})
     counts = {
@@ -190,7 +190,7 @@ def main() -> None:
         print_table(results)
     sys.stdout.flush()
     if options.check or options.write:
-        hold_budgets(results, options.write)
+        check_or_write_budgets(results, options.write)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Reads callgrind's files; the format is in chapter 3 of Valgrind's technical documentation."""
+"""Reads callgrind profiles. Chapter 3 of Valgrind's technical documentation describes the format."""
 
 import re
 from collections import Counter
@@ -12,7 +12,7 @@ ALLOCATOR = re.compile(
 
 
 def read(path: Path) -> tuple[int, int, bool]:
-    """One thread's instructions and allocations, and whether it is an event loop."""
+    """Returns a thread's instruction and allocation counts, and whether it runs an event loop."""
     names: dict[str, str] = {}
     current = {"fn": "", "cfn": ""}
     instructions = allocations = 0
@@ -30,7 +30,7 @@ def read(path: Path) -> tuple[int, int, bool]:
 
 
 def collect(folder: Path, role: str, work: str) -> Counter[str]:
-    """Sums up a node's last dump, and names its files after the work."""
+    """Totals the counts in a node's last dump, and renames the dump's files after the workload."""
     sums: Counter[str] = Counter()
     threads = sorted(((read(path), path) for path in folder.glob(f"{role}.out.*-*")), reverse=True)
     for rank, ((instructions, allocations, is_loop), path) in enumerate(threads):

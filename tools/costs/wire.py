@@ -1,4 +1,4 @@
-"""Just enough gRPC to put a whole round of calls into one write, which no stock client promises."""
+"""A minimal gRPC client that sends a round of calls in one write, which no standard client guarantees."""
 
 import select
 import socket
@@ -12,7 +12,7 @@ STATIC_TABLE_SIZE = 61
 
 
 class Failure(Exception):
-    """Nothing could be measured."""
+    """Raised if a measurement cannot be completed."""
 
 
 def varint(value: int) -> bytes:
@@ -30,7 +30,7 @@ def fixed64(number: int, value: bytes) -> bytes:
 
 
 def decode(message: bytes) -> dict[int, list]:
-    """The values of each field number: integers for varints, else bytes."""
+    """Maps each field number to its values, which are integers for varints and otherwise bytes."""
     rest = iter(message)
 
     def number(byte: int) -> int:
@@ -45,7 +45,7 @@ def decode(message: bytes) -> dict[int, list]:
 
 
 class Connection:
-    """A round is far smaller than the node's flow-control windows, so they are not tracked."""
+    """An HTTP/2 connection. It ignores flow control, because a round is far smaller than the windows."""
 
     def __init__(self, port: int) -> None:
         self.socket = socket.create_connection(("127.0.0.1", port), timeout=60)
@@ -63,7 +63,7 @@ class Connection:
         self.output += struct.pack(">IBI", len(body) << 8 | kind, flags, stream) + body
 
     def header(self, name: str, value: str, indexed: bool = True) -> bytes:
-        """RFC 7541, 6.1 and 6.2, for a few texts below 127 bytes."""
+        """Encodes a header (RFC 7541, 6.1 and 6.2). Supports only a few, each under 127 bytes."""
         if (name, value) in self.table:
             return bytes([0x80 | STATIC_TABLE_SIZE + 1 + self.table.index((name, value))])
         if indexed:
@@ -102,7 +102,7 @@ class Connection:
         self.output.clear()
 
     def read(self) -> None:
-        """Takes what has arrived, without waiting."""
+        """Processes the frames that have arrived, without blocking."""
         while select.select([self.socket], [], [], 0)[0]:
             if not (chunk := self.socket.recv(1 << 20)):
                 raise Failure("the leader closed the connection")

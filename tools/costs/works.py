@@ -1,4 +1,4 @@
-"""The operations, in rounds: the next begins when all nodes are done with the last."""
+"""Sends the workloads in rounds. A round starts when all nodes have finished the previous one."""
 
 import random
 
@@ -7,7 +7,7 @@ from wire import Connection, Failure, decode, field, fixed64
 from cluster import ClockedCluster
 
 WORKS = ("enqueue", "keyed", "publish", "life")
-# About what shares a sync, and the time between two syncs, under tools/bench with 256 clients.
+# Roughly the calls per disk sync, and the time between syncs, under tools/bench with 256 clients.
 ROUND, ROUND_MILLISECONDS = 128, 5
 PAYLOAD = b'"' + b"x" * 254 + b'"'
 
@@ -70,13 +70,13 @@ class Driver:
                 raise Failure(f"a completion was rejected: {error[0]!r}")
 
     def receive(self, what: str, count: int, *path: int) -> list[bytes]:
-        """Waits for so many values at this path of field numbers in a WorkResponse."""
+        """Waits for `count` values at `path`, which is a list of field numbers in a WorkResponse."""
         found: list[bytes] = []
 
         def have_arrived() -> bool:
             self.connection.read()
             if self.worker in self.connection.ended:
-                raise Failure(f"the worker's stream ended before {what}")
+                raise Failure(f"the worker's stream ended while waiting for {what}")
             values = self.connection.take(self.worker)
             for number in path:
                 values = [inner for value in values for inner in decode(value)[number]]
@@ -84,11 +84,11 @@ class Driver:
             return len(found) >= count
 
         self.connection.flush()
-        self.cluster.until(f"the wait for {what}", have_arrived)
+        self.cluster.until(f"waiting for {what}", have_arrived)
         return found
 
     def drain(self) -> None:
-        """Lets so much time pass that every node writes the changes that it holds in memory."""
+        """Advances the clock until every node has written the changes that it buffers in memory."""
         for _ in range(12):
             self.cluster.advance(100)
-            self.cluster.until("the writes", lambda: True)
+            self.cluster.until("writing buffered changes", lambda: True)

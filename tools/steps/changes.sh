@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Finds the slow steps whose subject differs from the upstream branch, so that a plain tools/test runs them too.
+# Finds the slow steps that test files changed on this branch, so that a plain tools/test runs those steps too.
 
-# Each row lists steps, and after the colon the files and folders that they test.
+# Each row has the form "STEPS: PATH", where PATH is a file or directory that the steps test.
 watched_paths=(
   'simulator: Sources/'{Raft,StateMachine,Replica,Scheduler,Journal,Cron,Simulator,Checkers,Workload,simulate}
   'failpoints power-cuts: '{Sources/{Storage,Journal},Tests/ProcessTests/Failpoints}

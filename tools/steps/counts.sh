@@ -4,10 +4,10 @@
 # count PASSED FAILED
 count() { echo "$1 $2" >>"${counts:?}"; }
 
-# total FILE...: prints the passed and the failed tests in these files of counts.
+# total FILE...: prints the total numbers of passed and failed tests in the given count files.
 total() { awk '{ passed += $1; failed += $2 } END { print passed + 0, failed + 0 }' "$@" /dev/null; }
 
-# count_output STATUS: counts what Swift Testing, Python's unittest or a release's kit printed to $output.
+# count_output STATUS: counts the results that Swift Testing, Python's unittest or a release kit wrote to $output.
 count_output() {
   local all bad
   if [[ $(tail -n 1 "${output:?}") =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
@@ -22,7 +22,7 @@ count_output() {
 }
 
 # record_durations NAME: copies its input, and appends "MILLISECONDS TEST" to $durations for each test in it.
-# Swift Testing prints durations. For unittest and the kits, a test lasts from the previous result to its own.
+# Swift Testing prints durations. For unittest and the kits, a test's duration is the time since the previous result.
 # Output without any test counts as one test called NAME.
 record_durations() {
   local line name='' found=no last=${EPOCHREALTIME/[.,]/} now
@@ -53,7 +53,7 @@ print_slowest() {
   sort -rn "$durations" | awk 'NR <= 10 { time = $1 / 1000; $1 = ""; printf "%8.1f s %s\n", time, substr($0, 1, 110) }'
 }
 
-# tests COMMAND...: runs, counts and times tests. It does not fail, so that one run shows all failures.
+# tests COMMAND...: runs, counts and times tests. Always succeeds, so that one run shows all failures.
 tests() {
   local status=0
   "$@" 2>&1 | record_durations "$*" | tee "${output:?}" || status=$?

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Runs the steps in $selected, alone or side by side, and reports their times and results.
+# Runs the steps in $selected, and reports their times and results. A lane is a list of steps that run one after
+# another. Several lanes can run in parallel.
 
 # is_among WORD WORDS...
 is_among() {
@@ -10,8 +11,8 @@ is_among() {
 
 is_selected() { is_among "$1" "${selected[@]:?}"; }
 
-# begin_run DIR [RECORD]: the logs and the table of times go to DIR. If the folder RECORD holds the results of an
-# earlier run, this run continues it.
+# begin_run DIR [RECORD]: starts a run that writes its logs and its table of times to DIR. If the directory RECORD
+# holds the results of an earlier run, the new results are added to them.
 begin_run() {
   logs=$1 record=${2:-} work=${2:-$(mktemp -d)}
   mkdir -p "$logs" "$work"
@@ -23,8 +24,8 @@ begin_run() {
   trap 'exit 143' TERM
 }
 
-# Interrupts what still runs, as Ctrl-C would, and lets it stop its nodes. SIGTERM follows, because a run that
-# was started in the background ignores SIGINT.
+# Interrupts the steps that are still running, as Ctrl-C would, and gives them time to stop their nodes. Then sends
+# SIGTERM, because a run that was started in the background ignores SIGINT.
 end_run() {
   local group groups last=$((SECONDS + 10))
   trap '' INT TERM
@@ -38,15 +39,15 @@ end_run() {
   [ -n "$record" ] || rm -rf "$work"
 }
 
-# in_background COMMAND...: in a process group of its own, whose id is $!. With setsid the kernel would give
-# even an idle command an equal share of the processors (autogroup).
+# in_background COMMAND...: runs the command in a new process group, whose ID is $!. Does not use setsid, because
+# the kernel gives each session an equal share of the CPUs (autogroup), even if its commands have idle priority.
 in_background() {
   set -m
   "$@" </dev/null &
   set +m
 }
 
-# run_step NAME [held]: runs the function step_NAME. With `held`, its output is printed when it has ended.
+# run_step NAME [held]: runs the function step_NAME. With `held`, the output is printed only after the step ends.
 run_step() {
   local name=$1 began=$EPOCHSECONDS status passed failed
   local counts=$work/$1.counts output=$work/$1.output durations=$work/$1.durations log=$logs/$1.log
@@ -54,7 +55,7 @@ run_step() {
   [[ $name != kit-* ]] || command=(step_kit "${name#kit-}")
   : >"$counts"
   printf '\n== %s%s\n' "$name" "${2:+ begins}"
-  # Not behind `||`, which would switch errexit off inside the step.
+  # Do not use `||` here, because it would disable errexit inside the step.
   set +e
   (set -e; "${command[@]}") 2>&1 | if [ $# -gt 1 ]; then cat >"$log"; else tee "$log"; fi
   status=${PIPESTATUS[0]}
@@ -81,11 +82,11 @@ run_lane() {
 # wait_for_lane GROUP STEPS
 wait_for_lane() {
   wait "$1" && return 0
-  echo "tools/test: the lane of$2 ended early with status $?" >&2
+  echo "tools/test: the lane with the steps$2 exited early with status $?" >&2
   counts=$work/lanes.counts count 0 1
 }
 
-# side_by_side LANE...: each lane is a list of steps, which run one after the other if they are selected.
+# side_by_side LANE...: runs the lanes in parallel, and skips the steps that are not selected.
 side_by_side() {
   local lane name chosen lanes=() groups=() held=() number
   for lane; do
@@ -105,13 +106,13 @@ side_by_side() {
   for number in "${!groups[@]}"; do wait_for_lane "${groups[number]}" "${lanes[number]}"; done
 }
 
-# alone STEP...: one after the other, with no other step beside them.
+# alone STEP...: runs the steps one after another, in a single lane.
 alone() { side_by_side "$*"; }
 
-# in_foreground STEP: the step can read from the terminal.
+# in_foreground STEP: runs the step in the foreground, so that it can read from the terminal.
 in_foreground() { if [ "$dry_run" = yes ]; then echo "$1"; else run_step "$1"; fi; }
 
-# start_in_idle_time STEP: runs the step beside the following ones, with the processor time that they leave.
+# start_in_idle_time STEP: runs the step in parallel with later steps, using only the CPU time that they leave idle.
 start_in_idle_time() {
   idle_group='' idle_step=$1
   is_selected "$1" || return 0
@@ -127,20 +128,20 @@ run_idle_step() {
 
 wait_for_idle_time() { [ -z "$idle_group" ] || wait_for_lane "$idle_group" " $idle_step"; }
 
-# Ends the run if the setup, the check or the build has failed, because the tests need what they make.
+# Ends the run if the setup, the check or the build has failed, because the tests depend on those steps.
 stop_on_failure() {
   local status
   [ "$dry_run" = no ] || return 0
   status=$(cat "$work"/{libraries,setup,build,check}.status 2>/dev/null || true)
   [ -n "$status" ] || return 0
   status=${status%%$'\n'*}
-  # A wrong target is a mistake in the command line, and no test result.
+  # An unknown target is a usage error, so it is not reported as a failed test.
   [ "$status" -ne 64 ] || exit 64
   finish $((status == 69 ? 69 : 1))
 }
 
-# failure_lines LOG: the names and messages of failed tests, as Swift Testing, unittest, a kit or the compiler
-# prints them. A crash names no test, so the end of the log stands in.
+# failure_lines LOG: prints the names and messages of the failures that Swift Testing, unittest, a kit or the
+# compiler has logged. If there are none, as after a crash, prints the end of the log instead.
 failure_lines() {
   awk '
     NR == FNR { if (sub(/^corrected: /, "")) { sub(/:.*/, ""); corrected[$0]++ }; next }
@@ -161,7 +162,7 @@ failure_lines() {
   ' "$1" "$1" || tail -n 15 "$1"
 }
 
-# CI shows only the end of a long output, so the failures are repeated there, also those that passed when retried.
+# Repeats all failures, including tests that passed when retried, because CI shows only the end of a long output.
 print_failures() {
   local name failed
   while read -r name _ _ _ failed; do
@@ -173,7 +174,8 @@ print_failures() {
   done <"$work/times"
 }
 
-# finish [STATUS]: prints the failures, the table of steps and the last line, and exits with STATUS (1) if a test failed.
+# finish [STATUS]: prints the failures, the table of steps and the totals. If a test failed, exits with STATUS
+# (default: 1).
 finish() {
   local passed failed
   print_failures

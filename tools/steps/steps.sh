@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # tools/test sets the options
-# What each step of tools/test does. With full=yes a step runs all its cases.
+# Defines the steps of tools/test. With full=yes a step runs all its cases.
 
 bin=.build/debug
 mapfile -t kits < <(tools/kits)
@@ -28,14 +28,14 @@ list_steps() {
 
 is_root() { [ "$(id -u)" -eq 0 ]; }
 
-# Succeeds if a step beyond the first level is selected. Those need more packages and more programs.
+# Succeeds if a step beyond the first level is selected. Such steps need more packages and more programs.
 has_slow_steps() {
   local name
   for name in "${selected[@]}"; do ! is_among "${level_of[$name]:-}" slow full || return 0; done
   return 1
 }
 
-# swift_tests GROUP: the tags of a Swift test decide its group; see swift_tests.py.
+# swift_tests GROUP: runs one group of Swift tests. A test's tags determine its group; see swift_tests.py.
 swift_tests() {
   local flags=(--bin ".build/${only:+only/$only/}debug")
   [ "$full" = no ] && [ -z "$only" ] || flags+=(--full)
@@ -44,12 +44,12 @@ swift_tests() {
 
 python_tests() { tests Tests/InteropTests/run --bin $bin "$@"; }
 
-# Lets the other lane, whose tests have deadlines, go first.
+# Gives CPU priority to the other lane, whose tests have deadlines.
 lower_priority() { renice --priority 10 --pid $BASHPID >/dev/null || true; }
 
 # Preparation
 
-# What the compiler reads is installed before the build, and everything else during it.
+# Installs the libraries that the build needs. The step `setup` installs everything else during the build.
 step_libraries() { if has_slow_steps; then tools/setup --package; else tools/setup; fi; }
 
 describe setup always - "install the Debian and Python packages that the selected steps need"
@@ -74,7 +74,7 @@ step_build() {
   ! has_slow_steps || flags=(--tests simulate bench fuzz grpc-interop)
   [ "$full" = no ] || flags=(--tests)
   [ -z "$only" ] || flags=(--only "$only")
-  # Without the lines of progress, which would bury a message, and the notice that every --only gets.
+  # Remove the progress lines, which would bury real messages, and the warning that --only always causes.
   tools/build "${flags[@]}" 2>&1 >/dev/null | sed -uE '/^\[[0-9]+\/[0-9]+\] /d; /^warning: --multiroot-data-file /d'
 }
 
@@ -110,10 +110,10 @@ step_smoke() {
 # All short runs draw from the 2,000 seeds of --full, in ten blocks of 200.
 describe seeds first simulator "simulated clusters: 20 seeds chosen by the commit hash"
 step_seeds() {
-  # These come from the block after the one that the step `simulator` runs.
+  # These seeds come from the block that follows the block of the step `simulator`.
   local first=$((($(sample_below 100) * 20 + 200) % 2000))
   lower_priority
-  # With freed memory overwritten, a use of it crashes at once and not by chance.
+  # Overwrite freed memory, so that a use after free crashes reliably.
   tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 \
     tools/simulate --debug --no-build --seeds $first..$((first + 19))
 }
@@ -221,7 +221,7 @@ step_hosts() {
 
 has_namespaces() { is_root && unshare --net ip link set lo up 2>/dev/null; }
 
-# own_network COMMAND...: in a network namespace if possible, because all kits use the same ports.
+# own_network COMMAND...: runs the command in a new network namespace if possible, because all kits use the same ports.
 own_network() {
   if has_namespaces; then unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$@"; else "$@"; fi
 }

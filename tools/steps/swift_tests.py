@@ -94,13 +94,13 @@ def read_tests(records: Iterable[dict[str, Any]]) -> list[Test]:
 
 
 def prefixes(name: str) -> list[str]:
-    """The names of a test's suites, outermost first, and then its own."""
+    """Returns the names of a test's suites, outermost first, followed by the test's name."""
     parts = name.split("/")
     return ["/".join(parts[: count + 1]) for count in range(len(parts))]
 
 
 def pattern(chosen: Iterable[Test], everything: Iterable[Test]) -> str:
-    """A filter that matches exactly the chosen tests. It names whole suites where it can, to stay short."""
+    """Returns a filter that matches exactly the chosen tests. Names whole suites where possible."""
     chosen = set(chosen)
     mixed = {outer for test in everything if test not in chosen for outer in prefixes(test.name)}
     names = {next(outer for outer in prefixes(test.name) if outer not in mixed) for test in chosen}
@@ -108,7 +108,7 @@ def pattern(chosen: Iterable[Test], everything: Iterable[Test]) -> str:
 
 
 def shards(tests: list[Test], count: int) -> list[list[Test]]:
-    """Deals whole suites into at most `count` shards. The tests of HOST_TARGETS form one more, which is first."""
+    """Distributes whole suites over at most `count` shards, after an extra shard for HOST_TARGETS."""
     suites = sorted({test.suite for test in tests if test.target not in HOST_TARGETS})
     indices = {suite: 1 + index % count for index, suite in enumerate(suites)}
     result: list[list[Test]] = [[] for _ in range(count + 1)]
@@ -118,7 +118,7 @@ def shards(tests: list[Test], count: int) -> list[list[Test]]:
 
 
 def stale_names(tests: list[Test]) -> list[str]:
-    """The targets and groups that this file names, but that have no tests."""
+    """Returns the targets and groups that this file names, but that have no tests."""
     missing = (WAITING_TARGETS | {PROCESS_TARGET}) - {test.target for test in tests}
     return sorted(missing | (set(GROUPS) - {test.group for test in tests}))
 
@@ -163,7 +163,8 @@ class Runner:
     ) -> tuple[list[Test], list[Test]]:
         """Runs the tests one after the other. Returns those that failed, and those that have no result.
 
-        A process with its own `port_range` runs beside others, so its output is printed when it has ended.
+        A process with its own `port_range` runs in parallel with others, so its output is printed
+        only after it exits.
         """
         environment = os.environ | ({"CARILLON_TEST_LANE": str(port_range)} if port_range else {})
         with tempfile.NamedTemporaryFile() as report, tempfile.TemporaryFile() as held:
@@ -189,7 +190,7 @@ class Runner:
         failed = [test for test in tests if test.name.replace("/", ".") in failures]
         if status != 0 and (not failed or status != 1):
             print(
-                f"FAILED a test process ended with status {status}; {repeat(pattern(tests, self.tests))}"
+                f"FAILED a test process exited with status {status}; {repeat(pattern(tests, self.tests))}"
             )
             return [], tests
         missing = [test for test in tests if test.name.replace("/", ".") not in reported]
@@ -198,7 +199,7 @@ class Runner:
         return failed, missing
 
     def run_shards(self, tests: list[Test], processes: int) -> list[tuple[list[Test], list[Test]]]:
-        """Several serial processes, unlike one parallel process, report the true duration of each test."""
+        """Runs several serial processes, because one parallel process would misreport test durations."""
         free: queue.SimpleQueue[int] = queue.SimpleQueue()
         for index in range(processes):
             free.put(FIRST_PORT_RANGE + index)

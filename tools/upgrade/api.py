@@ -1,4 +1,4 @@
-"""The API by stock grpcio and a descriptor set: requests from dictionaries, answers as dictionaries."""
+"""Calls the API with plain grpcio and a descriptor set. Requests and responses are dictionaries."""
 
 import base64
 import json
@@ -17,21 +17,25 @@ from google.protobuf import (
 )
 
 PACKAGE = "carillon.v1."
-# Errors that clients get while nodes are replaced. The call is repeated with the same key.
+# Errors that clients get while nodes restart. Such a call is retried with the same idempotency key.
 TRANSIENT = {"UNAVAILABLE", "DEADLINE_EXCEEDED", "UNKNOWN", "CANCELLED"}
 
 
 class Text(str):
-    """Bytes of a request, written as text."""
+    """The value of a bytes field, written as text."""
 
 
 class Json(dict):
-    """Bytes of a request, written as the JSON that they hold."""
+    """The value of a bytes field, written as a dictionary that is encoded as JSON."""
 
 
 @dataclass
 class Answer:
-    """The result of a call. `code` is gRPC's, `reason` is from ErrorInfo; `asks_again`: there is a RetryInfo."""
+    """The result of a call.
+
+    `code` is the gRPC status code, and `reason` comes from the ErrorInfo. `asks_again` is true if
+    the error has a RetryInfo.
+    """
 
     code: str = "OK"
     reason: str = ""
@@ -41,7 +45,7 @@ class Answer:
     asks_again: bool = False
 
     def held(self) -> list[Any]:
-        """The part that must be equal for every build: everything but the message."""
+        """Returns the parts that must be equal in every build: everything except the message."""
         return [self.code, self.reason, self.fields, self.result]
 
     def __str__(self) -> str:
@@ -51,7 +55,7 @@ class Answer:
 
 
 def encodable(value: Any) -> Any:
-    """The value as protobuf's JSON has it, where bytes are base64."""
+    """Converts the value to protobuf's JSON form, in which bytes are base64."""
     if isinstance(value, Text):
         return base64.b64encode(value.encode()).decode()
     if isinstance(value, Json):
@@ -66,7 +70,7 @@ def encodable(value: Any) -> Any:
 
 
 class Schema:
-    """Every method of carillon.v1, by `Service.Method`."""
+    """The methods of carillon.v1, indexed by `Service.Method`."""
 
     def __init__(self, path: str) -> None:
         files = descriptor_pb2.FileDescriptorSet()
@@ -94,7 +98,7 @@ class Schema:
         return json_format.MessageToDict(kind.FromString(data), preserving_proto_field_name=True)
 
     def writes(self) -> list[str]:
-        """Methods that may change something: more than a viewer's role, and no download."""
+        """Returns the write methods: those that need more than the viewer role, except reads and downloads."""
         role: Any = self.pool.FindExtensionByName(PACKAGE + "role")
         viewer = role.enum_type.values_by_name["VIEWER"].number
 
@@ -111,7 +115,7 @@ class Schema:
 
     def refusal(self, error: grpc.RpcError) -> Answer:
         answer = Answer(code=error.code().name, message=error.details() or "")
-        # The stubs of grpcio do not say that an entry is a pair.
+        # grpcio's type stubs do not declare that a metadata entry is a pair.
         trailers: Any = error.trailing_metadata() or ()
         details = dict(trailers).get("grpc-status-details-bin")
         if details:
@@ -128,7 +132,7 @@ class Schema:
 
 
 class Cluster:
-    """A channel to each node. A call goes to one of them, and to the next one if that is down."""
+    """Holds a channel to each node. A call goes to one node, and moves on to the next if that is down."""
 
     def __init__(self, schema: Schema, endpoints: str, patience: float) -> None:
         self.schema, self.patience = schema, patience
@@ -139,7 +143,7 @@ class Cluster:
             ("grpc.max_reconnect_backoff_ms", 500),
             ("grpc.use_local_subchannel_pool", 1),
         ]
-        # The stubs of grpcio have no types for calls that take and return bytes.
+        # grpcio's type stubs do not cover calls that take and return bytes.
         self.channels: list[Any] = [
             grpc.insecure_channel(one, options) for one in endpoints.split(",")
         ]
@@ -147,7 +151,7 @@ class Cluster:
     def once(
         self, method: str, body: bytes | list[bytes], key: str, node: int, timeout: float
     ) -> Answer:
-        """One try. A list of bodies is what a client streams."""
+        """Makes the call without retrying. If `body` is a list, it is sent as a client stream."""
         service, name = method.split(".")
         path = f"/{PACKAGE}{service}/{name}"
         channel = self.channels[node % len(self.channels)]
@@ -162,7 +166,7 @@ class Cluster:
         return Answer(result=self.schema.result(method, data))
 
     def stream(self, method: str, bodies: Iterator[bytes], node: int) -> Iterator[Any]:
-        """A stream in both directions. Yields answers as dictionaries, and raises `grpc.RpcError` if it breaks."""
+        """Opens a bidirectional stream, and yields its responses. Raises `grpc.RpcError` if it fails."""
         service, name = method.split(".")
         channel = self.channels[node % len(self.channels)]
         for data in channel.stream_stream(f"/{PACKAGE}{service}/{name}")(bodies, timeout=20):
@@ -171,18 +175,18 @@ class Cluster:
     def call(
         self, method: str, body: bytes | list[bytes], key: str = "", node: int | None = None
     ) -> Answer:
-        """Repeats the call until it is answered or `patience` is over. With `node`, calls only that node."""
+        """Retries transient errors for up to `patience` seconds. If `node` is set, calls only that node."""
         last = time.monotonic() + self.patience
-        place = random.randrange(len(self.channels)) if node is None else node
+        index = random.randrange(len(self.channels)) if node is None else node
         pause = 0.05
         while True:
-            answer = self.once(method, body, key, place, timeout=10)
+            answer = self.once(method, body, key, index, timeout=10)
             if answer.code not in TRANSIENT or time.monotonic() > last:
                 return answer
             time.sleep(pause)
             pause = min(pause * 2, 1)
             if node is None:
-                place += 1
+                index += 1
 
     def close(self) -> None:
         for channel in self.channels:

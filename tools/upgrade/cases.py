@@ -1,14 +1,16 @@
-"""What clients and workers send while a cluster is upgraded. A line is a case:
+"""The requests that clients and workers send while a cluster is upgraded. Each case has this form:
 
-    (method, expected result, request[, {name: path in the answer}])
+    (method, expected result, request[, {name: path in the response}])
 
-The expected result is the reason of a refusal, or "" if the call succeeds. `A|B` allows either, for calls
-whose result depends on the moment. `A?` allows a later build to serve the call. In texts, `~` is replaced by
-the round, and "$name" by a value that an earlier line of the block saved. `last_grant` and `held` of
-WorkerService are filled in. `Text` and `Json` are bytes. A path that ends with `?` may be missing
-from the answer, which ends the block.
+The expected result is the error's reason, or "" if the call succeeds. `A|B` allows either result, for
+calls whose result depends on timing. `A?` also allows success, because a later build may implement the call.
 
-The lines of a block are sent in order, and the blocks of a round in any order.
+In strings, `~` is replaced by the round's tag, and "$name" by a value that an earlier case in the block
+has saved. The fields `last_grant` and `held` of WorkerService requests are filled in automatically. Use
+`Text` and `Json` for bytes fields. If a path to save ends with `?`, the response may lack it, in which
+case the rest of the block is skipped.
+
+The cases in a block are sent in order, and the blocks in a round are sent in random order.
 """
 
 import time
@@ -18,7 +20,7 @@ from api import Json, Text
 
 
 class Tar(dict[str, str]):
-    """A bundle to upload: the texts of its files."""
+    """A bundle to upload. Maps each file name to its contents."""
 
 
 Case = tuple[Any, ...]
@@ -29,10 +31,10 @@ HUGE = Text('"' + "x" * 40_000 + '"')
 LOG_LINE = b"\x0a\x04\x22\x02hi"  # LogLines with one line, "hi"
 NO_ID = "000ZZZZZZZZZZ"
 
-# The tables below are formatted by hand: a case a line.
+# The tables below are formatted by hand, with one case per line.
 # fmt: off
 
-# Once, before the first round. Limits are low, so that little traffic reaches them.
+# Sent once, before the first round. The limits are low, so that small requests can exceed them.
 START: list[Case] = [
     ("SettingsService.UpdateSettings", "", {"settings": {
         "payload_bytes": 30_000, "result_bytes": 30_000, "event_bytes": 30_000, "chain_depth": 6,
@@ -226,7 +228,7 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.CancelExecution", "UNIMPLEMENTED", {"execution": "$waits", "expected_version": 1}),
     ("ExecutionService.Enqueue", "|UNIMPLEMENTED", {
         "job": "run-~", "retry": {"lost_limit": 1}, "timeouts": {"total": "0.002s", "finish_within": "0.001s"}}),
-    # 0.1.0 does not know the path `logs`. COMMANDS requires it of an upgraded cluster.
+    # Release 0.1.0 does not know the mask path `logs`. COMMANDS checks that an upgraded cluster accepts it.
     ("JobService.UpdateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"update_mask": "retry,logs", "job": {
         "name": "run-~", "retry": {"multiplier_permille": 1500, "final_exit_codes": [2]}, "logs": {"overflow": "FAIL"}}}),
     ("ExecutionService.DeleteExecution", "", {"execution": "$held"}),
@@ -294,7 +296,7 @@ EVENTS: list[Case] = [
 
 
 def worker(name: str) -> Case:
-    """A session of its own queue, kept as $s."""
+    """Returns a case that opens a session on a dedicated queue, and saves the session as $s."""
     hello = {"name": f"{name}-~", "queues": [f"{name}-~"], "any_handler": True, "capacity": 9}
     return ("WorkerService.OpenSession", "", {"hello": hello}, {"s": "welcome.session"})
 
@@ -358,7 +360,7 @@ WORK: list[Case] = [
         enqueues=[{"job": "work-~", "payload": Json(next=True), "dedup_key": "next"}],
         report={"duration": "1.5s", "cpu_time": "0.5s", "peak_memory_bytes": 1 << 20}),
     complete(),
-    # The execution that it enqueued fails twice, becomes a dead letter and is requeued.
+    # The follow-up execution fails twice, becomes a dead letter and is requeued.
     lease(),
     fail(error="no disk: kein Platz", exit_code=28),
     lease(),
@@ -386,7 +388,7 @@ WORK: list[Case] = [
     enqueue("work-~"),
     lease(),
     complete(result=HUGE),
-    # Cancelled while it runs.
+    # An execution that is cancelled while it runs.
     ("JobService.CreateJob", "", {"job": {"name": "stop-~", "handler": "h", "queue": "w-~", "retry": {"retries": 0}}}),
     enqueue("stop-~"),
     lease(),
@@ -394,7 +396,7 @@ WORK: list[Case] = [
     ("WorkerService.KeepAlive", "", {"session": "$s"}),
     fail(outcome="CANCELLED", error="stopped"),
     ("WorkerService.KeepAlive", "SESSION_EXPIRED", {"session": NO_ID}),
-    # No worker starts it in time.
+    # An execution that expires because no worker starts it in time.
     ("JobService.CreateJob", "", {"job": {
         "name": "late-~", "handler": "h", "queue": "idle", "timeouts": {"start_within": "0.2s"}}}),
     enqueue("late-~"),
@@ -410,7 +412,7 @@ WORK: list[Case] = [
         {"execution": "$l.execution", "token": "$l.token"}]}),
     ("WorkerService.CloseSession", "", {"session": "$s", "reason": "again"}),
     ("WorkerService.CloseSession", "ID_INVALID", {"session": "!"}),
-    # A session that expires with its lease, which another session gets.
+    # A session that expires while it holds a lease. Another session then gets the execution.
     worker("w"),
     lease(),
 ]
@@ -439,7 +441,7 @@ MODULES: list[Case] = [
     worker("m"),
     enqueue("one-~"),
     lease(),
-    # Deployed while it runs: with another handler and a listener, then one renamed and one rescheduled.
+    # Deploy while an execution runs: first add a handler and a listener, then rename one job and reschedule another.
     ("ModuleService.ApplyModule", "", {
         "manifest": manifest("1.1.0", ONE, TWO, listeners=[HEARD], description="more"), "bundle": "$second"}),
     complete(),
@@ -462,7 +464,7 @@ MODULES: list[Case] = [
     ("ModuleService.ApplyModule", "CRON_SYNTAX", {"manifest": manifest("2", {**ONE, "schedule": "daily"})}),
     ("ModuleService.ApplyModule", "NAME_INVALID", {"manifest": Json(version="2")}),
     ("ModuleService.ApplyModule", "JSON_SYNTAX", {"manifest": Text("{")}),
-    # There is no rollback to a version that was applied before machine version 3 was in force.
+    # A module cannot be rolled back to a version that was applied before machine version 3.
     ("ModuleService.RollbackModule", "|NOT_FOUND|UNIMPLEMENTED", {"module": "module-~"}),
     ("ModuleService.RollbackModule", "NOT_FOUND|UNIMPLEMENTED", {"module": "module-~", "module_version": "9"}),
     ("ModuleService.RollbackModule", "NOT_FOUND|UNIMPLEMENTED", {"module": "none-~"}),
@@ -490,7 +492,7 @@ LISTENERS: list[Case] = [
     lease(),
     complete(events=[{"name": "next.step.~"}, {"name": "next.end.~"}]),
     lease(),
-    # The first listener is in this chain already, so it is stopped.
+    # The first listener has already run in this chain of events, so it is not started again.
     complete(events=[{"name": "go.~.again"}]),
     lease(),
     fail(final=True, error="the chain ends"),
@@ -498,7 +500,7 @@ LISTENERS: list[Case] = [
     ("WorkerService.CloseSession", "", {"session": "$s"}),
 ]
 
-# Only calls that do not change the members.
+# None of these calls changes the cluster's membership.
 MEMBERS: list[Case] = [
     ("ClusterService.AddMember", "FIELD_INVALID", {"name": "n9", "address": "nowhere"}),
     ("ClusterService.AddMember", "ALREADY_EXISTS|CHANGE_IN_PROGRESS", {"name": "n1", "address": "$n2"}),
@@ -513,7 +515,7 @@ MEMBERS: list[Case] = [
     ("ClusterService.Release", "UNIMPLEMENTED?", {"validate_only": True}),
 ]
 
-# Served from machine version 5 on. Access control stays off, because the other blocks have no token.
+# Requires machine version 5. Access control stays off, because the other blocks have no token.
 ACCESS: list[Case] = [
     ("AccessService.CreateToken", "|UNIMPLEMENTED", {"token": {"principal": "ci-~", "subject": "CN=ci-~"}}),
     ("AccessService.CreateToken", "FIELD_INVALID|UNIMPLEMENTED", {"token": {"principal": "ci-~"}}),
@@ -528,11 +530,11 @@ ACCESS: list[Case] = [
 ]
 
 MANY = {"filter": 'job = "many-~"'}
-# Release 0.1.0 asks for ids instead of a filter, and does not store that refusal under its key.
+# Release 0.1.0 requires IDs instead of a filter, and does not store that error under the idempotency key.
 FILTER_OR_IDS = "|UNIMPLEMENTED|FIELD_INVALID"
 DAYS = {"start_time": "2020-01-01T00:00:00Z", "end_time": "2020-01-04T00:00:00Z"}
 
-# Served from machine version 6 on, which may come into force between any two lines.
+# Requires machine version 6, which the cluster may reach between any two cases.
 OPERATIONS: list[Case] = [
     ("JobService.CreateJob", "", {"job": {"name": "many-~", "handler": "h", "queue": "many-~", "schedule": "@daily"}}),
     ("ExecutionService.EnqueueBatch", "", {"requests": [{"job": "many-~", "payload": Json(n=n)} for n in range(5)]}),
@@ -563,7 +565,7 @@ OPERATIONS: list[Case] = [
     ("JobService.DeleteJob", "", {"job": "many-~", "live_executions": "CANCEL"}),
 ]
 
-# Served from machine version 7 on. Nothing is frozen, because the other blocks wait for their work.
+# Requires machine version 7. No case freezes anything, because the other blocks wait for executions to run.
 CONSOLE: list[Case] = [
     ("QueueService.Freeze", "|UNIMPLEMENTED", {"note": "~", "scope": "QUEUES", "validate_only": True}),
     ("QueueService.Freeze", "FIELD_INVALID|UNIMPLEMENTED", {"until_time": NEVER}),
@@ -582,7 +584,8 @@ def publish(expected: str, name: str, **fields: Any) -> Case:
     return ("EventService.PublishEvents", expected, {"events": [{"name": name, **fields}]})
 
 
-# Served from machine version 9 on. These lines are sent before that too, and the next two blocks end at their first.
+# Requires machine version 9. This whole block is also sent to older clusters, whereas CONSUMERS and EVENT_TYPES
+# then stop after their first case.
 EVENT_REFUSALS: list[Case] = [
     *((f"ConsumerService.{method}", "NOT_FOUND|UNIMPLEMENTED", {"consumer": "none-~"}) for method in [
         "DeleteConsumer", "PauseConsumer", "ResumeConsumer", "SeekConsumer", "Fetch", "Acknowledge", "Reject"]),
@@ -748,7 +751,7 @@ EVENT_TYPES: list[Case] = [
     ("ModuleService.CallHook", "FIELD_INVALID", HOOK),
 ]
 
-# Served by a node of a release that has them, whatever the machine version.
+# These methods depend only on the node's release, and not on the machine version.
 MAINTENANCE: list[Case] = [
     ("MaintenanceService.Compact", "NOT_FOUND|UNIMPLEMENTED", {"node": "none-~"}),
     ("MaintenanceService.SetLogLevel", "|UNIMPLEMENTED", {"level": "info", "expires_after": "1s"}),
@@ -765,23 +768,23 @@ COMMANDS: list[Case] = [
     ("JobService.DeleteJob", "", {"job": "$c"}),
 ]
 
-# Refusals that release 0.1.0 decides before the log, and therefore does not store under their key.
+# Errors that release 0.1.0 returns before it writes to the log, and so does not store under the idempotency key.
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
     ("ExecutionService.RequeueExecutions", "EXECUTION_LIVE"),
-    # Payloads are checked before there is a command.
+    # Payloads are validated before a command is proposed.
     ("ExecutionService.Enqueue", "SCHEMA_MISMATCH"),
     ("EventService.PublishEvents", "SCHEMA_MISMATCH"),
-    # Whether another change is in progress is checked before there is a command.
+    # A concurrent membership change is detected before a command is proposed.
     ("ClusterService.AddMember", "CHANGE_IN_PROGRESS"),
     ("ClusterService.PromoteMember", "CHANGE_IN_PROGRESS"),
     ("ClusterService.RemoveMember", "CHANGE_IN_PROGRESS"),
     ("ClusterService.ReplaceMember", "CHANGE_IN_PROGRESS"),
-    # Served from machine version 3 on; before that, the refusal is not stored.
+    # Requires machine version 3. Before that version, the error is not stored.
     ("ModuleService.RollbackModule", "UNIMPLEMENTED"),
     ("ModuleService.RollbackModule", "VERSION_MISMATCH"),
     ("AccessService.EnableAccess", "QUORUM_AT_RISK"),
-    # Release 0.1.0 gives no reason for a method that it has never heard of.
+    # Release 0.1.0 returns no error reason for an unknown method.
     *((case[0], reason) for case in ACCESS + CONSOLE for reason in ("UNIMPLEMENTED", "")),
     *((case[0], "UNIMPLEMENTED") for case in OPERATIONS if "UNIMPLEMENTED" in case[1]),
 }

@@ -1,4 +1,4 @@
-"""Sends the cases of cases.py: fills in names, saves values for later lines, and compares the results."""
+"""Sends the cases in cases.py: fills in placeholders, saves values for later cases, and checks results."""
 
 import hashlib
 import io
@@ -15,7 +15,7 @@ from typing import Any, TextIO
 from api import Answer, Cluster, Json, Text
 from cases import Case, Tar
 
-# The answers to these methods depend on the moment, so they are sent without a key.
+# The responses of these methods depend on timing, so they are called without an idempotency key.
 UNKEYED = {
     "ExecutionService.AwaitExecution",
     "WorkerService.LeaseExecutions",
@@ -32,7 +32,7 @@ MALFORMED = b"\x0a\xff"
 
 
 def crc32c(data: bytes) -> int:
-    """RFC 3720, B.4."""
+    """Computes the CRC-32C checksum (RFC 3720, B.4)."""
     crc = 0xFFFFFFFF
     for byte in data:
         crc ^= byte
@@ -52,7 +52,7 @@ def archive(files: dict[str, str]) -> bytes:
 
 
 def part(value: Any, path: str) -> Any:
-    """`leases.0.token` of an answer; None where there is none."""
+    """Returns the value at a path such as `leases.0.token`, or None if there is no such value."""
     for name in path.split("."):
         if isinstance(value, list):
             value = value[int(name)] if int(name) < len(value) else None
@@ -62,7 +62,7 @@ def part(value: Any, path: str) -> Any:
 
 
 def fill(value: Any, tag: str, kept: dict[str, Any]) -> Any:
-    """The value with `~` and `$name` replaced."""
+    """Returns the value with `~` replaced by `tag`, and `$name` replaced by a saved value."""
     if isinstance(value, str):
         if re.fullmatch(r"\$[\w.]+", value):
             return part(kept, value[1:])
@@ -77,14 +77,14 @@ def fill(value: Any, tag: str, kept: dict[str, Any]) -> Any:
 
 
 class Journal:
-    """Records each keyed call with its answer, and in another file each unexpected result."""
+    """Records calls that have an idempotency key in one file, and unexpected results in another."""
 
     def __init__(self, calls: TextIO, troubles: TextIO) -> None:
         self.calls, self.troubles, self.lock = calls, troubles, threading.Lock()
         self.sent: Counter[str] = Counter()
 
     def call(self, method: str, expected: str, key: str, body: bytes, answer: Answer) -> None:
-        # A refusal that asks the client to try again is not stored, so a repeat may get another answer.
+        # The cluster does not store retryable errors, so repeating the call may give another response.
         if answer.asks_again:
             return
         record = [method, expected, key, body.hex(), answer.held()]
@@ -103,7 +103,7 @@ class Journal:
 
 
 class Session:
-    """What a worker must name in each call: the last grant it got and the leases it holds."""
+    """The state that a worker must send with each call: its last grant and the leases it holds."""
 
     def __init__(self) -> None:
         self.grant, self.leases = 0, {}  # type: int, dict[str, str]
@@ -118,7 +118,7 @@ class Session:
 
 
 class Player:
-    """One client, which sends one case after the other."""
+    """A client that sends cases one after another."""
 
     def __init__(
         self,
@@ -140,7 +140,7 @@ class Player:
         answer = self.cluster.call(method, body, key)
         if key and isinstance(body, bytes):
             self.journal.call(method, expected, key, body, answer)
-            # Only calls that are decided in the log store their key.
+            # Only calls that go through the replicated log store their idempotency key.
             keeps = re.search(r"\.(Apply|Create|Enqueue|Publish|Update(?!Zones))", method)
             if keeps and answer.code == "OK" and self.random.random() < 0.05:
                 self.reuse(method, key, body)
@@ -148,10 +148,10 @@ class Player:
 
     def reuse(self, method: str, key: str, body: bytes) -> None:
         self.journal.count(method)
-        # The first tag takes two bytes instead of one: the request has the same meaning but other bytes.
+        # Encode the first tag in two bytes, so that the request has the same meaning but different bytes.
         answer = self.cluster.call(method, bytes([body[0] | 0x80, 0]) + body[1:], key)
         if answer.reason != "IDEMPOTENCY_KEY_REUSED":
-            self.journal.trouble(f"another request under the key of {method} came to {answer}")
+            self.journal.trouble(f"{method} with a reused idempotency key returned {answer}")
 
     def request(self, method: str, fields: Any) -> bytes | list[bytes]:
         schema = self.cluster.schema
@@ -167,7 +167,7 @@ class Player:
         return schema.request(method, fields)
 
     def lease(self, method: str, fields: dict[str, Any]) -> Answer:
-        """Repeats the call until there is a lease: while the leader changes, leases come late."""
+        """Repeats the call until it returns a lease, because a leader change can delay leases."""
         last = time.monotonic() + self.cluster.patience
         session = self.sessions.setdefault(fields["session"], Session())
         while True:
@@ -189,10 +189,10 @@ class Player:
                 answer = self.send(method, expected, self.request(method, filled))
             if not fits(answer, expected):
                 self.journal.trouble(
-                    f"{block} {number} of {tag}: {method} came to {answer}, not to {expected or 'OK'}"
+                    f"{block}, case {number} ({tag}): {method} returned {answer}; expected {expected or 'OK'}"
                 )
                 if not expected:
-                    return  # later lines may need the result
+                    return  # Later cases may need the result.
             paths = saves[0] if saves else {}
             if any(one[-1] == "?" and not part(answer.result, one[:-1]) for one in paths.values()):
                 return
@@ -202,7 +202,9 @@ class Player:
             for name, path in paths.items():
                 kept[name] = part(answer.result, path.removesuffix("?"))
                 if kept[name] is None and not self.stopped.is_set():
-                    self.journal.trouble(f"{block} {number} of {tag}: {method} gave no {path}")
+                    self.journal.trouble(
+                        f"{block}, case {number} ({tag}): the response of {method} has no {path}"
+                    )
                     return
 
     def forget(self, method: str, fields: dict[str, Any]) -> None:
@@ -219,7 +221,7 @@ class Player:
             expected = "MESSAGE_MALFORMED|UNIMPLEMENTED"
             answer = self.send(method, expected, MALFORMED)
             if not fits(answer, expected):
-                self.journal.trouble(f"a malformed message to {method} came to {answer}")
+                self.journal.trouble(f"{method} with a malformed request returned {answer}")
 
 
 def fits(answer: Answer, expected: str) -> bool:

@@ -1,7 +1,7 @@
-"""Repeats earlier calls with their keys at one node. Each must get its first answer again.
+"""Repeats earlier calls on one node with their idempotency keys, and expects the original responses.
 
-Messages may differ: that of a refusal, warnings, and the one that says why an execution waits. If there are
-many calls, only some are repeated, at least one of each case.
+Only wording may differ: error messages, warnings, and the reason why an execution is waiting. If there
+are many calls, repeats a sample that includes at least one call for each case.
 """
 
 import argparse
@@ -16,7 +16,7 @@ from cases import FILTER_OR_IDS, NOT_KEPT
 from player import fits
 
 
-def choose(calls: list[Any], most: int, random: Random) -> list[Any]:
+def choose(calls: list[Any], max_calls: int, random: Random) -> list[Any]:
     random.shuffle(calls)
     first = {
         (method, expected, str(answer[:3])): number
@@ -24,12 +24,12 @@ def choose(calls: list[Any], most: int, random: Random) -> list[Any]:
     }
     chosen = set(first.values())
     rest = [number for number in range(len(calls)) if number not in chosen]
-    chosen.update(rest[: max(0, most - len(chosen))])
+    chosen.update(rest[: max(0, max_calls - len(chosen))])
     return [calls[number] for number in sorted(chosen)]
 
 
 def held(method: str, answer: list[Any]) -> list[Any]:
-    """The answer as JSON, without warnings, a new job's next run, and why an execution waits."""
+    """Returns the response without what may change: warnings, a new job's next run, and wait details."""
     held = json.loads(json.dumps(answer))
     if isinstance(held[3], dict):
         held[3].pop("warnings", None)
@@ -43,7 +43,7 @@ def held(method: str, answer: list[Any]) -> list[Any]:
 
 
 def is_kept(method: str, expected: str, answer: list[Any]) -> bool:
-    """Whether the answer is stored under the call's key. The dry run of an operation counts anew."""
+    """Whether the cluster stores the response under the call's key. Dry runs are always recomputed."""
     _, reason, _, result = answer
     if method == "ExecutionService.RequeueExecutions" and expected == FILTER_OR_IDS and reason:
         return False
@@ -69,23 +69,25 @@ def main() -> int:
     def send(one: Any) -> Answer:
         answer = cluster.call(one[0], bytes.fromhex(one[3]), one[2])
         if answer.code in TRANSIENT:
-            cluster.patience = 0  # the node is down, so the other calls need not wait for it
+            cluster.patience = 0  # The node is down, so the other calls need not wait for it.
         return answer
 
-    # Several at once, because each call waits for a log entry.
+    # Send calls concurrently, because each one waits for a log entry to commit.
     with ThreadPoolExecutor(16) as pool:
         answers = list(pool.map(send, chosen))
     for (method, expected, _, _, before), answer in zip(chosen, answers):
-        # What was not served has no stored answer. Its repeat is a first call, and comes after its
-        # block has deleted the job or ended the attempt.
+        # A call that was UNIMPLEMENTED has no stored response, so repeating it executes it for the
+        # first time. By then, its block has already deleted the job or ended the attempt.
         is_late = answer.code in ("OK", "NOT_FOUND", "FAILED_PRECONDITION")
         is_new = before[0] == "UNIMPLEMENTED" and (is_late or fits(answer, expected))
         if held(method, answer.held()) != held(method, before) and not is_new:
             differences.append(
-                f"{method} was answered {before!s:.300} and is now {answer.held()!s:.300}"
+                f"{method} first returned {before!s:.300}, but now returns {answer.held()!s:.300}"
             )
-    said = f"{len(chosen) - len(differences)} of {len(chosen)} calls were answered as before"
-    print("; ".join([said, *differences[:3]]))
+    summary = (
+        f"{len(chosen) - len(differences)} of {len(chosen)} calls returned their original response"
+    )
+    print("; ".join([summary, *differences[:3]]))
     return 1 if differences or not chosen else 0
 
 

@@ -1,4 +1,4 @@
-"""A worker that needs longer than the interval of the schedules of `ticks`, so that their runs overlap."""
+"""A worker whose runs of the job `ticks` outlast the job's schedule interval, so that they overlap."""
 
 import time
 
@@ -6,7 +6,7 @@ from player import Player, Session
 
 QUEUE = "ticks"
 TAKES = 1.3
-# Possible answers to a late report, after the execution was cancelled or the session expired.
+# The possible results of a report that arrives after a cancellation or after the session has expired.
 LATE = {"", "TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL"}
 
 
@@ -16,7 +16,7 @@ def work_slowly(player: Player) -> None:
         method = "WorkerService.OpenSession"
         answer = player.send(method, "", player.request(method, {"hello": hello}))
         if answer.code != "OK":
-            player.journal.trouble(f"the slow worker: {method} came to {answer}")
+            player.journal.trouble(f"slow worker: {method} returned {answer}")
             return
         session = answer.result["welcome"]["session"]
         player.sessions = {session: Session()}
@@ -34,7 +34,7 @@ def serve(player: Player, session: str) -> None:
         if answer.reason == "SESSION_EXPIRED":
             return
         if answer.code != "OK":
-            player.journal.trouble(f"the slow worker: {method} came to {answer}")
+            player.journal.trouble(f"slow worker: {method} returned {answer}")
             continue
         leases = answer.result.get("leases", [])
         held.take(leases)
@@ -48,7 +48,7 @@ def serve(player: Player, session: str) -> None:
             elif time.monotonic() < since + TAKES:
                 continue
             elif player.random.random() < 0.1:
-                pass  # never reported, so its timeout ends it
+                pass  # Report nothing, so that the attempt times out.
             elif player.random.random() < 0.2:
                 report(player, session, "Fail", execution, token, error="now and then", exit_code=1)
             else:
@@ -65,4 +65,4 @@ def report(
     answer = player.send(method, expected, player.request(method, fields))
     player.sessions[session].leases.pop(execution, None)
     if answer.code != "OK" and answer.reason not in LATE:
-        player.journal.trouble(f"the slow worker: {method} came to {answer}")
+        player.journal.trouble(f"slow worker: {method} returned {answer}")

@@ -1,4 +1,4 @@
-"""A worker on `WorkerService.Work`: it takes some leases, sends every kind of message, and disconnects."""
+"""A streaming worker that takes a few leases, sends every kind of message, and then disconnects."""
 
 from queue import SimpleQueue
 from typing import Any
@@ -39,7 +39,9 @@ class Stream:
             for result in answer.get("results", {}).get("results", []):
                 reason = result.get("error", {}).get("reason", "")
                 if reason not in LATE:
-                    self.player.journal.trouble(f"{METHOD} was refused as {reason}: {result}")
+                    self.player.journal.trouble(
+                        f"a report on {METHOD} was rejected with {reason}: {result}"
+                    )
             if self.leases == LEASES or self.player.stopped.is_set():
                 self.leases = -1
                 self.say(goodbye={"reason": "done"})
@@ -71,8 +73,8 @@ def work_by_stream(player: Player) -> None:
         try:
             stream.serve()
         except grpc.RpcError as error:
-            # The session stays until it expires.
+            # The session is not closed, so it remains until it expires.
             answer = player.cluster.schema.refusal(error)
             if answer.code not in TRANSIENT:
-                player.journal.trouble(f"{METHOD} came to {answer}")
+                player.journal.trouble(f"{METHOD} returned {answer}")
         stream.said.put(None)

@@ -1,7 +1,8 @@
-"""Sends the calls of cases.py to a cluster by stock grpcio, until SIGTERM.
+"""Sends the cases in cases.py to a cluster with plain grpcio, until it receives SIGTERM.
 
-Writes a line to CALLS for each keyed call with its answer, to TROUBLES for each unexpected result, and to
-ROUNDS for each round that begins. At the end it prints how many cases of each method were sent.
+Writes each call that has an idempotency key to CALLS, together with its response. Writes each unexpected
+result to TROUBLES, and the number of each new round to ROUNDS. On exit, prints the number of cases
+that were sent for each method.
 """
 
 import argparse
@@ -20,14 +21,14 @@ MALFORMED = "malformed"
 
 
 class Rounds:
-    """Gives blocks to all clients: each block once in a round, in random order."""
+    """Distributes blocks among the clients. A round contains each block once, in random order."""
 
     def __init__(self, random: Random, path: str) -> None:
         self.random, self.path, self.lock = random, path, threading.Lock()
         self.number, self.left = 0, []  # type: int, list[str]
 
     def next(self) -> tuple[str, str]:
-        """A block, and the text that replaces `~` in it."""
+        """Returns the next block's name, and the text that replaces `~` in the block."""
         with self.lock:
             if not self.left:
                 self.number += 1
@@ -46,9 +47,11 @@ def main() -> None:
     parser.add_argument("--troubles", required=True)
     parser.add_argument("--rounds", required=True)
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--rate", type=float, default=100, help="cases a second, of each client")
+    parser.add_argument("--rate", type=float, default=100, help="cases per second for each client")
     parser.add_argument("--clients", type=int, default=2)
-    parser.add_argument("--patience", type=float, default=20, help="seconds of tries of one call")
+    parser.add_argument(
+        "--patience", type=float, default=20, help="seconds to keep retrying a call"
+    )
     arguments = parser.parse_args()
 
     stopped = threading.Event()
@@ -74,14 +77,16 @@ def main() -> None:
 
         first = client(0)
         first.play("start", START, "s")
-        # Every method that is served needs a case. The others must be refused as not implemented.
+        # Every implemented write method needs a case, so all others must return UNIMPLEMENTED.
         known = {case[0] for block in [START, *BLOCKS.values()] for case in block}
         served = [one for one in schema.writes() if one in known and one not in STREAMS]
         for method in schema.writes():
             if method not in known and method not in STREAMS:
                 answer = first.send(method, "UNIMPLEMENTED?", b"")
                 if answer.code != "UNIMPLEMENTED":
-                    journal.trouble(f"{method} is served, and cases.py has no case of it: {answer}")
+                    journal.trouble(
+                        f"{method} is implemented, but has no case in cases.py; it returned {answer}"
+                    )
 
         rounds = Rounds(Random(arguments.seed), arguments.rounds)
 
@@ -103,7 +108,7 @@ def main() -> None:
             thread.start()
         for thread in threads:
             thread.join()
-        print(f"{sum(journal.sent.values())} cases of {len(journal.sent)} methods were sent:")
+        print(f"sent {sum(journal.sent.values())} cases for {len(journal.sent)} methods:")
         services: dict[str, list[str]] = {}
         for sent, count in sorted(journal.sent.items()):
             service, method = sent.split(".")
