@@ -1,12 +1,12 @@
 import TestKit
 import Testing
 
-/// `job export` and `job apply` as operators use them: the commands of `docs/guides/jobs.md`.
+/// Runs the `job export` and `job apply` commands of `docs/guides/jobs.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct JobFilePageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
-      let parts = try await ManualPage("job-files").run(
+      let parts = try await ManualPage("guides/jobs").run(
         in: directory.path, ports: 2, within: .seconds(90))
       let expected = [
         [],
