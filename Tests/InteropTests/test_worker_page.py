@@ -1,4 +1,4 @@
-"""The worker in docs/reference/worker-protocol.md, taken from the page and run as a reader would."""
+"""Extracts the worker from docs/reference/worker-protocol.md and runs it as a reader would."""
 
 import pathlib
 import re
@@ -12,7 +12,7 @@ from test_life import CLUSTER, ENDPOINTS, Node, key
 
 from carillon.v1 import events_pb2, executions_pb2, jobs_pb2
 
-PAGE = pathlib.Path(__file__).parents[2] / "docs" / "python-worker.md"
+PAGE = pathlib.Path(__file__).parents[2] / "docs/reference/worker-protocol.md"
 setUpModule = CLUSTER.start
 
 

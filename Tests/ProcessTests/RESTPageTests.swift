@@ -1,12 +1,12 @@
 import TestKit
 import Testing
 
-/// The REST API as its manual shows it: the commands of `docs/reference/rest.md`.
+/// Runs the commands of `docs/reference/rest.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct RESTPageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
-      let parts = try await ManualPage("rest").run(
+      let parts = try await ManualPage("reference/rest").run(
         in: directory.path, ports: 1, within: .seconds(90))
       let expected = [
         [#""leader":"n1""#],
