@@ -34,7 +34,7 @@ enum ExecutionText {
       let name = waiting.reason.protoName ?? ""
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
-    if execution.workerLostTime != nil { return "its worker has stopped answering" }
+    if execution.workerLostTime != nil { return "the worker stopped responding" }
     if execution.cancelling { return "being cancelled" }
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
       return "approval \(approval.summary)"
@@ -88,7 +88,7 @@ enum ExecutionText {
     var table = Table(
       [
         .init("ID"), .init("JOB"), .init("STATE"), .init("ATTEMPT"), .init("STARTED"),
-        .init("TOOK"), .init("WORKER"), .init("WHY"),
+        .init("TOOK"), .init("WORKER"), .init("REASON"),
       ] + (wide ? [.init("QUEUE"), .init("CREATED")] : []), width: Terminal.width)
     for execution in executions {
       table.add(

@@ -138,7 +138,7 @@ struct ExecutionRun: ClusterCommand {
       "execution \(made.id) already holds this deduplication key, so no new execution is created"
     case .replaced: "execution \(made.id) has not started, and \(gets) this payload"
     case .debounced:
-      "execution \(made.id) has not started, and \(gets) this payload and a new window"
+      "execution \(made.id) has not started, and \(gets) this payload and a new deduplication window"
     case .after:
       "execution \(made.id) will run after the execution that holds this deduplication key"
     case .throttled:

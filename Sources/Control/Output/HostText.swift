@@ -2,7 +2,7 @@ internal import Messages
 internal import Units
 
 enum HostText {
-  /// Returns `online`, or a text such as `AWAY since 03:36:10 (its worker stopped answering)`.
+  /// Returns `online`, or a text such as `AWAY since 03:36:10 (the worker stopped responding)`.
   static func state(of host: Host, now: Instant) -> String {
     guard let since = host.awayTime else { return "online" }
     return "AWAY since \(TimeText.moment(since, now: now)) (\(reason(of: host)))"
@@ -12,7 +12,7 @@ enum HostText {
     let now = TimeText.now()
     let columns: [Table.Column] = [
       .init("HOST"), .init("STATE"), .init("BUSY", .right), .init("WORKERS"), .init("VERSION"),
-      .init("WHY"),
+      .init("REASON"),
     ]
     var table = Table(columns + (wide ? [.init("LABELS")] : []))
     for host in hosts {
@@ -46,10 +46,10 @@ enum HostText {
 
   private static func reason(of host: Host) -> String {
     switch host.awayReason {
-    case .disconnected: "its worker was stopped"
-    case .lost: "its worker stopped answering"
+    case .disconnected: "the worker was stopped"
+    case .lost: "the worker stopped responding"
     case .silent:
-      "its worker stopped answering, with \(NumberText.count(UInt64(host.running), "attempt")) running"
+      "the worker stopped responding while running \(NumberText.count(UInt64(host.running), "attempt"))"
     case .unspecified, .unrecognized: ""
     }
   }

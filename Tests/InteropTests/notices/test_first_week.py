@@ -94,7 +94,7 @@ class FirstWeekTest(unittest.TestCase):
         self.mail.mails.clear()
         self.worker.kill()
         self.is_mailed("db1-backup", "scheduled runs in a row")
-        self.is_shown(r"db1-report .*worker stopped answering")
+        self.is_shown(r"db1-report .*worker stopped responding")
         self.is_shown("db1 The host has been away")
 
         # A new recipient is notified of the ongoing problem while the mail server is down.

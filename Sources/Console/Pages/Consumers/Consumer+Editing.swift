@@ -91,7 +91,7 @@ extension Consumer: EditableResource {
       hint: "The overview shows an alert if a pending event is older than this. Default: 10m."),
     .flag("coalesce", \.coalesce, "coalesce", "Deliver only the latest pending event for each key"),
     .number(
-      "reenter", \.reenter, "reenter", "Max re-entries",
+      "reenter", \.reenter, "max-reentries", "Max re-entries",
       hint: "How many times one chain of events may trigger this consumer's job again."),
   ]
 

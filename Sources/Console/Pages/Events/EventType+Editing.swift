@@ -35,7 +35,7 @@ extension EventType: EditableResource {
       .number("retention.count", \.retention.orEmpty.count, "keep-count", "Max number of events"),
       .number("retention.bytes", \.retention.orEmpty.bytes, "keep-size", "Max size in bytes"),
       .flag(
-        "consumers_win", \.consumersWin, "consumers-win",
+        "consumers_win", \.consumersWin, "keep-for-consumers",
         "Keep events until all consumers have processed them"),
       .number(
         "hard_cap_bytes", \.hardCapBytes, "hard-cap", "Hard limit in bytes",

@@ -61,7 +61,7 @@ enum ApprovalPages {
     var (form, execution) = try await form("Reject", visit)
     let id = execution.id
     form.destroys = true
-    form.command = CLICommand("execution refuse", id).option("note", form["note"])
+    form.command = CLICommand("execution reject", id).option("note", form["note"])
     return form.submits("Reject", done: "Rejected.") { values in
       try await visit.perform(
         Methods.ExecutionService.refuseExecution,

@@ -40,7 +40,7 @@ enum JobForms {
         labels: try values.labels("labels"), force: values.flag("force"))
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
-    form.command = target.command(CLICommand("execution run", job.name), form.values)
+    form.command = target.command(CLICommand("run", job.name), form.values)
       .option(
         "payload",
         String(

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension NoticeChannel: EditableResource {
-  static let noun = "notice channel"
+  static let noun = "notification channel"
   static let displayNoun = "notification channel"
   static let home = Link.noticeChannels
   static let nameHint = "Jobs use this name in their list of recipients."

@@ -96,7 +96,7 @@ enum NoticeForms {
   static func command(changing stored: NoticeSettings, _ values: FormValues) -> CLICommand {
     let (hosts, trust) = (values.list("allowed_hosts"), "trusted_certificates")
     let command = settingsRows.filter { $0.path != "allowed_hosts" && $0.path != trust }
-      .command(CLICommand("notice setup"), values)
+      .command(CLICommand("notification setup"), values)
       .options("allow", hosts.filter { !stored.allowedHosts.contains($0) })
       .options("disallow", stored.allowedHosts.filter { !hosts.contains($0) })
     guard values.changed.contains(trust) else { return command }
@@ -106,7 +106,7 @@ enum NoticeForms {
   static func test(_ visit: RequestContext) async throws -> Form {
     var form = Form("Send test notification", [recipient], visit, back: .notices)
     form.about = "The leader sends a sample notification and waits until the recipient accepts it."
-    form.command = CLICommand("notice test", form["recipient"])
+    form.command = CLICommand("notification test", form["recipient"])
     return form.submits("Send", done: "Test notification delivered.") { values in
       // The call has no idempotency key, so it is never retried automatically.
       let options = visit.node.options(
@@ -120,7 +120,7 @@ enum NoticeForms {
   static func retry(_ visit: RequestContext) async throws -> Form {
     var form = Form("Retry undelivered notifications", [], visit, back: .notices)
     form.about = "All undelivered notifications are retried immediately, including rejected ones."
-    form.command = CLICommand("notice retry")
+    form.command = CLICommand("notification retry")
     return form.submits("Retry", done: "Retrying undelivered notifications.") { _ in
       try await visit.perform(
         Methods.NoticeService.updateNoticeSettings, storedSettings(visit).retryRequest)
@@ -134,7 +134,7 @@ enum NoticeForms {
     (form.about, form.destroys) = (
       "These notifications will never be sent. Later notifications are not affected.", true
     )
-    let command = CLICommand("notice discard", form["recipient"])
+    let command = CLICommand("notification discard", form["recipient"])
     form.command = form.values.flag("rejected") ? command.flag("rejected") : command
     return form.submits("Discard") { values in
       let answer: DiscardNoticesResponse = try await visit.write(

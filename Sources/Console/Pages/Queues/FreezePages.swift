@@ -120,7 +120,7 @@ enum FreezePages {
       run.
       """
     form.command = CLICommand("unfreeze", visit.name).flag(
-      "make-up", if: isOver || form.values.flag("make_up"))
+      "run-missed", if: isOver || form.values.flag("make_up"))
     return form.submits(
       verb, done: isOver ? "The missed runs are being started." : "The freeze has ended."
     ) {

@@ -47,7 +47,7 @@ struct DeadLetterList: WatchableCommand {
     var table = Table(
       [
         .init("OFFSET", .right), .init("EVENT"), .init("KEY"), .init("DELIVERIES", .right),
-        .init("SINCE"), .init("WHY"), .init("PAYLOAD"),
+        .init("SINCE"), .init("REASON"), .init("PAYLOAD"),
       ], width: wide ? nil : Terminal.width)
     for letter in letters {
       let event = letter.event ?? Event()

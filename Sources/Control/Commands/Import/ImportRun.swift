@@ -52,7 +52,7 @@ struct ImportRun {
       report.switchOff = switchOff
       report.steps.append("clusterctl import enable \(sets.joined(separator: " "))\(connection)")
       report.trial = paused.first { !$0.importRecord.isEmpty && $0.disabled == nil }.map {
-        "clusterctl job run \($0.name) --wait\(connection)"
+        "clusterctl run \($0.name) --wait\(connection)"
       }
     }
     report.show(as: global.outputFormat)

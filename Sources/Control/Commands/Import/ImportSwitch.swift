@@ -58,7 +58,7 @@ struct ImportEnable: ClusterCommand {
       Terminal.warn([
         """
         cancelled execution \(run.id), which was waiting while \(job.name) was paused; to run \
-        the job now, use 'clusterctl job run \(job.name)'
+        the job now, use 'clusterctl run \(job.name)'
         """
       ])
     }
