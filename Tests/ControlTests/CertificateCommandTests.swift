@@ -73,8 +73,8 @@ import Units
     #expect(found.count == 2 && problems.count == 1)
     #expect(
       problems.first?.hint
-        == "delete it, and make it again: clusterctl cert init \(pki) --client alice, or --node "
-        + "alice=HOST")
+        == "delete it, and create it again with 'clusterctl cert init \(pki)' and either "
+        + "--client alice or --node alice=HOST")
     try FileManager.default.removeItem(atPath: file)
     #expect(await Control.run(["cert", "init", pki, "--client", "alice"]) == 0)
     #expect(await Control.run(["cert", "show", pki]) == 0)

@@ -38,7 +38,7 @@ extension ProcessTests {
       let node = try Program(
         Products.clusterd, ["--listen", "\(address)", "--data", data, "--found"],
         log: "\(directory.path)/\(UUID().uuidString)")
-      try await eventually("a node that leads") { node.output.contains("zones") }
+      try await eventually("a node that leads") { node.output.contains("loaded time zones") }
       return node
     }
 
@@ -66,14 +66,14 @@ extension ProcessTests {
       let passed = try await run(["check", "--config", path, "--found", "--listen", "127.0.0.1:0"])
       #expect(passed.status == 0 && passed.text == "n1 can start\n", "\(passed)")
       #expect(!FileManager.default.fileExists(atPath: data))
-      try await expectRefusal(["--config", path], 78, "holds no node")
+      try await expectRefusal(["--config", path], 78, "contains no node data")
       try await expectRefusal(
         ["--config", path, "--tls-directory", path + "s"], 78, "cannot be read")
       try text.replacing("// \"gone", with: "\"retired").write(
         toFile: path, atomically: true, encoding: .utf8)
       try await expectRefusal(
         ["--config", path], 78,
-        "line 5: there is no setting 'retired'; remove it, or put // before it")
+        "line 5: unknown setting 'retired'; remove it or comment it out with //")
       #expect(try await run(["check", "--keys"]).text.contains("CARILLON_LOG_FORMAT"))
     }
 
@@ -84,14 +84,14 @@ extension ProcessTests {
       #expect(try await run(["check"] + same).status == 0)
       // Only bound, never connected to: the address is reserved for documentation.
       let mistyped = try await run(["check", "--metrics", "192.0.2.1:7690"] + same)
-      #expect(mistyped.status == 69 && mistyped.text.contains("not of this machine"), "\(mistyped)")
+      #expect(mistyped.status == 69 && mistyped.text.contains("not belong to this host"), "\(mistyped)")
       let twice = try await run(["check", "--metrics", "\(ports[0])"] + same)
       #expect(twice.status == 69 && twice.text.contains("its own port"), "\(twice)")
       try await expectRefusal(same, 75, "process \(node.pid) is using")
       let other = ["--listen", "\(ports[0])", "--data", data + "2", "--found"]
       let warned = try await run(["check"] + other)
       #expect(warned.status == 0 && warned.text.contains("warning: cannot listen"), "\(warned)")
-      try await expectRefusal(other, 69, "the port is in use")
+      try await expectRefusal(other, 69, "the port is already in use")
       try await stop(node)
       let before = try await listing()
       #expect(try await run(["check", "--before-start"] + same).status == 0)
@@ -101,7 +101,7 @@ extension ProcessTests {
       identity[8] += 1
       identity.append(littleEndian: CRC32C(identity).value)
       try Data(identity + [0, 0, 0, 0]).write(to: URL(filePath: data + "/identity"))
-      try await expectRefusal(same, 65, "start the version that wrote it")
+      try await expectRefusal(same, 65, "use the release that wrote this directory")
     }
 
     @Test func nodeWithWorkersEndsWithItsStatus() async throws {
@@ -127,7 +127,7 @@ extension ProcessTests {
       )
       try await stop(try await startNode(at: address))
       try await expectRefusal(
-        flags, 74, "\(data) belongs to root, and this node runs as nobody", as: nobody)
+        flags, 74, "\(data) belongs to root, but this node runs as nobody", as: nobody)
       _ = try await run(["-R", "nobody:", data], as: ["/bin/chown"])
       #expect(try await run(["check"] + flags, as: nobody).text == "n1 can start\n")
       // Root may start there, and is told what that does.

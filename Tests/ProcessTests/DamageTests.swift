@@ -23,9 +23,9 @@ extension ProcessTests {
         try await cluster.waitForAllVoters()
         for node in 0..<2 {
           try await eventually("n\(node + 1) has what it lost", within: .seconds(10)) {
-            cluster.log(node).contains("damaged entries fetched")
+            cluster.log(node).contains("repaired damaged log entries")
           }
-          #expect(cluster.log(node).contains("warning damaged entries count="))
+          #expect(cluster.log(node).contains("warning found damaged log entries count="))
         }
         try await check(ids, at: cluster)
         // The repair is permanent: n1 and n2 serve without n3.
@@ -36,7 +36,7 @@ extension ProcessTests {
         for node in 0..<2 {
           let log = cluster.log(node)
           #expect(
-            log.components(separatedBy: "warning damaged entries count=").count == 2, "n\(node + 1)"
+            log.components(separatedBy: "warning found damaged log entries count=").count == 2, "n\(node + 1)"
           )
         }
       }

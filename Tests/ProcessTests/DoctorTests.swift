@@ -53,7 +53,7 @@ extension ProcessTests {
         expect(
           findings,
           [
-            "/quorum": "GOOD", "n1/zones": "GOOD", "n2/zones": "WARNING its machine has 1999a",
+            "/quorum": "GOOD", "n1/zones": "GOOD", "n2/zones": "WARNING the host has tzdata 1999a",
             "n3/clock": "GOOD", "n3/lag": "GOOD", "n3/certificate": "GOOD", "n3/sync": "",
             "n3/disk": "",
             "n3/files": "",
@@ -93,16 +93,16 @@ extension ProcessTests {
     @Test func logLevelChangesForATime() async throws {
       try await LiveCluster.run { cluster in
         let wrong = try await cluster.ctl("log-level", "loud")
-        #expect(wrong.status == 65 && wrong.text.contains("not one of trace"), "\(wrong)")
+        #expect(wrong.status == 65 && wrong.text.contains("use one of trace"), "\(wrong)")
         #expect(try await cluster.ctl("log-level", "debug", "--node", "n9").status == 66)
         #expect(
           try await cluster.ctl("log-level", "debug", "--node", "n2", "--for", "100ms").status == 0)
-        try await eventually("the old level") { cluster.log(1).contains("log level is back") }
+        try await eventually("the old level") { cluster.log(1).contains("log level restored") }
         #expect(!cluster.log(0).contains("log level"))
         cluster.kill(2)
         let partly = try await cluster.ctl("log-level", "critical")
         #expect(
-          partly.status == 69 && partly.text.contains("1 of 3 nodes were not changed"), "\(partly)")
+          partly.status == 69 && partly.text.contains("could not change the log level on 1 of 3 nodes"), "\(partly)")
         #expect(cluster.log(0).contains("to=critical") && cluster.log(1).contains("to=critical"))
         #expect(try await cluster.stop(0, within: .seconds(15)) == 0)
         #expect(!cluster.log(0).contains("stopping"))

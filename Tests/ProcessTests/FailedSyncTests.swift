@@ -70,7 +70,7 @@ extension ProcessTests {
         }
         guard setup.hasFailed(sync) else {
           #expect(node.status == nil, "sync \(sync): \(node.output)")
-          #expect(outputs.contains("cannot change the options"), "\(outputs)")
+          #expect(outputs.contains("cannot change the RocksDB options"), "\(outputs)")
           return
         }
         try #require(

@@ -91,8 +91,8 @@ extension ProcessTests {
     private static func recoverySteps(_ log: Substring.UTF8View) -> String {
       let log = String(Substring(log))
       let steps = [
-        "torn tail cut", "damaged entries fetched", "the state is made again from the log",
-        "this node begins anew",
+        "truncated an incomplete write", "repaired damaged log entries",
+        "the state will be rebuilt from the log", "this node will rejoin the cluster",
       ]
       return steps.filter { log.contains($0) }.map { "; \($0)" }.joined()
     }

@@ -36,7 +36,7 @@ extension ProcessTests {
         // The exit status is EX_IOERR, and the message says what to do.
         #expect(try await cluster.exitStatus(of: node, within: .seconds(1)) == 74)
         #expect(cluster.log(node).contains("No space left"), "n\(node + 1)")
-        #expect(cluster.log(node).contains("free space on this file system"), "n\(node + 1)")
+        #expect(cluster.log(node).contains("free up space on this file system"), "n\(node + 1)")
         try cluster.start(node)
       }
     }
@@ -95,8 +95,8 @@ extension ProcessTests {
         let (ended, refusal) = try await enqueueUntilRefused(cluster)
         #expect(refusal.status.code == .resourceExhausted)
         #expect(
-          refusal.status.message.contains("nearly full: what makes the state grow is refused"))
-        #expect(refusal.status.message.contains("Make some on its file system"))
+          refusal.status.message.contains("nearly full, so writes that add data are rejected"))
+        #expect(refusal.status.message.contains("free up space on that file system"))
         #expect(ended.count > 100)
         for node in 0..<3 { #expect(cluster.isRunning(node)) }
 
@@ -125,8 +125,8 @@ extension ProcessTests {
           Methods.ExecutionService.enqueue, EnqueueRequest(job: "more", payload: Bytes("{}".utf8)))
         for node in 0..<3 {
           #expect(cluster.isRunning(node))
-          #expect(cluster.log(node).contains("the disk is filling up: make room on it"))
-          #expect(cluster.log(node).contains("the disk has room again"))
+          #expect(cluster.log(node).contains("the disk is running out of space"))
+          #expect(cluster.log(node).contains("free disk space has recovered"))
         }
       }
     }
@@ -146,12 +146,12 @@ extension ProcessTests {
         try disks[away].fill(leaving: 22 << 20)
         try cluster.start(away)
         let leading = cluster.log(leader)
-        #expect(!leading.contains("and the snapshot needs"))
+        #expect(!leading.contains("the snapshot needs"))
         try await eventually("a refusal", within: .seconds(30)) {
           cluster.log(leader).contains(
-            "are free on the disk of n\(away + 1), and the snapshot needs")
+            "not enough disk space on n\(away + 1): the snapshot needs")
         }
-        #expect(cluster.log(away).contains("snapshot refused"))
+        #expect(cluster.log(away).contains("snapshot rejected"))
         // The node stays up and votes, and the others serve.
         #expect(cluster.isRunning(away))
         let _: EnqueueResponse = try await cluster.write(

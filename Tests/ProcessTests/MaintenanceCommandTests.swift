@@ -14,7 +14,7 @@ extension ProcessTests {
       echo 'cat "$CARILLON_BUNDLE/.env"; exec sleep 60' > m/h.sh
       echo '{"capabilities":{"jobs":{"handlers":[{"name":"slow","handler":"h.sh"}]}}}' > m/module.json
       clusterctl module apply m 2> said
-      grep 'left out: .env' said
+      grep 'starts with a dot: .env' said
       clusterctl module apply m --include .env
       id=$(clusterctl execution run slow -o name)
       until clusterctl execution logs $id | grep TARGET=staging; do sleep 0.1; done

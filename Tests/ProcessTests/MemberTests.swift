@@ -38,9 +38,9 @@ extension ProcessTests {
           try cluster.start(3)
           let result = try await command.value
           #expect(result.status == 0, "\(result.text)")
-          #expect(result.text.contains("n4 (#4) is expected at \(cluster.addresses[3])"))
+          #expect(result.text.contains("waiting for n4 (#4) at \(cluster.addresses[3])"))
           #expect(
-            result.text.contains("n4 (#4) is a voter in the place of n\(dead + 1) (#\(gone))"),
+            result.text.contains("n4 (#4) is a voter and replaces n\(dead + 1) (#\(gone))"),
             "\(result.text)")
           let again = try await cluster.ctl("member", "replace", "#\(gone)", "n4")
           #expect(again.status == 0, "\(again.text)")

@@ -65,7 +65,7 @@ extension ProcessTests {
         "--overlap", "allow", "--rate", "30/100ms", "--yes")
       #expect(try await kill(leader, during: "BACKFILL", cluster))
       let (status, text) = try await command
-      #expect(status == 0 && text.contains("900 of 900 due times made up"), "\(text)")
+      #expect(status == 0 && text.contains("900 of 900 scheduled runs backfilled"), "\(text)")
       let times = try await list("daily", cluster).filter { $0.origin == .backfill }
         .compactMap { $0.due?.dueTime }.sorted()
       let first = CivilDate(year: 2018, month: 1, day: 1).daysSinceEpoch

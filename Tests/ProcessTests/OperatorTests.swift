@@ -46,7 +46,7 @@ extension ProcessTests {
           "job", "create", name, "--module", "ops", "--handler", "right.sh")
         #expect(made.status == 0, "\(made.text)")
         let early = try await cluster.ctl("execution", "delete", name, "--yes")
-        #expect(early.status == 66 && early.text.contains("has no execution yet"), "\(early.text)")
+        #expect(early.status == 66 && early.text.contains("has not run yet"), "\(early.text)")
         _ = try await cluster.ctl("execution", "run", name, "--wait")
         let digits = try await cluster.ctl("execution", "logs", name)
         #expect(digits.text.contains("the right log"), "\(digits.text)")
@@ -54,7 +54,7 @@ extension ProcessTests {
         #expect(marked.text.contains("log of another job"), "\(marked.text)")
         let gone = try await cluster.ctl("execution", "cancel", "importreports")
         #expect(
-          gone.status == 66 && gone.text.contains("neither a job nor an execution 'importreports'"),
+          gone.status == 66 && gone.text.contains("no job or execution matches 'importreports'"),
           "\(gone.text)")
       }
     }
@@ -69,8 +69,8 @@ extension ProcessTests {
           """
         try manifest.write(toFile: wrong + "/module.json", atomically: true, encoding: .utf8)
         let mistakes = try await cluster.ctl("module", "validate", wrong)
-        #expect(mistakes.status == 65 && mistakes.text.contains("2 mistakes"), "\(mistakes.text)")
-        #expect(mistakes.text.contains("module.json:2:28: the handler gone.sh"), "\(mistakes.text)")
+        #expect(mistakes.status == 65 && mistakes.text.contains("2 errors"), "\(mistakes.text)")
+        #expect(mistakes.text.contains("module.json:2:28: handler gone.sh"), "\(mistakes.text)")
 
         try await apply(cluster)
         let right = try await cluster.ctl("module", "validate", cluster.directory.path + "/ops")
@@ -95,8 +95,8 @@ extension ProcessTests {
         let alone = try await cluster.ctl(
           "execution", "run", "open-ticket", "--wait", "--timeout", "3s")
         #expect(alone.status == 75, "\(alone.text)")
-        #expect(alone.text.contains("which belongs to no module"), "\(alone.text)")
-        #expect(alone.text.contains("has not ended within 3"), "\(alone.text)")
+        #expect(alone.text.contains("is not part of a module"), "\(alone.text)")
+        #expect(alone.text.contains("did not finish within 3"), "\(alone.text)")
         for node in ["n1", "n2", "n3"] {
           let drained = try await cluster.ctl("worker", "drain", node)
           #expect(drained.status == 0, "\(drained.text)")
@@ -107,7 +107,7 @@ extension ProcessTests {
           list.text.split(separator: "\n").count { $0.contains("drained") } == 3, "\(list.text)")
         let waits = try await cluster.ctl(
           "execution", "run", "exportreports", "--wait", "--timeout", "3s")
-        #expect(waits.text.contains("3 workers could run it, and drain"), "\(waits.text)")
+        #expect(waits.text.contains("3 workers that can run this execution are all draining"), "\(waits.text)")
         let back = try await cluster.ctl("worker", "drain", "n2", "--undo")
         #expect(back.status == 0, "\(back.text)")
         let runs = try await cluster.ctl("execution", "run", "exportreports", "--wait")

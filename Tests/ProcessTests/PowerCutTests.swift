@@ -117,8 +117,8 @@ extension ProcessTests {
       if status == nil { try await cluster.killAndWait(node) }
       let log = cluster.log(node)
       // A compaction met the failed write first.
-      if log.split(separator: "\n").last?.contains("RocksDB ended this process") ?? false {
-        return "RocksDB ended this process by an assertion"
+      if log.split(separator: "\n").last?.contains("RocksDB aborted") ?? false {
+        return "RocksDB aborted with an assertion"
       }
       let last = log.split(separator: "\n").last { $0.contains("cannot ") } ?? ""
       #expect(last.contains("Input/output error"), "n\(node + 1): \(log.suffix(400))")

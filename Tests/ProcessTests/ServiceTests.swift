@@ -17,7 +17,7 @@ extension ProcessTests {
       var sockets: [MockSocket] = []
       for (arguments, socket, status, event) in [
         (
-          ["--listen", "\(address)", "--found"], directory.path + "/notify", "n1 leads, term",
+          ["--listen", "\(address)", "--found"], directory.path + "/notify", "n1 is the leader, term",
           "listening"
         ),
         (
@@ -78,7 +78,7 @@ extension ProcessTests {
         try JSONDecoder().decode([String: String].self, from: Data($0.utf8))
       }
       #expect(lines.last?["level"] == "critical")
-      #expect(lines.last?["message"]?.contains("holds no node") == true)
+      #expect(lines.last?["message"]?.contains("contains no node data") == true)
     }
   }
 }

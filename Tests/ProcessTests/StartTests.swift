@@ -33,18 +33,18 @@ extension ProcessTests {
       #expect(status == 78)
       #expect(
         message
-          == "clusterd: \(path), line 2: there is no setting 'worker'; did you mean 'workers'? If not, "
-          + "remove it, or put // before it: 'clusterd check --keys' lists the settings of release "
+          == "clusterd: \(path), line 2: unknown setting 'worker'; did you mean 'workers'? Otherwise, "
+          + "remove it or comment it out with //. 'clusterd check --keys' lists the settings of release "
           + Release.version)
     }
 
     @Test(
       arguments: [
-        (#"{"workers": true}"#, "workers: a whole number is expected (set in FILE, line 1)"),
-        (#"{"workers": four}"#, "FILE, line 1: 'four' is no value: text stands in \" \""),
+        (#"{"workers": true}"#, "workers: expected an integer (set in FILE, line 1)"),
+        (#"{"workers": four}"#, "FILE, line 1: invalid value 'four': strings must be in double quotes"),
         ("{\n\"name\": \"M\u{FFFF}nchen\"}", "FILE, line 2: the byte 0xfc is not UTF-8"),
-        (#"{"drain": {"seconds": "2h"}}"#, "drain.seconds: 7200s is not in 0ms to 3600s"),
-        (#"{"log": {"level": "loud"}}"#, "log.level: 'loud' is not one of"),
+        (#"{"drain": {"seconds": "2h"}}"#, "drain.seconds: 7200s is out of range: use 0ms to 3600s"),
+        (#"{"log": {"level": "loud"}}"#, "log.level: invalid value 'loud': use one of"),
         (#"{"pacing": "sometimes"}"#, "pacing: "),
       ] as [(String, String)])
     func errorNamesThePlaceOfAnInvalidSetting(_ text: String, _ expected: String) async throws {
@@ -88,7 +88,7 @@ extension ProcessTests {
       #expect(try await program.exitStatus(within: .seconds(10)) == 78)
       #expect(
         program.output.hasSuffix(
-          "clusterd: workers: a whole number is expected (set as CARILLON_WORKERS)\n"))
+          "clusterd: workers: expected an integer (set by CARILLON_WORKERS)\n"))
     }
 
     @Test func errorNamesAPortInUse() async throws {
@@ -102,8 +102,8 @@ extension ProcessTests {
       try await channel.close()
       #expect(status == 69)
       #expect(
-        message == "clusterd: cannot listen on 127.0.0.1:\(port): the port is in use; stop whoever "
-          + "holds the address, or choose another with --listen")
+        message == "clusterd: cannot listen on 127.0.0.1:\(port): the port is already in use; "
+          + "free the address, or choose another one with --listen")
     }
 
     @Test func errorNamesTheProcessThatUsesADirectory() async throws {
@@ -134,8 +134,8 @@ extension ProcessTests {
       #expect(
         message
           == "clusterd: 0.0.0.0:7600 is not a loopback address, and this node has no certificates: "
-          + "name them with --tls-directory, listen on 127.0.0.1, or give --allow-plaintext where "
-          + "the network is yours alone")
+          + "enable TLS with --tls-directory, listen on 127.0.0.1, or use --allow-plaintext on a "
+          + "trusted private network")
     }
 
     // MARK: Certificates
@@ -174,39 +174,39 @@ extension ProcessTests {
         "which is not in \(folder)/other/authority.pem")
       try await check(
         ["--tls-directory", "\(folder)/pki/n2"],
-        "/pki/n2/certificate.pem names the node 'n2', and this node is 'n1'")
+        "/pki/n2/certificate.pem belongs to node 'n2', but this node is 'n1'")
       try await check(
         ["--tls-directory", "\(folder)/pki/alice"],
-        "/pki/alice/certificate.pem is a client's certificate, and a node needs a node's")
+        "/pki/alice/certificate.pem is a client certificate, not a node certificate")
       try await check(
-        ["--tls-directory", "\(folder)/old/n1"], "/old/n1/certificate.pem ended on ")
+        ["--tls-directory", "\(folder)/old/n1"], "/old/n1/certificate.pem expired on ")
       try await check(
-        ["--tls-directory", "\(folder)/early/n1"], "/early/n1/certificate.pem is valid from ")
+        ["--tls-directory", "\(folder)/early/n1"], "/early/n1/certificate.pem is not valid until ")
       try await check(
         own + ["--tls-key", "\(folder)/pki/n2/key.pem"],
-        "/pki/n2/key.pem does not belong to \(folder)/pki/n1/certificate.pem")
+        "/pki/n2/key.pem does not match the certificate \(folder)/pki/n1/certificate.pem")
       try await check(
         own + ["--tls-certificate", "\(folder)/text"],
-        "/text holds no certificate in PEM form")
+        "/text contains no certificate in PEM format")
       try await check(
         ["--tls-directory", "\(folder)/pki/n9"], "/pki/n9/authority.pem cannot be read")
       try await check(
         ["--tls-directory", "\(folder)/text"],
-        "tls.directory: \(folder)/text is a file: name the directory of certificate.pem, key.pem and "
-          + "authority.pem (given as --tls-directory)")
+        "tls.directory: \(folder)/text is a file: specify the directory that contains "
+          + "certificate.pem, key.pem and authority.pem (set by --tls-directory)")
       try await check(
-        ["--tls-directory", ""], "tls.directory: the path is empty (given as --tls-directory)")
+        ["--tls-directory", ""], "tls.directory: the path is empty (set by --tls-directory)")
       try await check(
         ["--tls-certificate", "\(folder)/pki/n1/certificate.pem"],
-        "tls.certificate: a node also needs tls.key and tls.authority; tls.directory names all three "
-          + "files (given as --tls-certificate)")
+        "tls.certificate: tls.key and tls.authority must also be set; alternatively, "
+          + "tls.directory sets all three files (set by --tls-certificate)")
       try await check(
         own + ["--tls-minimum", "1.1"],
-        "tls.minimum: '1.1' is not one of 1.2, 1.3 (given as --tls-minimum)")
-      try await check(["--tls-minimum", "1.2"], "tls.minimum: the node has no certificates")
+        "tls.minimum: invalid TLS version '1.1': use one of 1.2, 1.3 (set by --tls-minimum)")
+      try await check(["--tls-minimum", "1.2"], "tls.minimum: this setting has no effect without certificates")
       try await check(
         own, data: "\(folder)/pki/n1/d",
-        "/pki/n1 also holds \(folder)/pki/n1/d: keep the key in a directory of its own")
+        "/pki/n1 also contains \(folder)/pki/n1/d: move the key to a directory of its own")
       #expect(!FileManager.default.fileExists(atPath: folder + "/pki/n1/d"))
     }
 
@@ -220,7 +220,7 @@ extension ProcessTests {
         "CARILLON_TLS_KEY": "\(folder)/other/alice/key.pem",
       ]
       // The certificate of n2 is refused, which shows that it was read.
-      let wrongName = "/pki/n2/certificate.pem names the node 'n2'"
+      let wrongName = "/pki/n2/certificate.pem belongs to node 'n2'"
       let arguments = ["--found", "--data", folder + "/d", "--listen"]
       let flag = try await refused(
         arguments + ["127.0.0.1:0", "--tls-directory", "\(folder)/pki/n2"], environment: client)
@@ -264,7 +264,7 @@ extension ProcessTests {
         try await jobs(["--tls-authority", folder + "/pki/authority.pem"]).0 == 0
       }
       let plain = try await jobs([])
-      #expect(plain.0 != 0 && plain.1.contains("this node speaks TLS only"), "\(plain.1)")
+      #expect(plain.0 != 0 && plain.1.contains("only accepts TLS connections"), "\(plain.1)")
       node.kill(SIGTERM)
       #expect(try await node.exitStatus(within: .seconds(15)) == 0)
     }
@@ -274,8 +274,8 @@ extension ProcessTests {
       #expect(status == 64)
       #expect(
         message
-          == "clusterd: no data directory is given: name one with --data (or CARILLON_DATA, or "
-          + "'data')")
+          == "clusterd: no data directory specified: use --data, CARILLON_DATA, or 'data' in the "
+          + "configuration file")
     }
 
     @Test func emptyDirectoryNeedsFoundOrJoin() async throws {

@@ -141,7 +141,7 @@ extension ProcessTests {
       #expect(try await ctl("execution", "run", "greet", "--wait").contains("hello"))
       _ = try pki.renew(["tickets"], days: nil, at: now)
       try await eventually("the renewed certificate in use", within: .seconds(15)) {
-        worker.output.contains("uses the changed certificate files")
+        worker.output.contains("reloaded the certificate files")
       }
       #expect(try await ctl("execution", "run", "greet", "--wait").contains("hello"))
       try await stop(worker)

@@ -126,7 +126,7 @@ import Units
     #expect(try await demoted.waitForEnd()?.code == .permissionDenied)
     try await cluster.grant("brief", .viewer, lifetime: .seconds(3))
     let end = try await cluster.subscribe(0, by: "brief").waitForEnd()
-    #expect(end?.code == .unauthenticated && end?.message.contains("of brief ended") == true)
+    #expect(end?.code == .unauthenticated && end?.message.contains("of brief expired") == true)
     try await cluster.stop()
   }
 

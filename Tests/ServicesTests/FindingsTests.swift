@@ -162,7 +162,7 @@ import Units
     expect(["n1/certificate bad"], saying: "cert renew") {
       $0.certificate.inUse[0].end = now + .hours(168)
     }
-    expect(["n1/certificate bad"], saying: "ended on") { $0.certificate.inUse[0].end = now }
+    expect(["n1/certificate bad"], saying: "expired on") { $0.certificate.inUse[0].end = now }
     expect(["n1/certificate warning"], saying: "no key") { $0.certificate.problem = "no key" }
     expect(["n1/certificate warning"], saying: "chmod") { $0.certificate.warnings = ["chmod"] }
     expect(["n1/certificate warning"]) { $0.certificate.acceptsPlaintext = true }
@@ -175,7 +175,7 @@ import Units
     let now = FindingsTests.healthy.now
     var other = CertificateInUse(
       use, subject: "CN=other", start: now - .hours(9_000), end: now + .hours(48))
-    expect(["n1/certificate bad"], saying: "'CN=other' ends in 2 days") {
+    expect(["n1/certificate bad"], saying: "'CN=other' expires in 2 days") {
       $0.certificate.inUse.insert(other, at: 0)
     }
     // A short-lived certificate that was just issued is fine, but must not hide one that expires
@@ -183,7 +183,7 @@ import Units
     let short = CertificateInUse(use, subject: "CN=short", start: now, end: now + .hours(48))
     expect([]) { $0.certificate.inUse.insert(short, at: 0) }
     other.end = now + .hours(100)
-    expect(["n1/certificate bad"], saying: "'CN=other' ends in 4 days") {
+    expect(["n1/certificate bad"], saying: "'CN=other' expires in 4 days") {
       $0.certificate.inUse.insert(contentsOf: [short, other], at: 0)
     }
   }
@@ -191,7 +191,7 @@ import Units
   @Test func consoleCountsAtANodeWithoutCertificates() {
     let now = FindingsTests.healthy.now
     let web = CertificateInUse(.console, subject: "CN=web", start: now - .hours(9), end: now)
-    expect(["n1/certificate bad"], saying: "the console's certificate 'CN=web' ended on") {
+    expect(["n1/certificate bad"], saying: "the console's certificate 'CN=web' expired on") {
       $0.certificate = Facts.Certificate(inUse: [web])
     }
   }

@@ -34,21 +34,21 @@ extension ServicesTests {
         "invalid address 'nowhere'")
       try await refused(
         Cluster.addMember, AddMemberRequest(address: "127.0.0.1:9", name: "#4"), .invalidArgument,
-        "does not begin with #")
+        "not begin with #")
       try await refused(
         Cluster.addMember, AddMemberRequest(address: "127.0.0.1:9", name: "n1"), .alreadyExists,
         "n1 (#1) at ")
       try await refused(
         Cluster.addMember,
         AddMemberRequest(address: cluster.nodes[1].address.description, name: "n4"), .alreadyExists,
-        "n2 (#2) is at")
+        "is already used by n2 (#2)")
       try await refused(
         Cluster.promoteMember, PromoteMemberRequest(member: "n9"), .notFound,
         "member 'n9' not found; the members are n1 (#1), n2 (#2), n3 (#3)")
       try await refused(
-        Cluster.promoteMember, PromoteMemberRequest(member: "n1"), .notFound, "it votes already")
+        Cluster.promoteMember, PromoteMemberRequest(member: "n1"), .notFound, "is already a voter")
       try await refused(
-        Cluster.promoteMember, PromoteMemberRequest(member: "#77"), .notFound, "#77 is no learner")
+        Cluster.promoteMember, PromoteMemberRequest(member: "#77"), .notFound, "#77 is not a learner")
       try await refused(
         Cluster.replaceMember, ReplaceMemberRequest(member: "n1", name: "n7"), .invalidArgument,
         "an address is required")
@@ -56,7 +56,7 @@ extension ServicesTests {
         Cluster.removeMember,
         RemoveMemberRequest(
           member: "n1", expectedConfigurationIndex: before.configurationIndex + 1),
-        .aborted, "the configuration in force is that of entry \(before.configurationIndex)")
+        .aborted, "the current configuration index is \(before.configurationIndex),")
       // The third node is down. Removing the second would leave two voters, of which only one
       // responds.
       await cluster.nodes[third].stop()
@@ -68,15 +68,15 @@ extension ServicesTests {
       }
       try await refused(
         Cluster.removeMember, RemoveMemberRequest(member: "n\(second + 1)"), .failedPrecondition,
-        "there are 2 voters, of which 1 answers and has caught up: a majority must; not so "
+        "only 1 of the 2 remaining voters is responding and caught up (unavailable or behind: "
           + "n\(third + 1) (#\(third + 1))")
       try await refused(
         Cluster.replaceMember,
         ReplaceMemberRequest(member: "#\(second + 1)", address: "127.0.0.1:9", name: "n4"),
-        .failedPrecondition, "a majority must")
+        .failedPrecondition, "until a majority of the voters is responding")
       try await refused(
         Cluster.transferLeadership, TransferLeadershipRequest(member: "n\(third + 1)"),
-        .failedPrecondition, "does not answer")
+        .failedPrecondition, "is not responding")
       let after: ListMembersResponse = try await cluster.ask(
         first, Cluster.listMembers, ListMembersRequest())
       #expect(after.configurationIndex == before.configurationIndex)
@@ -116,7 +116,7 @@ extension ServicesTests {
       let unready = try await cluster.call(
         2, Cluster.promoteMember, PromoteMemberRequest(member: "n4"))
       #expect(unready.code == .failedPrecondition, "\(unready.text)")
-      #expect(unready.text.contains("is announced and has not come yet"), "\(unready.text)")
+      #expect(unready.text.contains("announced but has not joined yet"), "\(unready.text)")
 
       var options = cluster.host.options("n4", join: [cluster.nodes[0].address])
       options.listen = address

@@ -115,7 +115,7 @@ final class ServiceCluster: Sendable {
     var answer = Answer(code: .unavailable, text: "", body: [])
     try await eventually("a leader that is ready") {
       answer = try await callOnce(node, method, request, metadata, timeout)
-      let isTemporary = answer.text.contains("try again") || answer.text.hasSuffix("ask again")
+      let isTemporary = answer.text.contains("try again")
       return answer.code != .unavailable || !isTemporary
     }
     return answer

@@ -284,7 +284,7 @@ import Units
     let refused = try await old.call(
       0, Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
     #expect(refused.code == .invalidArgument, "\(refused.code) \(refused.text)")
-    #expect(refused.text.contains("runs backwards"))
+    #expect(refused.text.contains("ends before it starts"))
     try await old.stop()
   }
 

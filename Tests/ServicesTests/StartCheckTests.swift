@@ -20,7 +20,7 @@ import Units
     await cluster.nodes[0].stop()
     let end = try #require(refusal(options))
     #expect(end.code == .data)
-    #expect(end.description.contains("knows versions up to \(options.machineVersion)"))
+    #expect(end.description.contains("only supports versions up to \(options.machineVersion)"))
     try await cluster.stop()
   }
 }

@@ -40,9 +40,9 @@ import Units
   "the status warns about a certificate during the 30 days before it expires",
   arguments: [
     (TimeSpan.hours(24 * 30 + 1), nil),
-    (.hours(24 * 30), "ends in 30 days, on 2026-03-01: clusterctl cert renew pki n1"),
-    (.hours(47), "ends in 1 day, on 2026-03-01"), (.hours(1), "ends within a day, on 2026-03-01"),
-    (.zero, "ended on 2026-03-01"), (.hours(-100), "ended on 2026-03-01"),
+    (.hours(24 * 30), "expires in 30 days, on 2026-03-01: run 'clusterctl cert renew pki n1'"),
+    (.hours(47), "expires in 1 day, on 2026-03-01"), (.hours(1), "expires within a day, on 2026-03-01"),
+    (.zero, "expired on 2026-03-01"), (.hours(-100), "expired on 2026-03-01"),
   ] as [(TimeSpan, String?)])
 func endOfCertificate(left: TimeSpan, words: String?) {
   let end = Instant(seconds: CivilDate(year: 2026, month: 3, day: 1).daysSinceEpoch * 86_400)
@@ -76,7 +76,7 @@ func exposedKey() async throws {
     $0.tls?.allowsPlaintext = true
   }
   func isNamed() async throws -> Bool {
-    try await cluster.status(0).warnings.contains { $0.hasSuffix("its key: chmod 600 \(key)") }
+    try await cluster.status(0).warnings.contains { $0.hasSuffix("run 'chmod 600 \(key)'") }
   }
   #expect(try await isNamed())
   try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: key)
@@ -148,7 +148,7 @@ func memberWithoutFigures() async throws {
   try #require(cluster.nodes[0].credentials).replace(with: foreign.set("n1"))
   try await cluster.eventually("the reason at the other node") {
     try await cluster.status(1).warnings.contains {
-      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("is not trusted here")
+      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("is not trusted")
     }
   }
   try await cluster.stop()

@@ -147,7 +147,7 @@ import Units
     let waiting = try node.newExecution("a")
     node.send(.pauseQueue, PauseQueueRequest(queue: "q", note: note))
     let detail = node.machine.liveExecution(waiting)?.waiting?.detail
-    #expect(detail == "the queue 'q' is paused\(end)")
+    #expect(detail == "queue 'q' is paused\(end)")
   }
 
   @Test func eachRuleHoldsWorkBackAndIsNamed() throws {

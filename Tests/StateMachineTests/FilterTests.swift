@@ -28,15 +28,15 @@ import Units
   }
 
   @Test(arguments: [
-    ("a=1 b=1", "at character 5: AND is expected"),
-    ("(a=1", "at character 5: AND, OR or a closing"),
-    ("a=1)", "at character 4: this parenthesis closes none"),
-    ("a=1 OR", "at character 7: '' cannot be"),
-    ("a=\"ü\" AND d=1", "at character 11: 'd' cannot be"),
-    ("t > \"2027-01-01T00:00:00\"", "is no time"),
-    (String(repeating: "(", count: 4_000), "more than 16 parentheses"),
-    (Array(repeating: "error:x", count: 9).joined(separator: " OR "), "at most 8 are made"),
-    (Array(repeating: "a=1", count: 65).joined(separator: " OR "), "more than 64 terms"),
+    ("a=1 b=1", "at character 5: expected AND or OR between"),
+    ("(a=1", "at character 5: expected AND, OR or a closing"),
+    ("a=1)", "at character 4: unmatched closing parenthesis"),
+    ("a=1 OR", "at character 7: cannot filter by ''"),
+    ("a=\"ü\" AND d=1", "at character 11: cannot filter by 'd'"),
+    ("t > \"2027-01-01T00:00:00\"", "invalid time"),
+    (String(repeating: "(", count: 4_000), "nested too deeply: the limit is 16 levels"),
+    (Array(repeating: "error:x", count: 9).joined(separator: " OR "), "'error': the limit is 8,"),
+    (Array(repeating: "a=1", count: 65).joined(separator: " OR "), "too many terms: the limit is 64"),
   ])
   func refusalNamesThePlace(text: String, sentence: String) {
     let failure = #expect(throws: Failure.self) { try filter(text) }

@@ -194,7 +194,7 @@ extension SingleNode {
     try node.continueReloaded()
     let notice = try #require(node.listedNotices().last)
     #expect(notice.job == "flow" && notice.execution == step && notice.attempt == 1)
-    #expect(node.health(of: "flow").message == "The last run failed in the step 'step' on w: no.")
+    #expect(node.health(of: "flow").message == "The last run failed in step 'step' on w: no.")
   }
 
   @Test(arguments: ["job", "address", "subscription"])

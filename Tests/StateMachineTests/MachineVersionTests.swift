@@ -53,7 +53,7 @@ import Units
       Issue.record("read")
     } catch {
       #expect(error.reason == .versionMismatch)
-      #expect(error.message.hasPrefix("it is of machine version 2, and this build, release "))
+      #expect(error.message.hasPrefix("the state has machine version 2, but this build (release "))
     }
   }
 

@@ -27,7 +27,7 @@ import Units
     #expect(node.dispatch([wildcard]).isEmpty)
     let waiting = node.machine.liveExecution(execution)?.waiting
     #expect(waiting?.reason == .noWorker)
-    #expect(waiting?.detail.contains("belongs to no module") == true)
+    #expect(waiting?.detail.contains("is not part of a module") == true)
     let other = MatchingTests.session(&node, "py", [HandlerName(name: "open-ticket")])
     #expect(node.dispatch([wildcard, other]).map(\.session) == [other])
     // A client that claims to run any handler gets the execution.
@@ -60,7 +60,7 @@ import Units
     let execution = try #require(enqueued)
     #expect(node.dispatch([session]).isEmpty)
     let detail = node.machine.liveExecution(execution)?.waiting?.detail
-    #expect(detail == "the worker 'n1' could run it, and drains")
+    #expect(detail == "the only worker that can run this execution, 'n1', is draining")
     #expect(node.send(.drainWorker, DrainWorkerRequest(worker: "n1", undo: true)).isSuccess)
     #expect(node.output.leaderEffects.contains(.sessionResumed(session)))
     #expect(node.dispatch([session]).count == 1)

@@ -23,8 +23,8 @@ import Units
   }
 
   @Test(arguments: [
-    ("db1", "one of = !="), ("host==db1", "a value is expected"), ("= a", "the name of a label"),
-    ("a=1 b=2", "AND is expected"), ("cores > many", "whole numbers"), ("a = \"b", "not closed"),
+    ("db1", "expected an operator"), ("host==db1", "expected a value"), ("= a", "expected a label name"),
+    ("a=1 b=2", "expected AND or OR"), ("cores > many", "requires a whole number"), ("a = \"b", "missing closing quote"),
   ])
   func badSelectorsAreRefused(_ text: String, _ problem: String) {
     var node = SingleNode()
@@ -54,7 +54,7 @@ import Units
       .enqueue, EnqueueRequest(job: "a", placement: Placement(required: "host=h3")))
     let warning = try #require(outside.message(EnqueueResponse.self)?.warnings.first)
     #expect(
-      warning.contains("no worker with 'rack = a' and 'host=h3' is connected (hosts: h1, h2, h3)"))
+      warning.contains("no worker matching 'rack = a' and 'host=h3' is connected (connected hosts: h1, h2, h3)"))
     let placement = Placement(required: "host=h2")
     _ = try node.batch([EnqueueRequest(job: "a", placement: placement)])
     var id = RecordID.none
@@ -75,15 +75,15 @@ import Units
   }
 
   private static let demands: [(Job, Capabilities, String)] = [
-    (Job(command: "true"), Capabilities(features: ["commands"]), "refuses commands"),
-    (Job(directory: "/srv"), Capabilities(features: ["launch"]), "sets no environment"),
-    (Job(user: "pg"), Capabilities(features: ["launch"], users: ["*"]), "sets no environment"),
-    (Job(isolation: .sandbox), Capabilities(features: ["sandbox"]), "cannot make a sandbox"),
-    (Job(secrets: [SecretReference(name: "s")]), Capabilities(features: ["secrets"]), "no secrets"),
-    (Job(masking: MaskingPolicy(rules: ["pin"])), Capabilities(features: ["masking"]), "not mask"),
+    (Job(command: "true"), Capabilities(features: ["commands"]), "not accept command jobs"),
+    (Job(directory: "/srv"), Capabilities(features: ["launch"]), "cannot set environment"),
+    (Job(user: "pg"), Capabilities(features: ["launch"], users: ["*"]), "cannot set environment"),
+    (Job(isolation: .sandbox), Capabilities(features: ["sandbox"]), "cannot create a sandbox"),
+    (Job(secrets: [SecretReference(name: "s")]), Capabilities(features: ["secrets"]), "support secrets"),
+    (Job(masking: MaskingPolicy(rules: ["pin"])), Capabilities(features: ["masking"]), "log masking"),
     (
       Job(resources: ResourceLimits(cpuPermille: 100, strict: true)),
-      Capabilities(features: ["processes", "cpu"]), "limit on cpu"
+      Capabilities(features: ["processes", "cpu"]), "the job's cpu limit"
     ),
   ]
 
@@ -97,7 +97,7 @@ import Units
     }
     let id = node.enqueue("a") ?? .none
     node.propose(.grant, GrantCommand(pairs: [.init(execution: id, session: session)]).encoded())
-    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("release 0.3.0") == true)
+    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("clusterd 0.3.0") == true)
     node.send(.setCapabilities, Capabilities(features: ["processes"]), session: session)
     #expect(node.machine.liveExecution(id)?.waiting?.detail.contains(words) == true)
     let queue = node.query(.getQueue, GetQueueRequest(queue: "default")).message(Queue.self)

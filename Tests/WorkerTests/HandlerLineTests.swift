@@ -48,7 +48,7 @@ import Units
       ),
       (#"{"progress":-0.5}"#, "progress must be a number from 0 to 100"),
       (#"{"progress":"40"}"#, "progress must be a number from 0 to 100"),
-      (#"{"retry_after":1e300}"#, "retry_after is a number of seconds from 0 to 2678400"),
+      (#"{"retry_after":1e300}"#, "retry_after must be a number of seconds from 0 to 2678400"),
       (#"{"hold":{"scope":"rack","seconds":1}}"#, "one of key, queue, pool, job"),
       (#"["name"]"#, "expected a JSON object"), (#"{"name":"a""#, "invalid JSON at column 12"),
     ])

@@ -61,7 +61,7 @@ extension LiveCluster {
     case .kill:
       #expect(try await exitStatus(of: node, within: .seconds(5)) == 128 + SIGKILL, "\(testCase)")
     case .error:
-      let sentence = "failpoint \(testCase.point) says that this failed"
+      let sentence = "failpoint \(testCase.point) injected a failure"
       if FailpointPlan.survivable.contains(testCase.point) {
         try await eventually("\(testCase): the error is logged", within: .seconds(10)) {
           log(node).contains(sentence)

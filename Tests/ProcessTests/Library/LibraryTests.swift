@@ -62,8 +62,8 @@ extension ProcessTests {
         }
         try await worker.running {
           for (name, error) in [
-            "throws": "Broken()", "no-json": "the result is no JSON", "large": "over the limit",
-            "payload": "the payload is no Array<String>", "event": "is no event name",
+            "throws": "Broken()", "no-json": "cannot encode the result as JSON", "large": "exceeds the size limit",
+            "payload": "cannot decode the payload as Array<String>", "event": "invalid event name",
             "secret": "no secret",
           ] {
             let ended = try await client.finish(name)
@@ -144,7 +144,7 @@ extension ProcessTests {
               return ids
             }
             for id in ids { #expect(try await client.wait(for: id).state == .timeout) }
-            #expect(try await client.log(of: ids[0]).contains("may still run"))
+            #expect(try await client.log(of: ids[0]).contains("may still be running"))
           }
           try await block(79)
           #expect(try await client.finish("quick").state == .completed)
@@ -203,8 +203,8 @@ extension ProcessTests {
         worker.handle("outlasts") { [seen] _ in try await seen.wait(for: "ran", times: 150) }
         try await worker.running(concurrency: 32) {
           async let started = client.start("outlasts")
-          try await seen.wait(for: "no session with the cluster")
-          try await seen.wait(for: "no answer from the cluster")
+          try await seen.wait(for: "cannot open a session with the cluster")
+          try await seen.wait(for: "no response from the cluster")
           try await cluster.startAll(founding: true)
           let id = try await started
           async let outlasting = client.wait(for: id)
