@@ -112,36 +112,30 @@ import Testing
 
   // MARK: Failures
 
-  private static func problem(_ message: String, isFromServer: Bool = false) throws -> Problem {
+  private static func problem(
+    _ message: String, rejection: TLSRejection? = nil, isFromServer: Bool = false
+  ) throws -> Problem {
     let address = try #require(Address("10.0.0.9:7600"))
+    var status = Status(.unavailable, message)
+    status.tlsRejection = rejection
     let error = CallError(
-      status: Status(.unavailable, message), address: address, attempts: 3,
-      isFromServer: isFromServer, trailers: Metadata())
+      status: status, address: address, attempts: 3, isFromServer: isFromServer,
+      trailers: Metadata())
     return Problem(error, Context(addresses: [address], origin: "--endpoint"))
   }
 
-  @Test(arguments: [
-    (
-      "the server at 10.0.0.9:7600 is n2, and its certificate is for 10.0.0.2, localhost",
-      "the server at 10.0.0.9:7600 is n2, and its certificate is for 10.0.0.2, localhost", false
-    ),
-    (
-      "this node speaks TLS only: give --tls-authority FILE",
-      "10.0.0.9:7600: this node speaks TLS only: give --tls-authority FILE", false
-    ),
-    (
-      "10.0.0.9:7600 does not speak TLS: leave the --tls options out",
-      "10.0.0.9:7600 does not speak TLS: leave the --tls options out", false
-    ),
-    (
-      "TLS with the server at 10.0.0.9:7600 failed: NO_SHARED_CIPHER",
-      "TLS with the server at 10.0.0.9:7600 failed: NO_SHARED_CIPHER", true
-    ),
-  ])
+  @Test(
+    arguments: [
+      (.misconfigured, "10.0.0.9:7600 is not trusted", "10.0.0.9:7600 is not trusted", false),
+      (.misconfigured, "this node requires TLS", "10.0.0.9:7600: this node requires TLS", false),
+      (.unanswered, "10.0.0.9:7600 lacks TLS", "10.0.0.9:7600 lacks TLS", false),
+      (.transient, "TLS with 10.0.0.9:7600 failed", "TLS with 10.0.0.9:7600 failed", true),
+    ] as [(TLSRejection.Kind, String, String, Bool)])
   func failureOfTLSIsToldFromSilence(
-    _ why: String, _ expected: String, _ isTransient: Bool
+    _ kind: TLSRejection.Kind, _ why: String, _ expected: String, _ isTransient: Bool
   ) throws {
-    let problem = try TLSOptionTests.problem("10.0.0.9:7600: cannot connect: \(why)")
+    let problem = try TLSOptionTests.problem(
+      "10.0.0.9:7600: cannot connect: \(why)", rejection: TLSRejection(kind, why))
     #expect(problem.message == expected)
     #expect(problem.status == .unavailable)
     #expect(problem.isTransient == isTransient)

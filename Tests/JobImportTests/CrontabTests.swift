@@ -43,7 +43,7 @@ struct CrontabTests {
     ("@daily a", "PATH get /usr/bin:/bin"), (#"@daily a '\\b'"#, "becomes a single backslash"),
     ("#!/bin/sh\nset -e\nlogrotate a", "tab: not imported: this file is a program"),
     ("CRON_TZ=Mars\n@daily a", "unknown time zone"),
-    ("SHELL=bash\n@daily a", "'bash' is no absolute path"),
+    ("SHELL=bash\n@daily a", "'bash' is not an absolute path"),
   ])
   func warnings(_ text: String, _ expected: String) {
     let result = Import(crontab: text)

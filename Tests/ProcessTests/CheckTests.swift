@@ -84,7 +84,8 @@ extension ProcessTests {
       #expect(try await run(["check"] + same).status == 0)
       // Only bound, never connected to: the address is reserved for documentation.
       let mistyped = try await run(["check", "--metrics", "192.0.2.1:7690"] + same)
-      #expect(mistyped.status == 69 && mistyped.text.contains("not belong to this host"), "\(mistyped)")
+      #expect(
+        mistyped.status == 69 && mistyped.text.contains("not belong to this host"), "\(mistyped)")
       let twice = try await run(["check", "--metrics", "\(ports[0])"] + same)
       #expect(twice.status == 69 && twice.text.contains("its own port"), "\(twice)")
       try await expectRefusal(same, 75, "process \(node.pid) is using")

@@ -36,7 +36,8 @@ extension ProcessTests {
         for node in 0..<2 {
           let log = cluster.log(node)
           #expect(
-            log.components(separatedBy: "warning found damaged log entries count=").count == 2, "n\(node + 1)"
+            log.components(separatedBy: "warning found damaged log entries count=").count == 2,
+            "n\(node + 1)"
           )
         }
       }

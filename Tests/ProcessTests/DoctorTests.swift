@@ -102,7 +102,8 @@ extension ProcessTests {
         cluster.kill(2)
         let partly = try await cluster.ctl("log-level", "critical")
         #expect(
-          partly.status == 69 && partly.text.contains("could not change the log level on 1 of 3 nodes"), "\(partly)")
+          partly.status == 69
+            && partly.text.contains("could not change the log level on 1 of 3 nodes"), "\(partly)")
         #expect(cluster.log(0).contains("to=critical") && cluster.log(1).contains("to=critical"))
         #expect(try await cluster.stop(0, within: .seconds(15)) == 0)
         #expect(!cluster.log(0).contains("stopping"))

@@ -107,7 +107,9 @@ extension ProcessTests {
           list.text.split(separator: "\n").count { $0.contains("drained") } == 3, "\(list.text)")
         let waits = try await cluster.ctl(
           "execution", "run", "exportreports", "--wait", "--timeout", "3s")
-        #expect(waits.text.contains("3 workers that can run this execution are all draining"), "\(waits.text)")
+        #expect(
+          waits.text.contains("3 workers that can run this execution are all draining"),
+          "\(waits.text)")
         let back = try await cluster.ctl("worker", "drain", "n2", "--undo")
         #expect(back.status == 0, "\(back.text)")
         let runs = try await cluster.ctl("execution", "run", "exportreports", "--wait")

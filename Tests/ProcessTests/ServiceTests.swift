@@ -17,7 +17,8 @@ extension ProcessTests {
       var sockets: [MockSocket] = []
       for (arguments, socket, status, event) in [
         (
-          ["--listen", "\(address)", "--found"], directory.path + "/notify", "n1 is the leader, term",
+          ["--listen", "\(address)", "--found"], directory.path + "/notify",
+          "n1 is the leader, term",
           "listening"
         ),
         (

@@ -41,9 +41,14 @@ extension ProcessTests {
     @Test(
       arguments: [
         (#"{"workers": true}"#, "workers: expected an integer (set in FILE, line 1)"),
-        (#"{"workers": four}"#, "FILE, line 1: invalid value 'four': strings must be in double quotes"),
+        (
+          #"{"workers": four}"#,
+          "FILE, line 1: invalid value 'four': strings must be in double quotes"
+        ),
         ("{\n\"name\": \"M\u{FFFF}nchen\"}", "FILE, line 2: the byte 0xfc is not UTF-8"),
-        (#"{"drain": {"seconds": "2h"}}"#, "drain.seconds: 7200s is out of range: use 0ms to 3600s"),
+        (
+          #"{"drain": {"seconds": "2h"}}"#, "drain.seconds: 7200s is out of range: use 0ms to 3600s"
+        ),
         (#"{"log": {"level": "loud"}}"#, "log.level: invalid value 'loud': use one of"),
         (#"{"pacing": "sometimes"}"#, "pacing: "),
       ] as [(String, String)])
@@ -203,7 +208,8 @@ extension ProcessTests {
       try await check(
         own + ["--tls-minimum", "1.1"],
         "tls.minimum: invalid TLS version '1.1': use one of 1.2, 1.3 (set by --tls-minimum)")
-      try await check(["--tls-minimum", "1.2"], "tls.minimum: this setting has no effect without certificates")
+      try await check(
+        ["--tls-minimum", "1.2"], "tls.minimum: this setting has no effect without certificates")
       try await check(
         own, data: "\(folder)/pki/n1/d",
         "/pki/n1 also contains \(folder)/pki/n1/d: move the key to a directory of its own")

@@ -48,7 +48,8 @@ extension ServicesTests {
       try await refused(
         Cluster.promoteMember, PromoteMemberRequest(member: "n1"), .notFound, "is already a voter")
       try await refused(
-        Cluster.promoteMember, PromoteMemberRequest(member: "#77"), .notFound, "#77 is not a learner")
+        Cluster.promoteMember, PromoteMemberRequest(member: "#77"), .notFound,
+        "#77 is not a learner")
       try await refused(
         Cluster.replaceMember, ReplaceMemberRequest(member: "n1", name: "n7"), .invalidArgument,
         "an address is required")

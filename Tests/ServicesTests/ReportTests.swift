@@ -147,7 +147,8 @@ import Units
       _ = try await WorkStreamTests.enqueue(cluster)
       let waits: Execution = try await cluster.ask(
         1, Methods.ExecutionService.getExecution, GetExecutionRequest(execution: execution))
-      return waits.waiting?.detail.contains("worker 'w' has free capacity but is not requesting work") == true
+      return waits.waiting?.detail.contains(
+        "worker 'w' has free capacity but is not requesting work") == true
     }
     try await cluster.stop()
   }

@@ -41,7 +41,8 @@ import Units
   arguments: [
     (TimeSpan.hours(24 * 30 + 1), nil),
     (.hours(24 * 30), "expires in 30 days, on 2026-03-01: run 'clusterctl cert renew pki n1'"),
-    (.hours(47), "expires in 1 day, on 2026-03-01"), (.hours(1), "expires within a day, on 2026-03-01"),
+    (.hours(47), "expires in 1 day, on 2026-03-01"),
+    (.hours(1), "expires within a day, on 2026-03-01"),
     (.zero, "expired on 2026-03-01"), (.hours(-100), "expired on 2026-03-01"),
   ] as [(TimeSpan, String?)])
 func endOfCertificate(left: TimeSpan, words: String?) {
@@ -148,7 +149,7 @@ func memberWithoutFigures() async throws {
   try #require(cluster.nodes[0].credentials).replace(with: foreign.set("n1"))
   try await cluster.eventually("the reason at the other node") {
     try await cluster.status(1).warnings.contains {
-      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("is not trusted")
+      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("that is not trusted")
     }
   }
   try await cluster.stop()

@@ -36,7 +36,10 @@ import Units
     ("t > \"2027-01-01T00:00:00\"", "invalid time"),
     (String(repeating: "(", count: 4_000), "nested too deeply: the limit is 16 levels"),
     (Array(repeating: "error:x", count: 9).joined(separator: " OR "), "'error': the limit is 8,"),
-    (Array(repeating: "a=1", count: 65).joined(separator: " OR "), "too many terms: the limit is 64"),
+    (
+      Array(repeating: "a=1", count: 65).joined(separator: " OR "),
+      "too many terms: the limit is 64"
+    ),
   ])
   func refusalNamesThePlace(text: String, sentence: String) {
     let failure = #expect(throws: Failure.self) { try filter(text) }

@@ -51,15 +51,21 @@ import Units
   func doesNotHold(predicate: String) throws { #expect(try !Self.run(predicate).matches) }
 
   @Test(arguments: [
-    ("payloads = 1", "character 1: cannot filter by 'payloads'"), ("payload. = 1", "character 9: expected a key"),
-    ("payload.*.a = 1", "a key"), ("payload[-1] = 1", "an array index"), ("payload[1 = 1", "bracket"),
+    ("payloads = 1", "character 1: cannot filter by 'payloads'"),
+    ("payload. = 1", "character 9: expected a key"),
+    ("payload.*.a = 1", "a key"), ("payload[-1] = 1", "an array index"),
+    ("payload[1 = 1", "bracket"),
     ("payload[99999999999999999999]:*", "an array index"), ("payload.a", "expected an operator"),
     ("payload.a =", "a value"), ("payload.a > 10MB", "character 13: expected a number"),
-    ("payload.a < null", "only be compared with = or !="), ("payload.a = [1]", "one of its members"),
+    ("payload.a < null", "only be compared with = or !="),
+    ("payload.a = [1]", "one of its members"),
     ("payload.a = 1e1000000001", "exponent"), (#"payload.a = "\u12""#, "four hexadecimal"),
     (#"payload."a\"#, "missing closing quote"),
     ("payload\(String(repeating: ".a", count: 17)):*", "the limit is 16 keys"),
-    (repeatElement("payload:*", count: 65).joined(separator: " OR "), "too many terms: the limit is 64"),
+    (
+      repeatElement("payload:*", count: 65).joined(separator: " OR "),
+      "too many terms: the limit is 64"
+    ),
     ("payload:\(String(repeating: "a", count: 4_096))", "the limit is 4096"),
   ])
   func isRefused(predicate: String, words: String) {

@@ -23,8 +23,10 @@ import Units
   }
 
   @Test(arguments: [
-    ("db1", "expected an operator"), ("host==db1", "expected a value"), ("= a", "expected a label name"),
-    ("a=1 b=2", "expected AND or OR"), ("cores > many", "requires a whole number"), ("a = \"b", "missing closing quote"),
+    ("db1", "expected an operator"), ("host==db1", "expected a value"),
+    ("= a", "expected a label name"),
+    ("a=1 b=2", "expected AND or OR"), ("cores > many", "requires a whole number"),
+    ("a = \"b", "missing closing quote"),
   ])
   func badSelectorsAreRefused(_ text: String, _ problem: String) {
     var node = SingleNode()
@@ -54,7 +56,8 @@ import Units
       .enqueue, EnqueueRequest(job: "a", placement: Placement(required: "host=h3")))
     let warning = try #require(outside.message(EnqueueResponse.self)?.warnings.first)
     #expect(
-      warning.contains("no worker matching 'rack = a' and 'host=h3' is connected (connected hosts: h1, h2, h3)"))
+      warning.contains(
+        "no worker matching 'rack = a' and 'host=h3' is connected (connected hosts: h1, h2, h3)"))
     let placement = Placement(required: "host=h2")
     _ = try node.batch([EnqueueRequest(job: "a", placement: placement)])
     var id = RecordID.none
@@ -79,8 +82,14 @@ import Units
     (Job(directory: "/srv"), Capabilities(features: ["launch"]), "cannot set environment"),
     (Job(user: "pg"), Capabilities(features: ["launch"], users: ["*"]), "cannot set environment"),
     (Job(isolation: .sandbox), Capabilities(features: ["sandbox"]), "cannot create a sandbox"),
-    (Job(secrets: [SecretReference(name: "s")]), Capabilities(features: ["secrets"]), "support secrets"),
-    (Job(masking: MaskingPolicy(rules: ["pin"])), Capabilities(features: ["masking"]), "log masking"),
+    (
+      Job(secrets: [SecretReference(name: "s")]), Capabilities(features: ["secrets"]),
+      "support secrets"
+    ),
+    (
+      Job(masking: MaskingPolicy(rules: ["pin"])), Capabilities(features: ["masking"]),
+      "log masking"
+    ),
     (
       Job(resources: ResourceLimits(cpuPermille: 100, strict: true)),
       Capabilities(features: ["processes", "cpu"]), "the job's cpu limit"

@@ -60,18 +60,18 @@ extension FuzzTarget {
       guard let pair = try? JSON(parsing: input), let rules = pair[0], let value = pair[1] else {
         return .refused("no pair")
       }
-      func matches(_ schema: Schema?, most: Int) -> Bool? {
+      func matches(_ schema: Schema?, limit: Int) -> Bool? {
         var budget = WorkBudget(units: 100_000)
-        return try? schema?.mismatches(of: value, most: most, budget: &budget).isEmpty
+        return try? schema?.mismatches(of: value, maximum: limit, budget: &budget).isEmpty
       }
       do throws(SchemaError) {
         let schema = try Schema(rules)
-        guard let verdict = matches(schema, most: 10) else { return .refused("too much work") }
-        require(matches(schema, most: 1) != !verdict, "the first mismatch decides")
+        guard let verdict = matches(schema, limit: 10) else { return .refused("too much work") }
+        require(matches(schema, limit: 1) != !verdict, "the first mismatch decides")
         // References and dialects mean something else below another root.
         if !input.contains(UInt8(ascii: "$")) {
           let opposite = try? Schema(.object([JSON.Member("not", rules)]))
-          require(matches(opposite, most: 1) != verdict, "'not' turns the verdict")
+          require(matches(opposite, limit: 1) != verdict, "'not' turns the verdict")
         }
         return .accepted("\(verdict) \(input.count)")
       } catch {

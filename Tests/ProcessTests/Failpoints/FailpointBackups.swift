@@ -39,7 +39,8 @@ extension FailpointCampaign {
     case .error:
       #expect(armed.status == 74, "\(testCase): \(armed.output)")
       #expect(
-        armed.output.contains("failpoint \(testCase.point) injected"), "\(testCase): \(armed.output)")
+        armed.output.contains("failpoint \(testCase.point) injected"),
+        "\(testCase): \(armed.output)")
     case .stall: #expect(armed.status == 0, "\(testCase): \(armed.output)")
     }
     // Nobody synced the entry of this directory, so a power cut may have removed it.

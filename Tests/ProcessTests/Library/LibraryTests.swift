@@ -62,7 +62,8 @@ extension ProcessTests {
         }
         try await worker.running {
           for (name, error) in [
-            "throws": "Broken()", "no-json": "cannot encode the result as JSON", "large": "exceeds the size limit",
+            "throws": "Broken()", "no-json": "cannot encode the result as JSON",
+            "large": "exceeds the size limit",
             "payload": "cannot decode the payload as Array<String>", "event": "invalid event name",
             "secret": "no secret",
           ] {
