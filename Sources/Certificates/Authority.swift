@@ -72,7 +72,7 @@ struct Authority: Sendable {
         cannot sign certificates because the private key of the certificate authority (CA) is \
         missing
         """,
-        hint: "put key.pem back into the 'ca' directory while you run this command")
+        hint: "copy the CA's key.pem back into the 'ca' directory, and run this command again")
     }
     return key
   }

@@ -37,7 +37,10 @@ extension UpdateSettingsRequest {
         updateMask.isEmpty
         || updateMask.contains { ["retention", "retention.\(name)"].contains($0) }
       guard isRead, rule?.bytes ?? 0 > 0 else { return nil }
-      return "retention.\(name).bytes has no effect: set it again once all nodes run release 0.3.0"
+      return """
+        retention.\(name).bytes has no effect: set it again once all nodes run release 0.3.0 or \
+        later
+        """
     }
   }
 }

@@ -58,9 +58,9 @@ public enum DirectoryOwnership: Hashable, Sendable {
       let owner = name(top.owner)
       self = .doubtful(
         """
-        \(top.path) belongs to \(owner), who cannot use files that the node creates while it \
-        runs as root: start the node as \(owner), and run '\(chown(owner))' if it has already \
-        run as root
+        \(top.path) belongs to \(owner), but this node runs as root, so \(owner) cannot use the \
+        files that the node creates: start the node as \(owner), and run '\(chown(owner))' if \
+        the node has already run as root
         """)
     } else if let entry = entries.dropFirst().first(where: { $0.owner != user }) {
       self = .doubtful(

@@ -32,7 +32,7 @@ import Testing
       judge(as: 1, ("/d", 1, true), ("/d/LOCK", 0, false)).hasPrefix("refuses: /d/LOCK belongs"))
     #expect(judge(as: 1, ("/d", 1, true), ("/d/identity", 0, true)).hasPrefix("warns: /d/identity"))
     #expect(
-      judge(as: 0, ("/d", 1, true)).hasPrefix("warns: /d belongs to carillon, who cannot use"))
+      judge(as: 0, ("/d", 1, true)).hasPrefix("warns: /d belongs to carillon, but this node"))
     #expect(judge(as: 1, ("/d", 1, false)).contains("chmod -R u+rwX /d"))
   }
 }

@@ -136,8 +136,8 @@ extension CallPipeline {
         return Failure(
           .unavailable, .notReady,
           """
-          the caller was identified as \(principal.name) while the call was in progress: try \
-          again
+          the caller's identity changed to \(principal.name) while the call was in progress: \
+          try again
           """,
           retryAfter: .milliseconds(20))
       }

@@ -66,9 +66,9 @@ struct OpenState: Sendable {
     NodeEnd(
       .data,
       """
-      this release cannot read the state in \(directory), although it is not damaged: \(why); \
-      start the release that wrote it, or move the data directory away and let the node join as \
-      a new member
+      the state in \(directory) is intact, but this release cannot read it: \(why); start the \
+      release that wrote the state, or move the data directory away and let the node join as a \
+      new member
       """)
   }
 
@@ -292,8 +292,8 @@ struct OpenedDirectory: Sendable {
         throw NodeEnd(
           .data,
           """
-          this release cannot read the cluster membership in entry \(entry) of the log in \
-          \(log.directory), although it is not damaged: start the release that wrote it
+          entry \(entry) of the log in \(log.directory) is intact, but this release cannot read \
+          its list of members: start the release that wrote the log
           """)
       }
       configurations.append(

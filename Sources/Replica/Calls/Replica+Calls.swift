@@ -57,8 +57,8 @@ extension Replica {
   static let disputed = Failure(
     .unavailable, .diverged,
     """
-    the nodes' states differ and no majority agrees, so writes are blocked until an operator \
-    has compared them
+    the nodes' states differ and no majority agrees, so writes are blocked: compare the states \
+    with 'clusterctl cluster check'
     """, retryAfter: .seconds(10))
 
   /// Proposes a command that originates from the leader itself.

@@ -75,8 +75,8 @@ extension Replica {
     let what =
       space.bound == .critical
       ? """
-      is full, so all writes are rejected: free up space on that file system; reads continue, \
-      and so does retention while the reserve lasts
+      is full, so all writes are rejected: free up space on that file system; reads still \
+      work, and retention keeps deleting old data until the reserved disk space runs out
       """
       : """
       is nearly full, so writes that add data are rejected: free up space on that file \

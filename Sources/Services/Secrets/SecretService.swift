@@ -96,7 +96,11 @@ struct SecretService {
       $0.sealedSecret(named: secret.name) == nil ? nil : $0.users(ofSecret: secret.name)
     }
     if let refused = users?.filter(\.isRefused).map(\.user), !refused.isEmpty {
-      warnings.append("the secret is referenced by \(Findings.list(refused)), which may not use it")
+      warnings.append(
+        """
+        the secret is referenced by \(Findings.list(refused)), which the secret's restrictions \
+        do not allow
+        """)
     }
     return warnings
   }

@@ -15,8 +15,8 @@ extension FlowRefusal {
       """
     case .takesNoChildren:
       """
-      job '\(first)' has steps or runs on several hosts, so it cannot take additional children \
-      or another target: make it a step or a child of another job instead
+      job '\(first)' has steps or runs on several hosts, so a request cannot add children or a \
+      target to it: make the job a step or a child of another job instead
       """
     case .childRequeued:
       """

@@ -16,7 +16,7 @@ extension GateRefusal {
     case .notItsOwn where name.isEmpty:
       """
       hold: cannot tell what to hold, because the execution has no key or does not have exactly \
-      one pool: name a pool, or hold its job or queue
+      one pool: name a pool, or hold the execution's job or queue
       """
     case .notItsOwn:
       "hold.name: '\(name.prefix(100))' is not this execution's key, job, queue or pool"

@@ -153,8 +153,8 @@ extension Refusal {
     case .needsSetting(_, let setting): "this field requires a consumer with '\(setting)'"
     case .notDelivered(_, let offset):
       """
-      no delivery of event #\(offset) matches, so nothing was changed: send the offset and \
-      token of a delivery from this consumer
+      the request does not match any delivery of event #\(offset), so nothing was changed: send \
+      the offset and token of a delivery from this consumer
       """
     case .foreignEvent(_, let name):
       """

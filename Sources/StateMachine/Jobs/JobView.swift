@@ -131,11 +131,10 @@ extension Rendering {
     }
     let module = machine.modules.modules[index]
     guard module.bundle != job.bundle || !module.isEnabled else { return nil }
-    let what = module.isEnabled ? "old files of its module" : "although its module is disabled"
-    return """
-      the job runs \(what): it will be in sync again after the module is next applied or the \
-      job is updated
-      """
+    let what =
+      module.isEnabled
+      ? "an outdated version of its module's files" : "although its module is disabled"
+    return "the job runs \(what): apply the module again or update the job to bring the two in sync"
   }
 
   /// Returns the job's execution counts by state, with the live states first.
