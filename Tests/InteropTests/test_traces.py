@@ -268,7 +268,7 @@ class Traces(unittest.TestCase):
 
     def test_an_unknown_certificate_gets_nothing(self):
         self.node(self.other_cluster(), "wary", "--traces-endpoint", self.secure.url)
-        self.logged("wary", "spans do not reach the collector", "unknown certificate authority")
+        self.logged("wary", "cannot export spans to the collector", "unknown certificate authority")
         self.assertNotIn("wary", [seen.resource["service.instance.id"] for seen in self.seen])
 
     def test_bad_settings(self):
@@ -278,7 +278,10 @@ class Traces(unittest.TestCase):
             (("--traces-endpoint", f"http://a:{SECRET}@127.0.0.1"), "must not contain credentials"),
             ((*url, "--traces-sample", "1.5"), "from 0 to 1"),
             ((*url, "--traces-sample", "nan"), "from 0 to 1"),
-            ((*url, "--traces-headers", f"Key: {SECRET}"), "traces.headers: it must name a file"),
+            (
+                (*url, "--traces-headers", f"Key: {SECRET}"),
+                "traces.headers: expected the path of a file",
+            ),
             ((*url, "--traces-authority", self.dir / "pki/authority.pem"), "https"),
         ]:
             for form in (("serve", "--listen"), ("worker", "--endpoint")):

@@ -15,7 +15,9 @@ NODE_PORT, PROXY_PORT = free_port(), free_port()
 
 
 def from_manual(language, replacements):
-    text = re.search(f"(?s)```{language}\n(.*?)```", (ROOT / "docs/operate/containers.md").read_text())[1]
+    text = re.search(
+        f"(?s)```{language}\n(.*?)```", (ROOT / "docs/operate/containers.md").read_text()
+    )[1]
     for old, new in (replacements | {"ops.example.com": NAME}).items():
         assert old in text, f"the manual's {language} has no {old}"
         text = text.replace(old, new)

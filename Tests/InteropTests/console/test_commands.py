@@ -40,7 +40,9 @@ class Commands(unittest.TestCase):
         self.ctl("""event type create 'fan.*' --schema '{"required":["rpm"]}' --keep 2d""")
         self.ctl("event publish fan.failed --payload {}", "rpm", status=65)
         self.ctl("event type update 'fan.*' --no-schema --keep-count 9", "version 2")
-        self.ctl("event type get 'fan.*'", "age 2d, count 9")
+        shown = self.ctl("event type get 'fan.*'")
+        self.assertRegex(shown, r"retention age +2d\n")
+        self.assertRegex(shown, r"retention count +9\n")
         event = self.ctl("event publish fan.failed --payload {} --delay 1h -o name")
         self.assertEqual(self.ctl("event list --delayed -o name"), event)
         self.ctl(f"event cancel {event}")
@@ -56,7 +58,7 @@ class Commands(unittest.TestCase):
         self.ctl("consumer create report --events 'rack.*' --from-start")
         first, *others = self.ctl("consumer fetch report --wait 5s -o name").split()
         self.ctl(f"consumer ack report {first}", "1 event acknowledged")
-        self.ctl(f"consumer ack report {first}", f"no effect on {first}")
+        self.ctl(f"consumer ack report {first}", f"warning: ignored {first}")
         self.ctl(f"consumer reject report {' '.join(others)} --final --reason 'no room'")
         self.ctl("consumer dead-letters list report", "no room")
         self.ctl(f"consumer dead-letters discard report {offsets[1]}", "1 dead letter discarded")
@@ -73,7 +75,9 @@ class Commands(unittest.TestCase):
         self.site.consumer("tapes", "tape.*")
         self.site.publish("tape.full", 2)
         with open("/dev/full", "w") as full:
-            self.ctl("consumer follow tapes", "cannot be written", status=74, out=full)
+            self.ctl(
+                "consumer follow tapes", "cannot write to standard output", status=74, out=full
+            )
         self.assertEqual(self.lag("tapes"), 2)
 
     def test_follow_outlives_the_leader(self):

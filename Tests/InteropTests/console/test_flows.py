@@ -41,7 +41,7 @@ class Flows(ConsoleTest):
         self.fill({"Name": "rollout", "Steps": "a=patch:b\nb=patch:a"})
         self.tolerate(400, 422)
         self.press("Create")
-        self.sees("wait for each other")
+        self.sees("dependency cycle")
         steps = (
             'keys=rotate-keys {"password":"hunter2"}\nbackup-database\npatch:keys,backup-database'
         )

@@ -22,4 +22,4 @@ class Limits(ConsoleTest):
         self.press("Save", "Edit…")
         self.fill({"Rate": "100/5m"})
         self.press("Save")
-        self.assertIn("100/5m, 5 at once", self.page.inner_text("main"))
+        self.assertIn("100/5m, burst 5", self.page.inner_text("main"))

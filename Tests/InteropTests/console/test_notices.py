@@ -24,7 +24,7 @@ class Notices(ConsoleTest):
         self.open("/notices/channels/-/new")
         self.fill({"Name": "pager", "Webhook URL": f"http://127.0.0.1:{server.server_port}"})
         self.press("Create", "Send test…", "Send")
-        self.is_refused("not among the allowed hosts")
+        self.is_refused("is not an allowed host")
         self.open("/notices/-/settings")
         hosts = "Allowed webhook hosts"
         self.fill({hosts: "127.0.0.1/in"})

@@ -29,7 +29,7 @@ class Paths(unittest.TestCase):
         command = [BIN / "clusterd", "check", "--settings-only", "--data", "unused", "--console"]
         done = subprocess.run([*command, "--console-path", "a b"], capture_output=True, text=True)
         self.assertEqual(done.returncode, 78)
-        self.assertIn("'a b' is not a path such as /carillon", done.stderr)
+        self.assertIn("invalid path 'a b': use a path such as /carillon", done.stderr)
 
 
 class Proxy(ConsoleTest):

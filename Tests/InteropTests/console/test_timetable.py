@@ -49,7 +49,7 @@ class Builder(EstateTest):
         self.writes("0 2 * * SUN")
         self.field("Monthly").check()
         self.field("Day of the month").select_option("Last")
-        self.sees("at 02:00 on the month's last day")
+        self.sees("at 02:00 on the last day of the month")
 
     def test_the_builder_follows_and_keeps_what_it_cannot_show(self):
         self.open("/schedules/-/new")

@@ -157,8 +157,10 @@ class Fields(unittest.TestCase):
             "EnqueueBatch", requests=[item | {"target": {"mode": "ONE", "wave": 2}}] * 3
         )
         first, second, third = answers["responses"]
-        self.assertRegex(first["warnings"][0], "^target.wave .*this and 2 more")
-        self.assertRegex(second["warnings"][0], "^deduplication.conflict REFUSE .*this and 1 more")
+        self.assertRegex(first["warnings"][0], "^target.wave .*this item and 2 more")
+        self.assertRegex(
+            second["warnings"][0], "^deduplication.conflict REFUSE .*this item and 1 more"
+        )
         self.assertEqual((third["disposition"], third.get("warnings")), ("KEPT", None))
 
     def test_fields_that_lack_their_companion_warn(self):
@@ -214,7 +216,7 @@ class Fields(unittest.TestCase):
             (w.module, "a.sh", None),
             (w.module, "b.sh", "which is not in the bundle"),
             (w.module, "a.sh --all", "takes no arguments"),
-            ("", "/bin/true", "never an absolute one"),
+            ("", "/bin/true", "must be a relative path"),
         ]:
             job = w.definition(module=module, handler=handler)
             for name, request in [("CreateJob", {"job": job}), ("ApplyJobs", {"jobs": [job]})]:
@@ -236,7 +238,7 @@ class Fields(unittest.TestCase):
             ("b", False, 1),
         ]:
             found = warnings(self.api("ApplyJobs", jobs=jobs, owner=owner, validate_only=is_dry))
-            self.assertEqual(["from the owner 'a' to 'b'" in one for one in found], [True] * count)
+            self.assertEqual(["changes from 'a' to 'b'" in one for one in found], [True] * count)
 
     def test_the_answer_to_a_creation_has_the_next_run(self):
         job = World(self.api).definition(schedule="H 2 29 2 *", zone="Asia/Tokyo")
@@ -256,7 +258,7 @@ class Fields(unittest.TestCase):
         ]:
             with (
                 self.subTest(name),
-                self.assertRaisesRegex(Refused, f"{field}: it has 70000 bytes"),
+                self.assertRaisesRegex(Refused, f"{field}: the value is 70000 bytes long"),
             ):
                 self.api.send(name, request)
 
@@ -265,7 +267,7 @@ class Fields(unittest.TestCase):
         command = [BIN / "clusterctl", "job", "create", name, "--handler", "/bin/true"]
         environment = os.environ | {"CARILLON_ENDPOINTS": self.api.address}
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
-        self.assertRegex(done.stderr, "^warning: .* never an absolute one; .*--command.\n$")
+        self.assertRegex(done.stderr, "^warning: .* must be a relative path .*--command.\n$")
         self.assertNotIn("warning", done.stdout)
 
     def clusterctl(self, line, *more, given=None, api=None):
@@ -311,9 +313,9 @@ class Fields(unittest.TestCase):
 
     def test_the_range_of_a_setting_has_units(self):
         for setting, words in [
-            ("session_ttl=0s", "write 1s or more"),
-            ("session_ttl=1h", "it is 1s to 10m, not 1h"),
-            ("chain_depth=1001", "it is 1 to 1000, not 1001"),
+            ("session_ttl=0s", "use 1s or more"),
+            ("session_ttl=1h", "1h is out of range: must be between 1s and 10m"),
+            ("chain_depth=1001", "1001 is out of range: must be between 1 and 1000"),
         ]:
             self.assertIn(words, self.clusterctl(f"settings set {setting}")[1])
 

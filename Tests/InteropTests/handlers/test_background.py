@@ -45,7 +45,7 @@ class Commands(NodeCase):
 
         waits = self.submit("waits", "setsid sleep 600 & echo $!", "--wait-for-background")
         helper = self.first_pid(waits)
-        note = f"waits for its background processes: sleep (pid {helper})"
+        note = f"waiting for its background processes: sleep (pid {helper})"
         eventually("the log names the process", lambda: note in self.lines(waits)[-1])
         os.kill(helper, signal.SIGKILL)
         self.assertEqual(self.ended(waits)["state"], "COMPLETED")
@@ -78,7 +78,7 @@ class Commands(NodeCase):
         self.assertEqual((end["error"], lines[0], lines[-1]), ("tar: No space left", "1", "200000"))
         self.assertLessEqual(int(end["logBytes"]), 4096)
         dropped = int(end["logDroppedBytes"])
-        (gap,) = [line for line in lines if "left out" in line]
+        (gap,) = [line for line in lines if "were omitted" in line]
         self.assertTrue(gap.startswith(f"{dropped} bytes"), gap)
         kept = sum(len(line) + 1 for line in lines if line.isdigit() or line.startswith("tar"))
         self.assertEqual(kept + dropped, 2 * 1_288_895 + len("tar: No space left\n"))
@@ -86,7 +86,7 @@ class Commands(NodeCase):
         hangs = f"seq 200000; echo waiting for a lock; touch {self.folder}/printed; sleep 600"
         execution = self.submit("hangs", hangs, "--log-size", "4KiB")
         eventually("it has printed", (self.folder / "printed").exists)
-        eventually("followers are told", lambda: "near its limit" in str(self.lines(execution)))
+        eventually("followers are told", lambda: "close to its limit" in str(self.lines(execution)))
         self.ctl("execution", "cancel", execution)
         self.assertEqual(self.ended(execution)["state"], "CANCELLED")
         self.assertEqual(self.lines(execution)[-1], "waiting for a lock")

@@ -51,7 +51,9 @@ class WorkerTests(NodeCase):
         self.ctl("module", "apply", write(self.folder / "m", files))
         waiting = self.execute("a")
         self.assertEqual([self.ended(self.execute(job))["result"] for job in "bc"], [2, 3])
-        self.assertRegex(self.waits(waiting), r"'a\.ts' is a typescript function.*esbuild.*: w \(")
+        self.assertRegex(
+            self.waits(waiting), r"'a\.ts' is a typescript function.*esbuild.*; worker 'w' \("
+        )
         self.path("esbuild")
         ended = self.ended(waiting)
         self.assertEqual((ended["result"], ended["attempt"]), (1, 1))
@@ -72,7 +74,7 @@ class WorkerTests(NodeCase):
         waiting = [self.execute("a"), self.execute("b")]
         self.assertEqual(self.ended(self.execute("c"))["worker"], "old")
         for execution in waiting:
-            self.assertIn("old (0.2.0)", self.waits(execution))
+            self.assertIn("'old' (0.2.0)", self.waits(execution))
         self.worker("new", *self.path("node", "esbuild", "python3"))
         self.assertEqual([self.ended(one)["result"] for one in waiting], [1, 2])
 

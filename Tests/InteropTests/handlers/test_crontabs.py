@@ -115,7 +115,7 @@ class CrontabTests(NodeCase):
 
         text = "5 1 * * * a\n0 2 * * * b\n@daily d\n"
         self.assertIn(
-            f"{before['c']['name']} is not in the files", str(self.load(text)["warnings"])
+            f"{before['c']['name']} is no longer in the files", str(self.load(text)["warnings"])
         )
         job = self.jobs()["a"]
         self.assertEqual(

@@ -154,7 +154,9 @@ class Fleet(FlowCase):
         )
 
         (self.folder / "hv6.full").unlink()
-        run = self.follow(*re.search("again on those: clusterctl execution (.*)", said)[1].split())
+        run = self.follow(
+            *re.search("to run those again: clusterctl execution (.*)", said)[1].split()
+        )
         self.approve(lines=10)
         said = run.communicate(timeout=60)[0]
         self.assertEqual(run.returncode, 0, said)

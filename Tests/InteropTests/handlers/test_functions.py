@@ -80,7 +80,7 @@ class ContextTests(Case):
                 self.assertEqual((end["state"], end["exitCode"]), ("TIMEOUT", 1), end)
                 self.assertIn("told", end["log"])
                 if handler.startswith("b"):
-                    self.assertIn("; b.py:3: it was cancelled", end["error"])
+                    self.assertIn("; b.py:3: the function was cancelled", end["error"])
 
     def test_open_timers_do_not_delay_the_end_and_no_output_is_lost(self):
         source = """export default () => {
@@ -165,7 +165,7 @@ class ImportTests(Case):
             "a.ts": '1;\nimport x from "up";\nexport default () => x',
             "../node_modules/up/index.js": "",
         }
-        self.assertIn('a.ts:2: "up" is outside of the module', self.attempt("a.ts", files)["error"])
+        self.assertIn('a.ts:2: "up" is outside the module', self.attempt("a.ts", files)["error"])
 
     def test_javascript_is_loaded_by_node(self):
         files = {
@@ -208,7 +208,7 @@ class ScriptTests(Case):
         ]:
             with self.subTest(file):
                 end = self.attempt(file, {file: source})
-                self.assertIn(f'write "handler": "{file}#{name}"', end["log"])
+                self.assertIn(f'set "handler": "{file}#{name}"', end["log"])
                 self.assertEqual(self.result(f"{file}#{name}", {file: source}), 1)
 
     def test_the_error_of_a_node_script_is_its_exception(self):

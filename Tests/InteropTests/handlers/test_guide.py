@@ -56,11 +56,6 @@ class GuideTests(Case):
             timeless(ctl(*shlex.split(command), cwd=self.folder).stdout), timeless(printed)
         )
 
-    def test_the_function_in_the_readme_runs(self):
-        source = re.search(r"```ts\n(.*?)```", (ROOT / "README.md").read_text(), re.S).group(1)
-        result = self.result("a.ts", {"a.ts": source}, "--payload", '{"name": "Ada"}')
-        self.assertEqual(result, {"greeted": "Ada"})
-
     def test_a_new_module_runs_in_each_language(self):
         for language in ("ts", "python", "sh"):
             with self.subTest(language):

@@ -42,7 +42,9 @@ class Holds(NodeCase):
         outcomes = [one["attempts"][0]["outcome"] for one in ran.values()]
         self.assertEqual(outcomes, ["SNOOZED"] * 3 + ["COMPLETED", "FAILED"])
         self.assertEqual(ran["foreign.sh"]["state"], "DELAYED")
-        self.assertIn("nothing else is held", ran["foreign.sh"]["attempts"][0]["error"])
+        self.assertIn(
+            "the hold applies only to this execution", ran["foreign.sh"]["attempts"][0]["error"]
+        )
 
         holds = {one["job"]: one for one in self.api.ok("GET", "/holds")["holds"]}
         names = {job: one["name"] for job, one in holds.items()}

@@ -89,7 +89,7 @@ class Shares(Host):
         self.assertEqual(self.printed("pwd", directory=data), data)
         (self.backing / "down").touch()
 
-        start, stuck = "before its program had started", "stuck in the kernel"
+        start, stuck = "before its program started", "stuck in the kernel"
         cases = [
             ("true", {"directory": data}, start),
             ("true", {"directory": None, "environment": {"HOME": data}}, start),
@@ -129,7 +129,7 @@ class Shares(Host):
         home = {"directory": None, "environment": {"HOME": app}}
         self.assertEqual(self.printed("pwd", user="nobody", **home), app)
         refused = self.ended(self.submit("pwd", user="root", directory=app))
-        self.assertIn("cannot be entered", refused["error"])
+        self.assertIn("is not accessible to", refused["error"])
         if "sandbox" in self.features():
             self.printed(
                 f"mkdir {app}/new", user="nobody", isolation="SANDBOX", writablePaths=[app]

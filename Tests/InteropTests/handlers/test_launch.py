@@ -71,7 +71,7 @@ class Commands(NodeCase):
         self.assertRegex(self.ctl("worker", "get", "w").stdout, r"users +root, \*")
         script = '#!/bin/sh\necho "$(id -un) $USER $(cat "$CARILLON_PAYLOAD")"'
         self.assertEqual(self.printed(script, 7, user="nobody", directory="/"), ["nobody nobody 7"])
-        self.assertIn("no user 'no-such-user'", self.error("true", user="no-such-user"))
+        self.assertIn("user 'no-such-user' does not exist", self.error("true", user="no-such-user"))
 
     def test_a_worker_that_demands_the_sandbox(self):
         self.worker("plain", "--worker-commands", "false")
@@ -98,10 +98,10 @@ class Commands(NodeCase):
 class WithoutANode(Case):
     def test_wrong_rules_stop_the_start(self):
         for flag, value, words in (
-            ("users", "no-such-user", "no user 'no-such-user'"),
-            ("environment", "CARILLON_TOKEN", "never passed on"),
-            ("isolation", "", "not one of host, sandbox"),
-            ("writable", "srv", "no absolute path"),
+            ("users", "no-such-user", "user 'no-such-user' does not exist"),
+            ("environment", "CARILLON_TOKEN", "cannot pass CARILLON_TOKEN to jobs"),
+            ("isolation", "", "invalid isolation mode ''"),
+            ("writable", "srv", "not an absolute path"),
             ("labels", "host", "key=value"),
             ("commands", "maybe", "true or false"),
         ):
@@ -181,4 +181,7 @@ class Join(Case):
         as_worker = self.variables | {"CARILLON_TOKEN": token}
         ctl("access", "can-i", "execute", "good", status=1, **as_worker)
         self.ctl("access", "grant", "worker-db2", "admin")
-        self.assertIn("more than work", self.ctl("worker", "join-command", "db2", status=1).stderr)
+        self.assertIn(
+            "more than worker permissions",
+            self.ctl("worker", "join-command", "db2", status=1).stderr,
+        )

@@ -213,7 +213,7 @@ class RejoinTests(unittest.TestCase):
         copy = self.start("twin", "--worker-boot-id", "3", data="twin-copy")
         shared = self.start("twin", "--worker-boot-id", "4")
         copy.wait_for("the data directory is a copy")
-        shared.wait_for("another worker uses")
+        shared.wait_for("another worker is using")
         self.assert_running(execution)
         self.assertIn("workers are named", self.api.ask("GET", "/workers/twin").message)
 

@@ -34,7 +34,7 @@ class JobTests(NodeCase):
         self.api.ok("POST", "/modules/m:rollback", {})
         self.assertEqual(self.ended(self.execute("j"))["result"], 1)
         self.assertIn(
-            "'j' runs a.sh, which is not in the bundle", self.deploy({"b.sh": ""})["warnings"][0]
+            "'j' runs 'a.sh', which is not in the bundle", self.deploy({"b.sh": ""})["warnings"][0]
         )
         self.api.ok("POST", "/modules/m:disable", {})
         self.assertIn("disabled", self.api.ask("POST", "/jobs/j/execute", {}).message)

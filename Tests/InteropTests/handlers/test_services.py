@@ -285,7 +285,7 @@ class Conditions(ServiceCase):
         self.assertEqual(re.findall(r"\[(?:Unit|Service)\] \w+=", warnings), [])
         # A newer systemd has settings that the import refuses as unknown.
         if subprocess.check_output([SYSTEMD, "--version"]).startswith(b"systemd 252"):
-            self.assertEqual(re.findall(r"(\w+)= of \S+ unknown setting", warnings), [])
+            self.assertEqual(re.findall(r"(\w+)= in \S+ unknown setting", warnings), [])
 
 
 @needs_root

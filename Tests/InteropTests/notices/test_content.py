@@ -60,7 +60,7 @@ class Content(NoticeCase):
         self.execute("dump")
         eventually("it waits", lambda: self.notices("job=dump"))
         self.assertIn("--mail-domain", self.notices("job=dump")[0]["lastError"])
-        self.refused("notice setup --mail-domain @example.org", "invalid mail domain")
+        self.refused("notice setup --mail-domain @example.org", "invalid email domain")
         self.ctl("notice setup --mail-domain example.org")
         self.delivered("job=dump")
         (mail,) = self.mail.mails
@@ -85,7 +85,7 @@ class Content(NoticeCase):
 
         def output(text):
             (mail,) = [one for one in self.mail.mails if text in one.text]
-            return [line.strip() for line in mail.text.split("The output:\n\n")[1].splitlines()]
+            return [line.strip() for line in mail.text.split("\nOutput:\n\n")[1].splitlines()]
 
         for run in runs:
             self.assertEqual(output(run), [str(number) for number in range(1, 5001)])
@@ -96,4 +96,4 @@ class Content(NoticeCase):
         self.assertEqual((lines[0], lines[-1]), ("1", "100000"))
         shown = sum(len(line) + 1 for line in lines if line.isdigit())
         written = sum(len(str(number)) + 1 for number in range(1, 100001))
-        self.assertEqual(shown + int(re.match(r"\[(\d+) bytes are left out", gap)[1]), written)
+        self.assertEqual(shown + int(re.match(r"\[(\d+) bytes omitted", gap)[1]), written)

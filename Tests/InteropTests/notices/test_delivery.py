@@ -102,7 +102,7 @@ class Delivery(NoticeCase):
         )
         self.assertIn("&lt;!channel&gt;", healthy.requests[0].json["text"])
         said = self.ctl("notice list --undelivered")
-        for words in ["did not answer within 2s", "status 503", "not followed", "451 later"]:
+        for words in ["did not respond within 2s", "status 503", "not followed", "451 later"]:
             self.assertIn(words, said)
         logs = "".join(log.read_text() for log in self.site.directory.glob("n?.log"))
         self.assertIn("status 503", logs)

@@ -87,7 +87,7 @@ class WatchedFromOutside(NoticeCase):
         )
         eventually("a failure", lambda: "404" in self.settings().get("heartbeatError", ""))
         said = self.site.run(BIN / "clusterctl", "doctor", statuses=None).stdout
-        self.assertIn("the heartbeat is not delivered", said)
+        self.assertIn("the heartbeat is not being delivered", said)
         self.assertNotIn("T0PSECRET", said + self.ctl("notice setup", "status 404"))
         monitor.status = 200
         eventually("a success", lambda: "heartbeatSuccessTime" in self.settings())

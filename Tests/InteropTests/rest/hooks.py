@@ -7,7 +7,7 @@ import schemathesis
 # What JSON Schema cannot say: which fields exclude each other, that a content type decides how a
 # payload is written, and the range of a number or a time that is written as a string.
 BEYOND_THE_SCHEMA = re.compile(
-    r"it contradicts |since the content type is not JSON|the bundle is empty"
+    r"this value contradicts |since the content type is not JSON|the bundle is empty"
     r"|: '[0-9]{20,}' is not a whole number|: '-?[0-9.]{12,}s' is not a number of seconds"
     r"|: '(0000|0001|9999)-[-0-9T:.+Z]+' is not a time"
 )

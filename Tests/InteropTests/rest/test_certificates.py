@@ -105,7 +105,7 @@ class Certificates(unittest.TestCase):
         self.issue("public", AUTHORITY, "root", left=10 * DAY)
         self.issue("web", NODE, "public", left=-DAY)
         node = self.start(*self.tls(["n1", "between"], ["root"]), *self.console("web", "public"))
-        node.wait_for("the console's certificate 'CN=web' of n1 ended on")
+        node.wait_for("the console's certificate 'CN=web' of n1 expired on")
         self.assertEqual(
             self.days_left(),
             {"node": 300, "intermediate": 2, "authority": 20}
@@ -115,24 +115,24 @@ class Certificates(unittest.TestCase):
         self.assertEqual(verdict, 1)
         for text in status, doctor, node.output():
             for name in "root", "between", "public", "web":
-                self.assertRegex(text, f"certificate 'CN={name}' (of n1 )?end")
-        self.assertIn("first to end: the console's certificate 'CN=web'", status)
+                self.assertRegex(text, f"certificate 'CN={name}' (of n1 )?expire")
+        self.assertIn("first to expire: the console's certificate 'CN=web'", status)
         (member,) = json.loads(self.ctl("status", "-o", "json")[1])["members"]
         self.assertEqual(
             [each["subject"] for each in member["certificates"]],
             ["CN=web", "CN=between", "CN=public", "CN=root", "CN=n1"],
         )
 
-        # A new short certificate is good, and an ended one does not take its place.
+        # A new short certificate is good, and an expired one does not take its place.
         self.issue("web", NODE, "public", left=2 * DAY - 60, days=2)
         self.join("web-chain", "web", "public")
         eventually("the new end", lambda: self.days_left()["console"] == 2)
         self.assertNotRegex(self.ctl("status")[1], "warning: .*CN=web")
         self.issue("web", NODE, "public", left=-DAY)
         self.join("web-chain", "web", "public")
-        node.wait_for("web-chain ended on")
+        node.wait_for("web-chain expired on")
         self.https("root").ok("GET", "/jobs")
-        self.assertEqual(node.output().count("'CN=between' of n1 ends"), 1)
+        self.assertEqual(node.output().count("'CN=between' of n1 expires"), 1)
 
     def test_an_intermediate_ends_while_the_node_runs(self):
         self.issue("root", AUTHORITY)
@@ -142,7 +142,7 @@ class Certificates(unittest.TestCase):
         self.issue("between", AUTHORITY, "root", left=8)
         self.join("chain", "n1", "between")
         eventually("it is not ready", lambda: self.probe("readyz")[0] == 503)
-        self.assertIn("'CN=between' of n1 ended on", self.probe("readyz")[1])
+        self.assertIn("'CN=between' of n1 expired on", self.probe("readyz")[1])
         status, said = self.ctl("status")
         self.assertEqual(status, 69)
         self.assertIn("the intermediate certificate 'CN=between' of the server at", said)
@@ -183,7 +183,9 @@ class Certificates(unittest.TestCase):
         )
         self.issue("cluster", AUTHORITY, "company", left=-DAY)
         status, said = self.ctl("status", trusted="cluster.pem")
-        self.assertEqual((status, "the authority 'CN=cluster' ended on" in said), (69, True), said)
+        self.assertEqual(
+            (status, "the CA certificate 'CN=cluster' expired on" in said), (69, True), said
+        )
 
     def test_signatures_with_rsassa_pss(self):
         self.issue("root", AUTHORITY, options=PSS + "digest", rsa=True)
@@ -206,7 +208,7 @@ class Certificates(unittest.TestCase):
                 self.assertRaises((ssl.SSLError, ConnectionError), old.ask, "GET", "/jobs")
             node.wait_for("--console-tls-minimum 1.2")
             self.https("root").ok("GET", "/jobs")
-            self.assertEqual(node.output().count("refused a handshake"), 1)
+            self.assertEqual(node.output().count("rejected a TLS handshake"), 1)
         self.node.data = self.directory / "second"
         with self.start(*self.console("web"), "--tls-minimum", "1.2"):
             old.ok("GET", "/jobs")
@@ -216,9 +218,9 @@ class Certificates(unittest.TestCase):
             old.ok("GET", "/jobs")
             own_port = API(self.node.port, old.tls)
             self.assertRaises((ssl.SSLError, ConnectionError), own_port.ask, "GET", "/")
-            node.wait_for("no version of TLS in common")
+            node.wait_for("no TLS version in common")
         status, log = self.node.start("--console", *own).wait()
-        self.assertEqual((status, "speaks plain text" in log), (78, True), log)
+        self.assertEqual((status, "uses plain HTTP" in log), (78, True), log)
 
     def test_the_script_for_kubernetes_adds_the_names_that_are_missing(self):
         def hosts():

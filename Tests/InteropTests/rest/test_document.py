@@ -41,7 +41,7 @@ class Document(unittest.TestCase):
                         self.assertIn(answer.status, (400, 404))
                     # An update needs a field only if it has no mask.
                     elif answer.status == 400 and not operation["operationId"].startswith("Update"):
-                        self.assertNotRegex(answer.message, r": (it|a name) is required$")
+                        self.assertNotRegex(answer.message, r": (a value|a name) is required$")
 
     def required(self, operation):
         content = operation.get("requestBody", {}).get("content", {})

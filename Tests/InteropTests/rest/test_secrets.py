@@ -82,7 +82,9 @@ class Secrets(unittest.TestCase):
         (self.folder / "m/use.sh").write_text(HANDLER)
         parts = {"jobs": {"handlers": [JOB]}, "routes": ROUTES}
         (self.folder / "m/module.json").write_text(json.dumps({"name": "m", "capabilities": parts}))
-        self.assertRegex(self.ctl("module apply m"), "'use': its attempts will fail.*db/password")
+        self.assertRegex(
+            self.ctl("module apply m"), "'use': runs of this job will fail.*db/password"
+        )
 
     def ctl(self, line, given=b"", fails=False):
         done = subprocess.run(
@@ -124,9 +126,9 @@ class Secrets(unittest.TestCase):
 
     def test_a_planted_value_is_nowhere_and_a_backup_needs_its_key(self):
         value = f"{os.urandom(12).hex()}/+ {os.urandom(12).hex()}".encode()
-        self.assertRegex(self.run_job(), "no secret.*db/password")
+        self.assertIn("secret 'db/password' not found", self.run_job())
         self.ctl("secret set db/password --module other", value + b"\n")
-        self.assertIn("'db/password' is not for the module 'm'", self.run_job())
+        self.assertIn("'db/password' is not available to module 'm'", self.run_job())
         self.api.ok("PATCH", "/secrets/db/password", {"modules": ["m"]})
         self.ctl("secret set Bad/Name", value, fails=True)
         self.ctl(f"secret set a {value.decode()}", fails=True)
@@ -139,7 +141,7 @@ class Secrets(unittest.TestCase):
             self.printed.append(json.dumps(self.api.ok("GET", path)).encode())
         restore = f"snapshot restore backup --data new --name n2 --address {self.nodes['n2'].address} --run"
         for line in ("snapshot save backup", "snapshot inspect backup", restore):
-            self.assertIn(f"need the key {self.key}", self.ctl(line))
+            self.assertIn(f"need key {self.key}", self.ctl(line))
         # A stop leaves the newest changes in the log alone, and the search must see them as records.
         self.ctl("job create last-write --command true")
         eventually(
@@ -176,26 +178,26 @@ class Secrets(unittest.TestCase):
         (keys / "n1").unlink()
         (keys / "n2").chmod(0o644)
         (keys / "n3").write_text(encoded(os.urandom(32)))
-        self.assertIn("is missing at n1, n2, n3", self.ctl("secret key list"))
+        self.assertIn("is missing on n1, n2, n3", self.ctl("secret key list"))
         for line in ("status", "doctor"):
             said = " ".join(self.ctl(line, fails=None).split())
             for words in (
                 "n1 cannot be read",
-                "n2 is open to other",
-                f"n3 lacks the key {self.key}",
+                "n2 is not used because other users can access it",
+                f"n3 does not contain key {self.key}",
             ):
                 self.assertIn(f"keys/{words}", said)
-        self.assertIn("cannot open the secret 'db/password'", self.run_job())
+        self.assertIn("cannot decrypt secret 'db/password'", self.run_job())
         self.assertIn("COMPLETED", self.run_job(job="plain"))
         self.assertIn("the key file", self.ctl("secret set b", b"value", fails=True))
         (keys / "n3").write_text("# one\nhunter2\n")
-        self.assertIn("has no key on line 2", self.ctl("secret key list"))
+        self.assertIn("has an invalid key on line 2", self.ctl("secret key list"))
 
         (keys / "n2").unlink()
         (keys / "all").unlink()
         self.new_key(*NODES)
-        self.assertIn("lacks the old key", self.ctl("secret key rotate", fails=True))
-        self.assertIn("set them again: db/password", self.ctl("secret key rotate --force"))
+        self.assertIn("does not have the old key", self.ctl("secret key rotate", fails=True))
+        self.assertIn("set their values again: db/password", self.ctl("secret key rotate --force"))
         self.ctl("secret set db/password --exact", b"again\n")
         self.assertIn(digest(b"again\n"), self.run_job())
         self.assertNotIn("warning", self.ctl("secret key list"))
@@ -212,7 +214,7 @@ class Secrets(unittest.TestCase):
         self.assertEqual(create(bytes(65_537)).status, 413)
         self.ctl("leader transfer n1")
         key = self.new_key("n1", "n2")
-        self.assertIn("n3 lacks the key", self.ctl("secret key rotate", fails=True))
+        self.assertIn("n3 does not have key", self.ctl("secret key rotate", fails=True))
         self.give_keys(["n3"])
         with ThreadPoolExecutor() as pool:
             pool.submit(API(self.nodes["n1"].console_port).ask, "POST", "/secretKeys:rotate", {})
@@ -223,11 +225,11 @@ class Secrets(unittest.TestCase):
                     break
             self.nodes["n1"].kill()
         self.assertIn(digest(value), self.run_job())
-        self.assertIn("n1 does not answer", self.ctl("secret key rotate --force"))
+        self.assertIn("n1 is not responding", self.ctl("secret key rotate --force"))
         self.assertEqual(create(b"first").json, first)
         self.assertIn("IDEMPOTENCY_KEY_REUSED", create(b"other").body.decode())
         self.give_keys(NODES, first=1)
-        self.assertIn(f"key {key} seals 41 secrets", self.ctl("secret key list"))
+        self.assertIn(f"key {key} encrypts 41 secrets", self.ctl("secret key list"))
         self.assertIn(digest(value), self.run_job())
 
     def test_a_signature_stands_for_a_token_on_its_route_only(self):
@@ -240,7 +242,7 @@ class Secrets(unittest.TestCase):
 
         self.assertIn("db/password", call("github", signed).message)
         self.ctl("secret set db/password --module m --no-jobs", b"shared\n")
-        self.assertIn("no job gets it", self.run_job())
+        self.assertIn("jobs cannot use it", self.run_job())
         self.assertEqual([call("github", one).status for one in (signed, {})], [200, 401])
         self.ctl("module hook m github --payload {} --sign-with -", b"shared")
         self.ctl("access enable")

@@ -61,7 +61,7 @@ class Start(unittest.TestCase):
     def test_no_plain_text_beyond_loopback(self):
         status, log = self.node.start(f"--console={ANYWHERE}", "--allow-plaintext").wait()
         self.assertEqual(status, 78)
-        self.assertIn("needs TLS", log)
+        self.assertIn("TLS is required", log)
 
     def test_node_certificate_beyond_loopback(self):
         own, api = self.certificates("pki")
@@ -82,5 +82,5 @@ class Start(unittest.TestCase):
         api.ok("GET", "/jobs")
         for name in "key.pem", "certificate.pem":
             shutil.copy(renewed / name, own / name)
-        node.wait_for("uses its changed certificate")
+        node.wait_for("reloaded the console certificate")
         later.ok("GET", "/jobs")

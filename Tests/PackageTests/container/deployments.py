@@ -90,7 +90,7 @@ class Deployment(unittest.TestCase):
         self.control("member", "list", "--wait-voters", str(count), "--timeout", "60s")
 
     def foundings(self):
-        return sum(each.log.count("cluster founded") for each in self.network.started)
+        return sum(each.log.count("founded a new cluster") for each in self.network.started)
 
     def wait_log(self, name, text):
         until(f"{name} logs '{text}'", lambda: text in self.containers[name].log)

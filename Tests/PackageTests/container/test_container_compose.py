@@ -56,7 +56,7 @@ class ComposeTests(deployments.Compose):
 
     def test_a_cluster_from_its_first_start_to_its_stop(self):
         self.start("n1", "n2")
-        self.wait_log("n1", "not founding yet")
+        self.wait_log("n1", "before founding a cluster")
         self.assertFalse(self.is_ready("n1"))
         self.start("n3")
         self.wait_ready(*self.names)
@@ -136,18 +136,18 @@ class ComposeTests(deployments.Compose):
         self.lose_volume("n2")
         self.containers["n3"].kill()
         self.start("n2")
-        self.wait_log("n2", "not let in yet")
+        self.wait_log("n2", "cannot join the cluster yet")
         self.start("n1")
-        self.wait_log("n1", "not founding yet")
+        self.wait_log("n1", "before founding a cluster")
         self.start("n3")
-        self.wait_log("n1", "not let in yet")
+        self.wait_log("n1", "cannot join the cluster yet")
         self.assertEqual([name for name in self.names if self.is_ready(name)], [])
         self.assertEqual(self.foundings(), 1)
 
     @slow
     def test_a_founder_that_waits_stops_cleanly(self):
         self.start("n1")
-        self.wait_log("n1", "not founding yet")
+        self.wait_log("n1", "before founding a cluster")
         self.stop("n1")
         self.start_cluster()
         self.assertEqual(self.foundings(), 1)

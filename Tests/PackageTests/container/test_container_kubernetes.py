@@ -32,7 +32,7 @@ class KubernetesTests(deployments.Kubernetes):
         self.containers[SECOND].kill()
         self.lose_volume(FIRST)
         self.start(FIRST)
-        self.wait_log(FIRST, "not founding yet")
+        self.wait_log(FIRST, "before founding a cluster")
         until("the founder lives", lambda: self.probe(FIRST, "livenessProbe"))
         self.assertFalse(self.probe(FIRST, "readinessProbe"))
 
