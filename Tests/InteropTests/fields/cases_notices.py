@@ -76,7 +76,7 @@ CHANNEL = (
     | values("format", Shown(), "JSON SLACK")
     | values("on", Shown(given={"modules": ["m"]}), KINDS)
 )
-TROUBLES = "StateMachineTests/AlertTests.swift:"
+TROUBLES = "StateMachineTests/TroubleTests.swift:"
 NOTIFY = {
     "to": Acts(["no-channel"]),
     "longer_than": Tested(TROUBLES + "restartDoesNotRepeatAnOverrun"),

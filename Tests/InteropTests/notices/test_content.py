@@ -20,7 +20,7 @@ class Content(NoticeCase):
         self.assertTrue(all(one["shortened"] for one in self.notices("job=crawl")))
         (full,), (short,) = self.mail.rejected, self.mail.mails
         self.assertRegex(full.text, r"Error: +exit code 2: spam\n")
-        self.assertRegex(short.text, r"(?s)exit code 2\n.*rejected.*clusterctl execution logs")
+        self.assertRegex(short.text, r"(?s)exit code 2\n.*rejected.*clusterctl logs ")
         self.assertNotEqual(full.headers["Message-ID"], short.headers["Message-ID"])
         self.assertEqual([request.status for request in hook.requests], [413, 200])
 

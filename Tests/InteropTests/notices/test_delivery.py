@@ -35,7 +35,7 @@ class Delivery(NoticeCase):
         self.assertEqual(mail.headers["Auto-Submitted"], "auto-generated")
         self.assertRegex(mail.text, r"Error: +exit code 3\n")
         self.assertRegex(mail.text, r"Time: .* \+05:30 \(Asia/Kolkata\)\n")
-        self.assertRegex(mail.text, f"Next step: .*clusterctl execution logs {execution}")
+        self.assertRegex(mail.text, f"Next step: .*clusterctl logs {execution}")
         self.assertRegex(mail.text, r"Description: The nightly dump\n")
         for text in ["mode --full", "password=", "\n    .\n", "Größe", "0" * 1199 + "7"]:
             self.assertIn(text, mail.text)

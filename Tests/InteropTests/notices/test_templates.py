@@ -66,7 +66,7 @@ class Templates(NoticeCase):
             ("--body '\"{{sumary}}\"'", "unknown placeholder {{sumary}}"),
             ("--header 'A=b\r\nC: d'", "line breaks"),
             ("--header Host=elsewhere", "cannot be replaced"),
-            ("--header a=1 --header-secret A=s", "twice"),
+            ("--header a=1 --header-secret A=s", "more than once"),
             ("--format slack --body '{}'", "format"),
         ]:
             self.refused(f"{create} {flags}", says)
