@@ -85,7 +85,7 @@ extension StateMachine {
     if !request.pools.isEmpty, flowDefinition(of: job)?.steps.isEmpty == false {
       response.warnings.append(
         """
-        'pools' has no effect, because a job with steps does not run on a worker: set it on the \
+        pools has no effect, because a job with steps does not run on a worker: set it on the \
         steps' jobs instead
         """)
     }
