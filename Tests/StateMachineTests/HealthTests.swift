@@ -55,6 +55,21 @@ extension SingleNode {
 }
 
 @Suite struct HealthTests {
+  @Test(arguments: [MachineVersion.v9, .v10])
+  func jobHasNoNewFieldsWhileAnOlderLeaderIsPossible(_ version: MachineVersion) throws {
+    var node = SingleNode(version: version.rawValue)
+    let job = Job(name: "a", handler: "h", logs: LogPolicy(limitBytes: 256 << 20))
+    #expect(node.send(.createJob, CreateJobRequest(job: job)).isSuccess)
+    let query = Query(.getJob, GetJobRequest(job: "a").encoded())
+    var read = Job()
+    if case .answer(let bytes) = node.machine.begin(query, now: node.clock) {
+      read = try Job(decoding: bytes)
+    }
+    #expect(!read.warnings.isEmpty)
+    #expect(read.warningDetails.isEmpty == (version == .v9))
+    #expect((read.health == nil) == (version == .v9))
+  }
+
   @Test(arguments: [
     Schedule.Overlap.skip, .bufferOne, .bufferAll, .allow, .cancelOther, .terminateOther,
   ])
