@@ -6,8 +6,13 @@ struct Clusterctl: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "clusterctl", abstract: "Schedule and run jobs on a Carillon cluster.",
     discussion: """
-      clusterctl finds the cluster through --endpoint, CARILLON_ENDPOINTS, the nearest context file or \
+      clusterctl takes the cluster's addresses from --endpoint, CARILLON_ENDPOINTS, a context file or \
       your last login, in that order.
+
+      A context file is a JSON file such as {"endpoints": ["10.0.0.1:7600"]}. Its optional key \
+      "authority" names the CA certificate file. clusterctl uses the file that CARILLON_CONTEXT names. \
+      If that is not set, it looks for .carillon/context.json or .quickstart/context.json in the working \
+      directory and its parents, and then for ~/.config/carillon/context.json.
 
       Exit status:
         0   Success.

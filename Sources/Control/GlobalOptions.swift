@@ -31,7 +31,7 @@ struct GlobalOptions: ParsableArguments {
     name: .customLong("endpoint"),
     help: ArgumentHelp(
       "The addresses of the cluster's nodes, separated by commas.",
-      discussion: "Overrides CARILLON_ENDPOINTS, which overrides the context file.",
+      discussion: "Overrides CARILLON_ENDPOINTS and the context file (see 'clusterctl --help').",
       valueName: "host:port,…"))
   var endpoint: [String] = []
 
@@ -46,7 +46,8 @@ struct GlobalOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "The CA certificate of a cluster that uses TLS.",
-      discussion: "Overrides CARILLON_TLS_AUTHORITY, which overrides the context file.",
+      discussion:
+        "Overrides CARILLON_TLS_AUTHORITY and the context file (see 'clusterctl --help').",
       valueName: "file"),
     completion: .file())
   var tlsAuthority: String?

@@ -211,7 +211,9 @@ public struct DataDirectory: ~Copyable {
       pointer = try CurrentPointer(decoding: bytes)
     } catch {
       throw StorageError(
-        code: .unreadable, what: "cannot read the state pointer", path: state + "/current",
+        code: .unreadable,
+        what: "cannot locate the node's stored state: cannot read the file",
+        path: state + "/current",
         cause: error.reason,
         advice: StorageError.rejoinOrRestore)
     }

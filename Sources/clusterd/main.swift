@@ -10,8 +10,8 @@ struct Clusterd: AsyncParsableCommand {
     abstract: "Run a node or a worker of a Carillon cluster.",
     discussion: """
       Without a subcommand, clusterd runs a node; see 'clusterd serve --help' for its flags. \
-      Flags override environment variables, such as CARILLON_LISTEN, which override the \
-      configuration file.
+      Flags override environment variables such as CARILLON_LISTEN, and both override the configuration \
+      file.
 
       Examples:
         clusterd --name n1 --listen 127.0.0.1:7601 --data /var/lib/carillon --found

@@ -366,7 +366,7 @@ extension Comments {
     carillon.v1.CompleteExecutionResponse.created The IDs of the events and executions that the report created.
     carillon.v1.CompleteExecutionResponse.state The state of the execution after the report.
     carillon.v1.Concurrency Limits on the number of a job's executions that run at the same time.
-    carillon.v1.Concurrency.key_pointer A JSON pointer to the concurrency key in the payload, such as /host. A key in the request takes precedence.
+    carillon.v1.Concurrency.key_pointer A JSON pointer to the concurrency key in the payload, such as /host. A key that is given when the job is run takes precedence.
     carillon.v1.Concurrency.limit The maximum number of executions that run at the same time. Default: 0, which means no limit.
     carillon.v1.Concurrency.limit_per_key The maximum number of executions with the same concurrency key that run at the same time. Default: 0, which means no limit.
     carillon.v1.ConsumeRequest A message from the client on the Consume stream.
@@ -489,7 +489,7 @@ extension Comments {
     carillon.v1.Deduplication A deduplication rule. Among a job's executions that have the same key, only one runs at a time. An empty message means no rule.
     carillon.v1.Deduplication.conflict What happens to a new execution when its key is already held. Default: `keep`.
     carillon.v1.Deduplication.key_pointer A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.	A `dedup_key` in the request takes precedence.
-    carillon.v1.Deduplication.window The time window for throttling and debouncing, which both require it. At most 31 days.
+    carillon.v1.Deduplication.window The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require a window.
     carillon.v1.DeleteBindingRequest.binding The name of the binding.
     carillon.v1.DeleteBindingRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DeleteCalendarRequest.calendar The name or ID of the calendar.
@@ -993,10 +993,10 @@ extension Comments {
     carillon.v1.ItemError.reason A stable, machine-readable reason in upper case, such as `QUEUE_FULL`.
     carillon.v1.ItemError.retry_after How long to wait before a retry, if a retry can help.
     carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version.
-    carillon.v1.Job.approval Hold each execution until somebody with this role approves it.
+    carillon.v1.Job.approval Make each execution wait until somebody with this role approves it.
     carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
-    carillon.v1.Job.child_policy What happens when a step, a child or the run on one host does not complete. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
+    carillon.v1.Job.child_policy What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
     carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
     carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
     carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
@@ -1010,12 +1010,12 @@ extension Comments {
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
-    carillon.v1.Job.fairness_weight The share of starts for a fairness key that has no weight of its own, from 1 to 1000. Default: 1.
-    carillon.v1.Job.handler A file in the module, a function in a file (`jobs/sync.py#run`), or a handler name that workers offer.	A job needs a handler, a command or steps.
+    carillon.v1.Job.fairness_weight The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the weight gets twice as many starts. Default: 1.
+    carillon.v1.Job.handler The code to run: a file in the module, a function in a file (`jobs/sync.py#run`), or the name of a handler that workers provide.	A job needs a handler, a command or steps.
     carillon.v1.Job.health Output only. The job's health. Only GetJob and ListJobs set this field.
     carillon.v1.Job.id Output only. The unique ID of the job.
     carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	A job that has this field and was created disabled can be tried out: its scheduled runs are skipped, but a run that somebody requests starts.
-    carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. A JSON pointer takes a label's value from the payload.
+    carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload.
     carillon.v1.Job.input The standard input of the command. Default: the payload.
     carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
     carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
@@ -1035,7 +1035,7 @@ extension Comments {
     carillon.v1.Job.owner Output only. The `owner` of the ApplyJobs call that created the job.
     carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.
     carillon.v1.Job.placement The workers that may run the job.
-    carillon.v1.Job.pools The pools from which each attempt takes units, at most 8. An attempt takes all of its units or none.
+    carillon.v1.Job.pools Up to 8 pools from which each attempt takes units. An attempt starts only when all the units that it needs are free.
     carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
     carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
     carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
@@ -1046,9 +1046,9 @@ extension Comments {
     carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
     carillon.v1.Job.secrets The secrets that the job receives.
     carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
-    carillon.v1.Job.steps Other jobs to run instead of a command or handler, at most 100. Each step starts after the steps that it needs.
+    carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs another job, and starts after the steps that it depends on.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
-    carillon.v1.Job.target On how many of the matching hosts the job runs: all, a number, or one for an ordinary run. Default: one.
+    carillon.v1.Job.target How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one.
     carillon.v1.Job.timeouts Time limits for attempts and executions.
     carillon.v1.Job.update_time Output only. When the job was last changed.
     carillon.v1.Job.user The user that the job runs as. Default: the worker's user.	Executions wait for a worker that is allowed to switch to this user.
@@ -1439,7 +1439,7 @@ extension Comments {
     carillon.v1.MaintenanceService.SaveSnapshot Streams a backup of the node's state, which includes every change that was acknowledged before the call. The backup file consists of the header's `archive`, the data of the chunks in order, and a trailer that docs/operate/backup-and-recovery.md describes.
     carillon.v1.MaintenanceService.SetLogLevel Temporarily changes the log level of the node that responds.
     carillon.v1.MaskingPolicy The text that a worker masks in an attempt's log, in addition to the values of the job's secrets.
-    carillon.v1.MaskingPolicy.defaults Mask bearer tokens, private keys, and passwords in URLs and assignments in the job's logs. Default: true, unless the cluster's settings turn it off.
+    carillon.v1.MaskingPolicy.defaults Mask common secrets in the job's logs: bearer tokens, private keys, passwords in URLs, and values such as `PASSWORD=hunter2`. Default: true, unless the cluster's settings turn it off.
     carillon.v1.MaskingPolicy.rules Regular expressions for other text to mask in the job's logs.
     carillon.v1.Module A set of jobs, schedules, listeners and hooks that is deployed and rolled back as a whole.
     carillon.v1.Module.Emitter An event that the module publishes.
@@ -1562,7 +1562,7 @@ extension Comments {
     carillon.v1.NoticeSettings.version Output only. The version of the settings, which increases with each change.
     carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
     carillon.v1.NotifyPolicy.longer_than Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.	The job is then overdue, and RAN_TOO_LONG is sent.
-    carillon.v1.NotifyPolicy.on The kinds of notification to send. Naming `output` does not turn off the other kinds. Default: all except `output`.
+    carillon.v1.NotifyPolicy.on Send only these kinds of notification. The kind `output` is an exception: if you list nothing else, it is sent in addition to the default kinds. Default: all except `output`.
     carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: never.
     carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
     carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
@@ -1717,7 +1717,7 @@ extension Comments {
     carillon.v1.QueueService.UpdatePool Updates a pool. A pool cannot shrink below the size of a claim on it.
     carillon.v1.QueueService.UpdateQueue Updates a queue, or creates it if it does not exist.
     carillon.v1.RateLimit A rate limit, implemented as a token bucket.
-    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the starts that the rate allows in 100ms, and at least 1.	Only jobs and queues use this field.
+    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the number of starts that the rate allows in 100ms, but at least 1.	Only jobs and queues use this field.
     carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	Only jobs use this field.
     carillon.v1.RateLimit.period The period of the rate limit. Default: 1s.
     carillon.v1.RateLimit.permits The number of starts in each period. A rate limit requires this field.
@@ -1815,16 +1815,16 @@ extension Comments {
     carillon.v1.Retention.cancelled Applies to cancelled executions.
     carillon.v1.Retention.completed Applies to completed executions.
     carillon.v1.Retention.failed Applies to executions that failed, timed out or expired.
-    carillon.v1.Retention.keep_last Always keep this many of a job's newest executions of each outcome, regardless of the other rules. Default: the cluster's setting.	If neither the job nor the cluster sets it, 3 of each outcome are kept, unless the age limit is under one hour or the job's own `count` or `bytes` is exceeded.
+    carillon.v1.Retention.keep_last For each outcome (completed, failed or cancelled), always keep this many of the job's newest executions, regardless of the other retention limits. Default: the cluster's setting.	If neither the job nor the cluster sets it, 3 of each outcome are kept, unless the age limit is under one hour or the job's own `count` or `bytes` is exceeded.
     carillon.v1.RetryPolicy How often an execution is retried, and the backoff between attempts. The defaults given here are those of a job.
     carillon.v1.RetryPolicy.backoff Whether the delay between attempts grows or stays fixed. Default: `exponential`.
     carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
     carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
     carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The leader draws the random number and records it in the log.
-    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row have lost their worker or run out of memory, from 1 to 100. Default: 3.	These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
+    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.	These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
     carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
     carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
-    carillon.v1.RetryPolicy.on_lost What happens after an attempt is lost or interrupted. Default: `repeat`.	It applies to attempts that end LOST, INTERRUPTED or MEMORY.
+    carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.	It applies to attempts that end LOST, INTERRUPTED or MEMORY.
     carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	An explicit 0 differs from an absent value.
     carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`.
     carillon.v1.RevokeTokenRequest.token The ID of the token to revoke.
@@ -2084,10 +2084,10 @@ extension Comments {
     carillon.v1.Target Runs a job on several of the matching hosts. With the modes COUNT and ALL, the execution becomes the parent of one execution for each host.
     carillon.v1.Target.count The number of hosts for the mode `count`.
     carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
-    carillon.v1.Target.seen_within Include an offline host if it had a worker this recently; 0s includes only online hosts. Default: 24h.
-    carillon.v1.Target.stop_after Start no further wave after this many failures. Default: 0, which means no limit.
+    carillon.v1.Target.seen_within Also include offline hosts whose worker was connected within this period. With 0s, only online hosts are included. Default: 24h.
+    carillon.v1.Target.stop_after Start no further wave after the job has failed on this many hosts. Default: 0, which means no limit.
     carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
-    carillon.v1.Target.wave The number of hosts that run at the same time, as one wave. Default: 0, which means all hosts.
+    carillon.v1.Target.wave The number of hosts that run the job at the same time. Each such group of hosts is a wave. Default: 0, which means all hosts.
     carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.
     carillon.v1.TestNoticeRequest.recipient An email address, or the name of a channel. Required.
     carillon.v1.TestNoticeResponse.message_id The ID of the message that was sent.
@@ -2096,12 +2096,12 @@ extension Comments {
     carillon.v1.TimeRange.start_time The start of the range (inclusive).
     carillon.v1.Timeouts Time limits for an execution and its attempts.
     carillon.v1.Timeouts.attempt The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
-    carillon.v1.Timeouts.finish_within Report an execution as late if it has not finished this long after it could first start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
+    carillon.v1.Timeouts.finish_within Report an execution as late if it is still unfinished this long after its earliest allowed start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
     carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	That setting is also named `kill_grace`.
     carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
     carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
     carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	It counts from when the execution could first start. The execution then ends as TIMEOUT.
-    carillon.v1.Timeouts.without_contact How much longer an attempt continues while its worker cannot reach the cluster, such as 6h.	This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
+    carillon.v1.Timeouts.without_contact How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout.	This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
     carillon.v1.Token A credential that authenticates a principal: either a bearer token, or a client certificate with the given `subject`.
     carillon.v1.Token.create_time Output only. When the token was created.
     carillon.v1.Token.creator Output only. The principal that created the token.

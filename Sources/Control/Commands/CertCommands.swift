@@ -36,7 +36,9 @@ struct CertInit: AsyncParsableCommand {
   var directory: String
   @Option(
     help: ArgumentHelp(
-      "Create a certificate for this node and its hosts. Can be repeated.", valueName: "name=host,…"
+      """
+      Create a certificate for this node, valid for these host names and IP addresses. Can be repeated.
+      """, valueName: "name=host,…"
     ))
   var node: [String] = []
   @Option(
@@ -79,8 +81,8 @@ struct CertRenew: AsyncParsableCommand {
     commandName: "renew", abstract: "Renew certificates.",
     discussion: """
       Renews the named certificates, or, without names, all certificates that expire within 30 \
-      days. Each renewed certificate gets a new key, and keeps its hosts unless you give new \
-      ones with --node. The command does not need a running cluster.
+      days. Each renewed certificate gets a new key, and keeps its host names and IP addresses unless \
+      you give new ones with --node. The command does not need a running cluster.
 
       Examples:
         clusterctl cert renew pki
@@ -95,7 +97,8 @@ struct CertRenew: AsyncParsableCommand {
   var names: [String] = []
   @Option(
     help: ArgumentHelp(
-      "Renew this node's certificate with new hosts. Can be repeated.", valueName: "name=host,…"))
+      "Renew this node's certificate for these host names and IP addresses. Can be repeated.",
+      valueName: "name=host,…"))
   var node: [String] = []
   @OptionGroup var validity: ValidityOptions
 

@@ -8,10 +8,10 @@ struct DoctorCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor", abstract: "Check the cluster for problems and suggest fixes.",
     discussion: """
-      Checks the quorum, versions and control groups, and each node's clock, replication lag, \
-      disk sync latency, free space, open file limit, certificate and time zone data. Also \
-      warns about unhealthy jobs, absent hosts, undelivered notifications, lagging consumers \
-      and expiring tokens. The command works even if the cluster has no leader.
+      Checks the quorum, versions and Linux control groups (cgroups). On each node, it checks the clock, \
+      replication lag, disk sync latency, free space, open file limit, certificate and time zone data. \
+      Also warns about unhealthy jobs, absent hosts, undelivered notifications, lagging consumers and \
+      expiring tokens. The command works even if the cluster has no leader.
 
       Exits with status 0 if no check failed (there may be warnings), 1 if a check failed, and \
       2 if no node responds.

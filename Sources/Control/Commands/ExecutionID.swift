@@ -11,8 +11,8 @@ internal import Units
 enum ExecutionID {
   static let help = ArgumentHelp(
     """
-    An execution ID, the end of an ID, or a job name for its latest execution. Start with ... \
-    to rule out a job name.
+    An execution ID, the end of an ID, or a job name for its latest execution. If the end of an ID could \
+    be mistaken for a job name, put three dots before it, as in ...D80001.
     """)
 
   /// The possible meanings of a text, in the order in which they are tried.

@@ -78,7 +78,7 @@ struct ExecutionRun: ClusterCommand {
       not succeed.
       """)
   var wait = false
-  @Flag(help: "With --wait: also print the events and executions that it caused.")
+  @Flag(help: "With --wait: also print the events and executions that this run caused.")
   var events = false
   @Flag(help: "Ignore the job's deduplication rule.") var force = false
   @Flag(help: "Validate the request without running the job.") var dryRun = false

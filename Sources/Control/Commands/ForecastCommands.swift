@@ -19,15 +19,15 @@ struct ScheduleForecast: WatchableCommand {
   @Option(
     help: ArgumentHelp(
       """
-      The start of the period (default: now). Give a duration from now, a time of day such as \
-      22:00, or a time, which is local unless it has Z or an offset.
+      The start of the period (default: now). Give a duration from now, a time of day such as 22:00, or \
+      a date and time. Times are local unless they have Z or an offset.
       """, valueName: "time"))
   var from: String?
   @Option(
     help: ArgumentHelp(
       """
-      The end of the period. Give a duration or a time of day after the start, a time, or 'today' \
-      or 'tomorrow' for the end of that day.
+      The end of the period: a duration from its start, a time of day such as 06:00, or a date and time. \
+      'today' and 'tomorrow' mean the end of that day.
       """, valueName: "time"))
   var until = "24h"
   @Option(help: "List only the runs of this job. Can be repeated.", completion: Completion.jobs)

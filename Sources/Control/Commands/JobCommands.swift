@@ -362,8 +362,8 @@ struct JobDelete: ClusterCommand {
   @Option(
     help: ArgumentHelp(
       """
-      What to do with unfinished executions: refuse to delete the job, cancel them, or orphan \
-      them so that they continue.
+      What to do with unfinished executions: refuse to delete the job, cancel them, or orphan them (let \
+      them run to their end).
       """, valueName: "action"))
   var live = Live.refuse
 

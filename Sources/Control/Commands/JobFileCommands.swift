@@ -94,8 +94,8 @@ struct JobApply: ClusterCommand {
       unless the file sets "enabled": true.
 
       If a job is defined by a module's manifest, the change works like 'clusterctl job \
-      update': it lasts until a deployment changes the same field. Such a job gets no owner and \
-      is never pruned.
+      update': it lasts until a deployment changes the same field. --owner and --prune do not affect \
+      such a job.
 
       Examples:
         clusterctl job apply -f jobs.json --dry-run
@@ -116,7 +116,9 @@ struct JobApply: ClusterCommand {
     help: ArgumentHelp(
       "Record this owner on the jobs, so that --prune can find them later.", valueName: "name"))
   var owner = ""
-  @Flag(help: "Delete the jobs of --owner that are not in the files.") var prune = false
+  @Flag(
+    help: "Delete the jobs that belong to the owner given with --owner and are not in the files.")
+  var prune = false
   @Flag(help: "Show the differences without changing anything.") var dryRun = false
   @OptionGroup var confirmation: Confirmation
 

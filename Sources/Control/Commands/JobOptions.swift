@@ -47,11 +47,20 @@ enum JobOptions: FlagTable {
       row.read = { ["indexed_labels": .list(try $0.map { FieldValues(of: try indexedLabel($0)) })] }
     case "secrets":
       row.completion = Secret.completion
-      row.help += " Write \(SecretReference.textForms)."
+      row.help +=
+        """
+         NAME alone puts the value in the file $CARILLON_SECRETS/NAME. NAME=VAR puts it in the \
+        environment variable VAR, NAME=file:VAR puts the file's path in VAR, and NAME=fd:5 passes the \
+        value on file descriptor 5.
+        """
       row.read = { ["secrets": .list(try $0.map { FieldValues(of: try secret($0)) })] }
     case "steps":
       row.completion = Completion.steps
-      row.help += " JSON after a space is the step's payload."
+      row.help +=
+        """
+         For example, 'ship=deploy:test' is a step named ship that runs the job deploy after the step \
+        test. To give a step a payload, append a space and the JSON.
+        """
       row.read = { ["steps": .list(try $0.map { FieldValues(of: try FlowFlags.step($0)) })] }
     case "target":
       row.completion = .list(["all", "one"])

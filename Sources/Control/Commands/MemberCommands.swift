@@ -83,7 +83,10 @@ struct ChangeOptions: ParsableArguments {
   var dryRun = false
   @Option(
     help: ArgumentHelp(
-      "Make the change only if the current membership configuration has this log index.",
+      """
+      Make the change only if the last membership change has this log index. This guards against \
+      concurrent changes.
+      """,
       valueName: "index"))
   var expect: UInt64?
 
@@ -155,8 +158,8 @@ struct MemberReplace: ClusterCommand {
     commandName: "replace", abstract: "Replace a permanently lost node with a new one.",
     discussion: """
       The new node joins as a learner, catches up, and replaces the old node in a single \
-      membership change. If the command is interrupted, run it again to continue. A node that \
-      has lost its disk can replace itself.
+      membership change. If the command is interrupted, run it again to continue. A node that has lost \
+      its disk can be replaced by a new node with the same name.
 
       Examples:
         clusterctl member replace n3 n4 --address 127.0.0.1:7604
@@ -274,7 +277,10 @@ struct MemberRemove: ClusterCommand {
   @Flag(help: "Check whether the node can be removed, without removing it.") var dryRun = false
   @Option(
     help: ArgumentHelp(
-      "Remove the node only if the current membership configuration has this log index.",
+      """
+      Remove the node only if the last membership change has this log index. This guards against \
+      concurrent changes.
+      """,
       valueName: "index"))
   var expect: UInt64?
   @Argument(help: "The name or number of the node.") var member: String

@@ -6,14 +6,14 @@ internal import Units
 struct RecoverClusterCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "recover",
-    abstract: "Recover the cluster from one node after losing a majority of its disks.",
+    abstract: "Rebuild the cluster from one node after most nodes have lost their data.",
     discussion: """
       This is a last resort: log entries that only the lost nodes had are gone permanently.
 
       First stop the remaining nodes, and run the command with --inspect on each data \
-      directory. Choose the directory with the highest last term or, if the terms are equal, \
-      the highest last entry. Recovery turns that node into a new single-node cluster that \
-      keeps its entire log. The other nodes then join it with empty data directories.
+      directory. Choose the directory whose LAST line shows the highest term. If the terms are equal, \
+      choose the one with the highest entry. Recovery turns that node into a new single-node \
+      cluster that keeps its entire log. The other nodes then join it with empty data directories.
 
       Examples:
         clusterctl recover --data /var/lib/carillon --inspect
@@ -96,13 +96,17 @@ struct RecoverClusterCommand: AsyncParsableCommand {
     guard Terminal.isOutputTerminal, Terminal.isErrorTerminal else {
       throw Problem(
         """
-        confirmation required: this would abandon cluster \(report.cluster) and continue with \
-        \(data) alone
+        confirmation required: this would abandon cluster \(report.cluster) and create a single-node \
+        cluster from \(data)
         """,
         hint: "add --yes or --confirm \(report.cluster) to confirm; nothing was changed",
         status: .usage)
     }
-    Terminal.printError("To continue with this directory alone, type the cluster ID:")
+    Terminal.printError(
+      """
+      To abandon the old cluster and create a single-node cluster from this directory, type the old \
+      cluster's ID:
+      """)
     guard let answer = readLine(), answer == report.cluster.description else {
       throw Problem("the cluster ID does not match; nothing was changed", status: .failed)
     }

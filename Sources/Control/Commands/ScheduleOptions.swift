@@ -52,27 +52,33 @@ enum ScheduleOptions: FlagTable {
     FlagRow(
       "spread", "spread",
       """
-      Delay all runs by the same offset, which is chosen for this schedule and is at most this \
-      long.
+      Delay every run by a fixed offset of up to this length. The offset is derived from the schedule's \
+      ID, so that schedules with the same times do not all start at once.
       """),
     FlagRow(
       "overlap", "overlap",
       "What to do if the previous run has not finished at a scheduled time. Default: skip."),
     FlagRow(
       "buffer_limit", "buffer-limit",
-      "The maximum number of runs that --overlap buffer-all holds back. Default: 1000."),
+      "With '--overlap buffer-all': the maximum number of runs that wait for their turn. Default: 1000."
+    ),
     FlagRow(
       "lateness", "lateness",
       """
-      Count a run as missed if the scheduler is later than this. Default: the cluster's setting.
+      Count a run as missed if the cluster cannot create it within this long after its scheduled time. \
+      Default: the cluster's setting.
       """),
-    FlagRow("catch_up", "catch-up", "Which missed runs to start late. Default: latest."),
+    FlagRow(
+      "catch_up", "catch-up",
+      """
+      Which runs to start afterwards if some were missed, for example during an outage. Default: latest.
+      """),
     FlagRow(
       "catch_up_window", "catch-up-window",
       "Never start missed runs that are older than this. Default: the cluster's setting."),
     FlagRow(
       "catch_up_limit", "catch-up-limit",
-      "The maximum number of missed runs that --catch-up each starts. Default: 100."),
+      "With '--catch-up each': the maximum number of missed runs to start. Default: 100."),
     FlagRow(
       "content_type", "content-type", "The content type of the payload. Default: application/json.",
       valueName: "type"),

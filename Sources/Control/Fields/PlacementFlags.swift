@@ -9,7 +9,10 @@ struct PlacementFlags: ParsableArguments {
     rack=b4. Can be repeated.
     """
   private static let preferHelp =
-    "Like --on, but other workers are used if the matching ones have no capacity."
+    """
+    Prefer this host, or workers that match a label or selector. Other workers are used if these have no \
+    capacity.
+    """
 
   @Option(help: ArgumentHelp(onHelp, valueName: "host"), completion: Completion.placements) var on:
     [String] = []

@@ -53,7 +53,11 @@ final class Route: Sendable {
     template = PathTemplate(route.pattern, variables: &names)
     variables = names.compactMap { schema.spelling(of: $0, in: request) }
     guard variables.count == names.count else {
-      throw mistake("a path variable is not a field of the request")
+      throw mistake(
+        """
+        the API definition is wrong: one of the path variables \(names) is not a field of \
+        \(request.name)
+        """)
     }
     if let field = request[route.body] {
       body = .field(field)

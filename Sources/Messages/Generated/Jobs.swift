@@ -21,8 +21,8 @@ public struct Job: WireMessage {
   /// The job follows its module: it runs each new version, stops while the module is disabled, and is
   /// deleted with it.
   public var module: String = ""
-  /// A file in the module, a function in a file (`jobs/sync.py#run`), or a handler name that workers
-  /// offer.
+  /// The code to run: a file in the module, a function in a file (`jobs/sync.py#run`), or the name of a
+  /// handler that workers provide.
   ///
   /// A job needs a handler, a command or steps.
   public var handler: String = ""
@@ -70,8 +70,8 @@ public struct Job: WireMessage {
   public var deduplication: Deduplication?
   /// The workers that may run the job.
   public var placement: Placement?
-  /// On how many of the matching hosts the job runs: all, a number, or one for an ordinary run. Default:
-  /// one.
+  /// How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single
+  /// host). Default: one.
   public var target: Target? {
     get { targetBox?.value }
     set { targetBox = newValue.map { Box($0) } }
@@ -85,7 +85,7 @@ public struct Job: WireMessage {
   private var resourcesBox: Box<ResourceLimits>?
   /// A JSON Schema (2020-12) that every payload must satisfy.
   public var payloadSchema: Bytes = []
-  /// Hold each execution until somebody with this role approves it.
+  /// Make each execution wait until somebody with this role approves it.
   public var approval: Approval?
   /// How long the job's finished executions are kept. The cluster's settings apply to whatever is not set
   /// here.
@@ -96,20 +96,22 @@ public struct Job: WireMessage {
   private var retentionBox: Box<Retention>?
   /// The secrets that the job receives.
   public var secrets: [SecretReference] = []
-  /// The pools from which each attempt takes units, at most 8. An attempt takes all of its units or none.
+  /// Up to 8 pools from which each attempt takes units. An attempt starts only when all the units that it
+  /// needs are free.
   public var pools: [PoolClaim] = []
   /// A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to
   /// start.
   public var fairnessPointer: String = ""
-  /// The share of starts for a fairness key that has no weight of its own, from 1 to 1000. Default: 1.
+  /// The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the
+  /// weight gets twice as many starts. Default: 1.
   public var fairnessWeight: UInt32 = 0
   /// How much log output each attempt keeps.
   public var logs: LogPolicy?
-  /// What happens when a step, a child or the run on one host does not complete. Default: `continue` for a
-  /// job that runs on multiple hosts, otherwise `fail-parent`.
+  /// What happens when a step, a child execution or one host's part of a multi-host run does not succeed.
+  /// Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
   public var childPolicy: Execution.ChildPolicy = .unspecified
-  /// Up to four execution labels to index for fast searches. A JSON pointer takes a label's value from the
-  /// payload.
+  /// Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value
+  /// is read from that place in the payload.
   public var indexedLabels: [IndexedLabel] = []
   /// A shell command line or a script, to run instead of a handler.
   ///
@@ -145,8 +147,8 @@ public struct Job: WireMessage {
     set { notifyBox = newValue.map { Box($0) } }
   }
   private var notifyBox: Box<NotifyPolicy>?
-  /// Other jobs to run instead of a command or handler, at most 100. Each step starts after the steps that
-  /// it needs.
+  /// Up to 100 steps to run instead of a command or handler. Each step runs another job, and starts after
+  /// the steps that it depends on.
   public var steps: [FlowStep] = []
   /// Leave background processes running after the command has exited, as cron does.
   ///

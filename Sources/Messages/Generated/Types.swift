@@ -403,14 +403,15 @@ public struct RetryPolicy: WireMessage {
   /// The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay.
   /// Default: 2000.
   public var multiplierPermille: UInt32 = 0
-  /// Fail the execution after this many attempts in a row have lost their worker or run out of memory,
-  /// from 1 to 100. Default: 3.
+  /// Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of
+  /// memory. Default: 3.
   ///
   /// These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
   public var lostLimit: UInt32 = 0
   /// Exit codes from 1 to 255 after which the execution is not retried.
   public var finalExitCodes: [Int32] = []
-  /// What happens after an attempt is lost or interrupted. Default: `repeat`.
+  /// Whether to start another attempt or fail the execution when an attempt loses its worker, is
+  /// interrupted or runs out of memory. Default: `repeat`.
   ///
   /// It applies to attempts that end LOST, INTERRUPTED or MEMORY.
   public var onLost: RetryPolicy.OnLost = .unspecified
@@ -446,7 +447,7 @@ public struct Timeouts: WireMessage {
   ///
   /// The execution ends as EXPIRED.
   public var startWithin: TimeSpan?
-  /// Report an execution as late if it has not finished this long after it could first start. The
+  /// Report an execution as late if it is still unfinished this long after its earliest allowed start. The
   /// execution continues.
   ///
   /// The cluster publishes the event `execution.late` and sends a notification.
@@ -455,7 +456,8 @@ public struct Timeouts: WireMessage {
   ///
   /// That setting is also named `kill_grace`.
   public var killGrace: TimeSpan?
-  /// How much longer an attempt continues while its worker cannot reach the cluster, such as 6h.
+  /// How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h.
+  /// This is in addition to the worker's session timeout.
   ///
   /// This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
   public var withoutContact: TimeSpan?
@@ -480,8 +482,8 @@ public struct Concurrency: WireMessage {
   /// The maximum number of executions with the same concurrency key that run at the same time. Default: 0,
   /// which means no limit.
   public var limitPerKey: UInt32 = 0
-  /// A JSON pointer to the concurrency key in the payload, such as /host. A key in the request takes
-  /// precedence.
+  /// A JSON pointer to the concurrency key in the payload, such as /host. A key that is given when the job
+  /// is run takes precedence.
   public var keyPointer: String = ""
 
   public init(limit: UInt32 = 0, limitPerKey: UInt32 = 0, keyPointer: String = "") {
@@ -499,8 +501,8 @@ public struct RateLimit: WireMessage {
   public var permits: UInt32 = 0
   /// The period of the rate limit. Default: 1s.
   public var period: TimeSpan?
-  /// How many executions may start at once under the rate limit after an idle period. Default: the starts
-  /// that the rate allows in 100ms, and at least 1.
+  /// How many executions may start at once under the rate limit after an idle period. Default: the number
+  /// of starts that the rate allows in 100ms, but at least 1.
   ///
   /// Only jobs and queues use this field.
   public var burst: UInt32 = 0
@@ -590,7 +592,8 @@ public struct Deduplication: WireMessage {
   ///
   /// A `dedup_key` in the request takes precedence.
   public var keyPointer: String = ""
-  /// The time window for throttling and debouncing, which both require it. At most 31 days.
+  /// The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require
+  /// a window.
   public var window: TimeSpan?
 
   public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: TimeSpan? = nil) {
@@ -675,16 +678,17 @@ public struct Target: WireMessage {
   public var mode: Target.Mode = .unspecified
   /// The number of hosts for the mode `count`.
   public var count: UInt32 = 0
-  /// The number of hosts that run at the same time, as one wave. Default: 0, which means all hosts.
+  /// The number of hosts that run the job at the same time. Each such group of hosts is a wave. Default:
+  /// 0, which means all hosts.
   public var wave: UInt32 = 0
   /// The pause between the end of one wave and the start of the next.
   public var wavePause: TimeSpan?
-  /// Start no further wave after this many failures. Default: 0, which means no limit.
+  /// Start no further wave after the job has failed on this many hosts. Default: 0, which means no limit.
   public var stopAfter: UInt32 = 0
   /// How long a wave waits for a host that is offline. Default: 5m.
   public var waitForHost: TimeSpan?
-  /// Include an offline host if it had a worker this recently; 0s includes only online hosts. Default:
-  /// 24h.
+  /// Also include offline hosts whose worker was connected within this period. With 0s, only online hosts
+  /// are included. Default: 24h.
   public var seenWithin: TimeSpan?
 
   public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: TimeSpan? = nil, stopAfter: UInt32 = 0, waitForHost: TimeSpan? = nil, seenWithin: TimeSpan? = nil) {
@@ -977,8 +981,8 @@ public struct NotifyPolicy: WireMessage {
 
   /// Email addresses and channels to notify when the job is unhealthy.
   public var to: [String] = []
-  /// The kinds of notification to send. Naming `output` does not turn off the other kinds. Default: all
-  /// except `output`.
+  /// Send only these kinds of notification. The kind `output` is an exception: if you list nothing else,
+  /// it is sent in addition to the default kinds. Default: all except `output`.
   public var on: [NotifyPolicy.Kind] = []
   /// Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.
   ///

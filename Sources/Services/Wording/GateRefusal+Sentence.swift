@@ -15,8 +15,8 @@ extension GateRefusal {
       """
     case .notItsOwn where name.isEmpty:
       """
-      hold: cannot tell what to hold, because the execution has no key or does not have exactly \
-      one pool: name a pool, or hold the execution's job or queue
+      hold: cannot tell what to hold. To hold a key, the execution must have one. To hold a pool, name \
+      the pool, unless the execution uses exactly one. You can also hold the job or the queue
       """
     case .notItsOwn:
       "hold.name: '\(name.prefix(100))' is not this execution's key, job, queue or pool"

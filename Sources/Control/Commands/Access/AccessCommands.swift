@@ -105,8 +105,8 @@ struct AccessCanI: ClusterCommand {
     discussion: """
       Prints yes or no, and exits with status 1 if the answer is no.
 
-      The actions view, execute, cancel, pause, update and delete apply to a job, deploy to a \
-      module, publish to an event, and work to a queue. You can also name any API method.
+      The actions for a job are view, execute, cancel, pause, update and delete. The action for a module \
+      is 'deploy', for an event 'publish', and for a queue 'work'. You can also name any API method.
 
       Examples:
         clusterctl access can-i execute report
@@ -121,7 +121,12 @@ struct AccessCanI: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The action or API method to check.") var action: String
-  @Argument(help: "The job, module, event or queue. If omitted, checks whether any is permitted.")
+  @Argument(
+    help:
+      """
+      The job, module, event or queue. If omitted, checks whether the action is permitted on at least \
+      one resource.
+      """)
   var resource = ""
   @Option(
     name: .customLong("as"),

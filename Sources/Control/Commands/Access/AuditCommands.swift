@@ -37,7 +37,9 @@ struct AuditList: WatchableCommand {
   var who: String?
   @Option(help: "List only calls of this API method, such as DeleteJob.") var method: String?
   @Option(
-    help: ArgumentHelp("List only events whose subject contains this text.", valueName: "text"))
+    help: ArgumentHelp(
+      "List only events whose subject (the resource that the call was about) contains this text.",
+      valueName: "text"))
   var subject: String?
   @Flag(help: "List only requests that were refused.") var refused = false
   @Option(

@@ -31,8 +31,8 @@ struct AccessGrant: ClusterCommand {
   @Option(
     help: ArgumentHelp(
       """
-      Limit the role to jobs and events (for a worker, handlers) whose name matches this pattern; \
-      * matches any text. Can be repeated.
+      Limit the role to jobs and events whose name matches this pattern, in which * matches any text. \
+      For the worker role, the pattern applies to handler names. Can be repeated.
       """, valueName: "pattern"))
   var name: [String] = []
   @Option(

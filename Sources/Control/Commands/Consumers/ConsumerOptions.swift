@@ -10,8 +10,8 @@ enum ConsumerOptions: FlagTable {
     FlagRow(
       "mode", "mode",
       """
-      Which events are delivered in order: all of them, those with the same key (the default), \
-      or none.
+      Which events are delivered in order: all of them (strict), those with the same key (keyed, the \
+      default), or none (free).
       """),
     FlagRow(
       "max_in_flight", "max-in-flight",
@@ -44,7 +44,10 @@ enum ConsumerOptions: FlagTable {
       "coalesce", "coalesce", "Deliver only the newest waiting event of each key."),
     FlagRow(
       "reenter", "max-reentries",
-      "With --job: how many times one chain of events may return to this consumer."
+      """
+      With --job: how many times the job may run again for events that its own run caused, directly or \
+      indirectly.
+      """
     ).alsoNamed("reenter"),
     FlagRow(
       "lagging_after", "lagging-after",

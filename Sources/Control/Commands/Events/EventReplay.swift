@@ -7,8 +7,8 @@ struct EventReplay: ClusterCommand {
     commandName: "replay", abstract: "Deliver stored events again to one consumer or job.",
     discussion: """
       The events are marked as replayed, and no other consumer or listener receives them again. \
-      The selection flags narrow the events that the consumer or listener already subscribes \
-      to. A job that is not a listener requires --events.
+      A consumer or listener receives only events that it subscribes to; flags such as --events and \
+      --filter narrow these further. A job that is not a listener requires --events.
 
       Examples:
         clusterctl event replay --since 24h --to on-vm-created --dry-run

@@ -19,7 +19,8 @@ struct ExecutionFlow: ClusterCommand {
   @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String
   @Option(help: ArgumentHelp("The number of levels to show, or 0 for all.", valueName: "n"))
   var depth: UInt32 = 0
-  @Flag(help: "Show only failures and hosts that are away.") var failed = false
+  @Flag(help: "Show only the entries that failed, and the hosts that have no connected worker.")
+  var failed = false
   @Flag(
     name: [.short, .long],
     help: "Print progress until the execution ends, like 'run --wait'.")

@@ -28,8 +28,8 @@ struct ImportCrontab: AsyncParsableCommand {
   @Option(
     help:
       """
-      The crontab format: system if each line has a user field, as in /etc/crontab, or else \
-      user. Required for crontab files.
+      The crontab format: 'system' if each line has a user field, as in /etc/crontab, and otherwise \
+      'user'. Required for crontab files.
       """
   )
   var format: Format?

@@ -30,8 +30,8 @@ struct ImportFlags: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       """
-      The name of the import set, by which you enable, move and prune these jobs (default: one \
-      set for each user, file or timer).
+      A name for this group of imported jobs (an import set), by which you later enable, move and prune \
+      them (default: one set for each user, file or timer).
       """, valueName: "name"))
   var set: String?
   @Flag(

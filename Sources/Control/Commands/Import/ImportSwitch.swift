@@ -7,9 +7,9 @@ struct ImportEnable: ClusterCommand {
     commandName: "enable",
     abstract: "Enable imported jobs.",
     discussion: """
-      Run this after you have disabled the originals in cron or systemd. Scheduled times that \
-      have already passed are not run, and runs that have been waiting for a paused job are \
-      cancelled. A job that was disabled manually stays disabled.
+      Run this after you have disabled the originals in cron or systemd. Scheduled times that have \
+      already passed are not run, and runs that were queued while a job was paused are cancelled. A job \
+      that was disabled manually stays disabled.
 
       Examples:
         clusterctl import enable db1-user-alice

@@ -85,8 +85,9 @@ struct ExecutionRequeue: ClusterCommand {
     commandName: "requeue",
     abstract: "Run finished executions again.",
     discussion: """
-      Each new execution is linked to the old one. A flow does not repeat the steps, hosts and \
-      children that completed, unless all of them completed or the payload changes.
+      Each new execution is linked to the old one. If the old execution has steps, hosts or children, \
+      those that succeeded are not run again. However, everything runs again if all of them succeeded or \
+      if you change the payload.
 
       Examples:
         clusterctl execution requeue 0000000D80001
@@ -100,7 +101,8 @@ struct ExecutionRequeue: ClusterCommand {
   @OptionGroup var options: OperationOptions
   @Flag(name: [.customLong("failed"), .long], help: "Requeue only the executions that failed.")
   var failedOnly = false
-  @Flag(help: "Also requeue completed executions that the selection flags match.")
+  @Flag(
+    help: "When you select with flags such as --job, also requeue the executions that succeeded.")
   var includeCompleted = false
   @Flag(
     help: "Requeue only if the job's definition has not changed since the execution was created.")
@@ -210,7 +212,7 @@ struct ExecutionRequeue: ClusterCommand {
 struct ExecutionDiscard: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "discard",
-    abstract: "Remove executions from the dead letters, but keep them and their logs.",
+    abstract: "Take executions off the dead-letter list without deleting them.",
     discussion: """
       Examples:
         clusterctl execution discard 0000000D80001

@@ -28,8 +28,8 @@ struct ScheduleBackfill: ClusterCommand {
     "now"
   @Option(
     help: ArgumentHelp(
-      "Backfill this entry of 'schedule skipped' instead of a range.", valueName: "id")) var skip:
-    String?
+      "Instead of a range, backfill the skipped runs with this ID, which 'schedule skipped' lists.",
+      valueName: "id")) var skip: String?
   @Option(
     help: ArgumentHelp(
       """

@@ -10,8 +10,8 @@ struct ModuleApply: ClusterCommand {
     abstract: "Deploy a module from a directory.",
     discussion: """
       Uploads a directory that contains a module.json, and registers the jobs, schedules and \
-      listeners that it defines. The changes are printed before and after they are made. \
-      Anything that you disabled, paused, added or edited manually is preserved.
+      listeners that it defines. It prints the planned changes first, and then the changes that were \
+      made. Anything that you disabled, paused, added or edited manually is preserved.
 
       Examples:
         clusterctl module apply cluster/examples/datacenter
@@ -29,7 +29,8 @@ struct ModuleApply: ClusterCommand {
       stays disabled.
       """)
   var enable: Bool?
-  @Flag(help: "Skip checking handler functions with this machine's node, esbuild and python3.")
+  @Flag(
+    help: "Do not check the handler functions with this machine's Node.js, esbuild and python3.")
   var noCheck = false
   @Option(
     help: ArgumentHelp(

@@ -250,8 +250,8 @@ struct ModuleValidate: ClusterCommand {
     commandName: "validate",
     abstract: "Check a module for errors without deploying it.",
     discussion: """
-      Checks the handler functions on this machine, and has a node check module.json. No files \
-      are uploaded. To also check for name conflicts with existing jobs, use 'clusterctl module \
+      Checks the handler functions on this machine, and sends module.json to the cluster to be checked. \
+      No files are uploaded. To also check for name conflicts with existing jobs, use 'clusterctl module \
       apply --dry-run'.
 
       Examples:

@@ -17,7 +17,9 @@ struct ModuleInit: AsyncParsableCommand {
       """)
 
   @Argument(
-    help: "The directory for the module. It is created if necessary.", completion: .directory)
+    help:
+      "The directory for the module, which is created if necessary (default: the current directory).",
+    completion: .directory)
   var directory = "."
   @Option(help: "The language of the handlers.") var language: ModuleTemplate.Language
 

@@ -48,7 +48,9 @@ enum NoticeChannelOptions: FlagTable {
       "body_template", "body",
       "A custom body template: JSON with placeholders such as {{summary}}.",
       valueName: "json"),
-    FlagRow("separate", "separate", "Send a separate webhook request for each notification."),
+    FlagRow(
+      "separate", "separate",
+      "Send one webhook request for each notification, instead of combining several into a digest."),
     FlagRow(
       "all_jobs", "all-jobs", "Subscribe the channel to all jobs, not only to those that name it."),
     FlagRow(

@@ -13,7 +13,7 @@ enum NoticeSettingsOptions: FlagTable {
     FlagRow("sender", "from", "The sender address of emails.", valueName: "address"),
     FlagRow(
       "mail_domain", "mail-domain",
-      "The domain to append to recipients that have none, such as root.",
+      "The domain to append to a recipient without one, so that root becomes root@DOMAIN.",
       valueName: "domain"),
     FlagRow(
       "smtp_user", "smtp-user", "The user name for logging in to the mail server.",
