@@ -1053,6 +1053,7 @@ export function reasonToHold(change) {
 #jobs .wide ~ .wide .muted { font-size: 12px }
 @media (min-width: 861px) {
   :is(#alerts, #attention) td.actions:empty { display: table-cell }
+  #workers td { padding-block: 4px }
   #jobs .wide { width: 58% }
   #jobs .wide ~ .wide { width: 42% }
 }
@@ -1063,7 +1064,7 @@ export function reasonToHold(change) {
   #jobs th.wide:has(a) { width: auto }
   .tiles b { font-size: 18px; line-height: 24px }
   #jobs td.wide { order: 0; flex-basis: 85% }
-  #jobs td.wide ~ .wide { flex-basis: 100% }
+  #jobs td.wide ~ .wide, :is(#alerts, #attention) td.wide { flex-basis: 100% }
 }
 
 """###),

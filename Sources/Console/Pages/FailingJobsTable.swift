@@ -105,8 +105,10 @@ struct FailingJobsTable {
       return try await failed(job)
     }
     let execution = try await visit.executionIfStored(health.execution)
+    // The message about a missing worker already says why the execution is waiting.
+    let waiting = health.reason == .noWorker ? nil : execution?.waiting
     let details = HTML.line(
-      execution?.waiting.map { .text(DisplayName.of($0.reason.word)) },
+      waiting.map { .text(DisplayName.of($0.reason.word)) },
       job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
       job.waiting > 1 ? job.liveCounts : nil,
       job.deadLetterLink)
@@ -117,7 +119,8 @@ struct FailingJobsTable {
     ]
   }
 
-  /// Returns the row of a job that is failing or has dead letters.
+  /// Returns the row of a job that is failing or has dead letters. It omits the suggested next step,
+  /// because the row's link and buttons already lead to the log and the rerun.
   private func failed(_ job: JobSummary) async throws -> [HTML] {
     let (rights, failing) = (job.rights(visit), job.health?.state == .failing ? job.health : nil)
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
@@ -146,7 +149,7 @@ struct FailingJobsTable {
     return [
       failing?.badge ?? resolved,
       .job(job.name), .execution(shown?.id ?? ""),
-      failing?.explanation(details) ?? details, bars(job),
+      failing?.problem(details) ?? details, bars(job),
       .time(job.failingSince ?? shown?.endTime), actions,
     ]
   }

@@ -53,7 +53,7 @@ class Cluster(ConsoleTest):
         self.site.enqueue("straggler")
         self.open("/")
         for job in "flood", "straggler":
-            self.sees("No matching worker", within=self.row(job, "#attention"))
+            self.sees("waiting for a suitable worker", within=self.row(job, "#attention"))
 
     def test_drain_and_resume_a_worker(self):
         self.open("/workers")

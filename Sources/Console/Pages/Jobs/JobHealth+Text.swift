@@ -8,12 +8,16 @@ extension JobHealth {
 
   var badge: HTML { state == .unspecified ? "" : Badge.html(state.word, look) }
 
-  /// Returns the reason, with the suggested next step below it.
+  /// Returns the sentences that describe the problem.
   ///
-  /// - Parameter details: text that follows the reason on the same line.
+  /// - Parameter details: text that follows them on the same line.
+  func problem(_ details: HTML) -> HTML {
+    HTML([.excerpt(DisplayName.error(message), bytes: 400), details], separator: " ")
+  }
+
+  /// Returns the problem, with the suggested next step below it.
   func explanation(_ details: HTML = "") -> HTML {
-    .explanation(
-      .line(.excerpt(DisplayName.error(message), bytes: 400), details), nextStep: nextStep)
+    .explanation(problem(details), nextStep: nextStep)
   }
 
   /// Details from the failed execution, shown with the message. Failures before 0.4.0 have no `cause`.

@@ -101,7 +101,7 @@ enum JobsPage {
       parts.append(Badge.html(state: "DISABLED"))
       let whole: Job? = try await visit.readIfServed(
         Methods.JobService.getJob, GetJobRequest(job: job.name))
-      if let pause = whole?.disabled { about = .author(of: pause, bytes: 160) }
+      if let pause = whole?.disabled { about = "Disabled \(HTML.author(of: pause, bytes: 160))" }
     }
     return #"\#(HTML(parts + [job.liveCounts], separator: " "))<p class="hint">\#(about)</p>"#
   }

@@ -32,7 +32,7 @@ enum ModuleUpload {
       Choose a tar or zip archive with <code>module.json</code> at the top level. Nothing \
       changes until you apply it.
       """
-    form.command = CLICommand("module apply", "FOLDER").flag(
+    form.command = CLICommand("module apply", "DIRECTORY").flag(
       "enable", if: form.values.flag("enable"))
     let manifest = ManifestText.strict(
       form.values.bytes("manifest"), name: form.values.text("name"))

@@ -55,7 +55,8 @@ extension Schedule {
     if case .atTime(let time) = timing { return "once, \(HTML.time(time))" }
     let words = inWords
     let isPlainRate = words.hasPrefix("every") && words.split(separator: " ").count <= 3
-    let place: HTML = isPlainRate ? "" : " \(HTML.muted(.text(zone.isEmpty ? "UTC" : zone)))"
-    return #"<span title="\#(expression)">\#(words)</span>\#(place)"#
+    let name = zone.isEmpty ? "UTC" : zone
+    let suffix: HTML = isPlainRate ? "" : " \(HTML.muted("(\(name))"))"
+    return #"<span title="\#(expression)">\#(words)</span>\#(suffix)"#
   }
 }
