@@ -111,7 +111,7 @@ def jobs_of(module: Module) -> list[Job]:
         jobs.append(Job(name, module, words, random.uniform(4, 90), listens=event))
     jobs[-3].publishes = second
     for (name, command), when in zip(module.commands.items(), [At(*night), None], strict=True):
-        words = f"Runs {command.split()[0]} {'each night' if when else 'on request'}"
+        words = f"Runs the {command.split()[0]} command {'every night' if when else 'on demand'}"
         jobs.append(Job(name, module, words, random.uniform(20, 400), when, command))
     return jobs
 

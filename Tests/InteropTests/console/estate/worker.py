@@ -42,7 +42,7 @@ class Run:
         return int((self.end - self.start) * 137)
 
     def log(self) -> dict[str, Any]:
-        lines = [(STDOUT, f"{self.lease['job']} starts on {self.worker.host}")]
+        lines = [(STDOUT, f"starting {self.lease['job']} on {self.worker.host}")]
         lines += [(STDOUT, f"part {n} of 8: {self.rows * n // 8:,} records") for n in range(1, 9)]
         if self.error:
             lines[7:] = [(STDERR, "part 7 of 8 failed, rolling back"), (STDERR, self.error)]
