@@ -217,7 +217,7 @@ public struct CurrentPointer: Hashable, Sendable {
       magic.elementsEqual(CurrentPointer.magic), let number = reader.littleEndian(UInt64.self),
       let incarnation = reader.littleEndian(UInt64.self),
       reader.littleEndian(UInt32.self) == checksum.value
-    else { throw DecodingFailure("the file is damaged or is not a state pointer") }
+    else { throw DecodingFailure("the file is damaged or was not written by Carillon") }
     self.init(number: number, incarnation: Incarnation(incarnation))
   }
 }

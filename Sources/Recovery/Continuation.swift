@@ -50,8 +50,9 @@ public struct Continuation: Hashable, Sendable {
         .usage,
         wanted == nil
           ? """
-          the log would continue at index \(index), which is derived from the current time \
-          \(clock), but it must continue after the last recovered entry, \(last.index)
+          the system clock (\(clock)) may be behind: the new cluster's first log index is derived \
+          from the clock and would be \(index), but it must be higher than the index of the last \
+          recovered entry, \(last.index)
           """
           : """
           the log cannot continue at index \(index), because it must continue after the last \

@@ -110,7 +110,9 @@ public struct DataDirectory: ~Copyable {
     let others = try System.list(path).filter { !own.contains($0) }
     if others.contains("log") || others.contains("state") {
       throw StorageError(
-        code: .unreadable, what: "found a log or a state, but no identity file, in", path: path,
+        code: .unreadable,
+        what: "cannot tell which node the data belongs to: the file 'identity' is missing from",
+        path: path,
         advice: StorageError.rejoinOrRestore)
     }
     if let first = others.first(where: { !$0.hasPrefix("damaged-") }) {
@@ -198,7 +200,9 @@ public struct DataDirectory: ~Copyable {
     guard let bytes = try System.contents(state + "/current") else {
       if try System.list(state).contains(where: { $0.hasPrefix("db-") }) {
         throw StorageError(
-          code: .unreadable, what: "found a state, but no pointer file 'current', in", path: state,
+          code: .unreadable,
+          what: "cannot locate the node's stored state: the file 'current' is missing from",
+          path: state,
           advice: StorageError.rejoinOrRestore)
       }
       // The pointer is written before the directory is created, because a directory without a
@@ -288,8 +292,8 @@ extension Incarnation {
       code: .foreign,
       what:
         """
-        the identity file belongs to incarnation \(self), but incarnation \(other) owns the \
-        \(what) in
+        the identity file was written for one data directory (id \(self)), but another data \
+        directory (id \(other)) is the source of the \(what) in
         """,
       path: path,
       advice:

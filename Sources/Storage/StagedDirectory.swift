@@ -75,7 +75,10 @@ public struct StagedDirectory: Sendable {
         if aside.isEmpty {
           throw StorageError(
             code: .foreign,
-            what: "cannot activate the staged data, because '\(name)' unexpectedly exists in",
+            what: """
+              cannot move the restored data from 'staged' into place, because '\(name)' already \
+              exists in
+              """,
             path: directory)
         }
         try System.rename(target, to: directory + "/" + aside + "/" + name)
@@ -125,10 +128,11 @@ extension DataDirectory {
     throw StorageError(
       code: .foreign,
       what: """
-        completed an earlier, interrupted restore, so \(try owner(of: path)) now owns the data \
-        directory
+        the requested restore was not performed: an earlier, interrupted restore was completed \
+        instead, so \(try owner(of: path)) now owns the data directory
         """,
-      path: path, advice: "start that node, or choose another directory")
+      path: path,
+      advice: "start that node to use the earlier restore, or restore into another directory")
   }
 
   /// Describes the node whose identity is in `path`.

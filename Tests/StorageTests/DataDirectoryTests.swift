@@ -161,8 +161,9 @@ import Units
       #expect(error.code == .foreign)
       #expect(
         error.description
-          == "the identity file belongs to incarnation \(Incarnation(1)), but incarnation "
-          + "\(Incarnation(2)) owns the \(part) in \(path)/\(part); the data directory mixes files "
+          == "the identity file was written for one data directory (id \(Incarnation(1))), but "
+          + "another data directory (id \(Incarnation(2))) is the source of the \(part) in "
+          + "\(path)/\(part); the data directory mixes files "
           + "of different nodes: put the matching files back, or move the directory away and let "
           + "the node join as a new member; nothing was changed")
     }

@@ -305,8 +305,8 @@ struct OpenedDirectory: Sendable {
       guard let stored = state.configurations.newest(at: base.index) else {
         throw UnreadableData(
           """
-          the state next to \(log.directory) has no record of the cluster's members at entry \
-          \(base)
+          the node's stored state is incomplete: it has no record of the cluster's members at entry \
+          \(base), after which the log in \(log.directory) begins
           """,
           identity)
       }

@@ -253,8 +253,9 @@ extension Node {
           throw NodeEnd(
             .data,
             """
-            the snapshot at \(position) does not match its digest: the sender reported \
-            \(digest), but the loaded state has \(state.machine.digest)
+            this node is stopping because its copy of the cluster's state differs from the sender's: \
+            the snapshot at \(position) does not match its digest (the sender reported \(digest), \
+            but the loaded state has \(state.machine.digest))
             """)
         }
         return state

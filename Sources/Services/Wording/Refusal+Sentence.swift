@@ -414,7 +414,11 @@ extension Refusal {
     case "format": "the Slack format has no effect on a channel that sends email"
     case "signing_secret": "a signing secret has no effect on an email or Slack channel"
     case "count": "a count has no effect when the target's mode is ALL"
-    case "window": "a window has no effect unless the conflict policy is THROTTLE or DEBOUNCE"
+    case "window":
+      """
+      a deduplication window has no effect unless duplicates are throttled or debounced: remove \
+      the window, or set the deduplication rule's 'conflict' (--on-duplicate) to THROTTLE or DEBOUNCE
+      """
     case "anchorTime": "an anchor time has no effect unless the schedule is an interval ('every')"
     default: "this field has no effect here"
     }

@@ -64,8 +64,8 @@ struct LoginCommand: AsyncParsableCommand {
     {
       Terminal.printError(
         """
-        note: \(usual.origin) points to other addresses, so add --endpoint \(addresses[0]) to \
-        commands for this cluster
+        note: \(usual.origin) points to other addresses than the ones you just signed in to, so \
+        add --endpoint \(addresses[0]) to commands for this cluster
         """)
     }
     if (try? AccessToken.reading(file: nil)).map({ $0 != token }) == true {
