@@ -79,7 +79,10 @@ class Codes(unittest.TestCase):
         self.assertEqual(codes(job), [("NO_MAIL_DOMAIN", "root")])
         self.assertEqual([one["message"] for one in job["warningDetails"]], job["warnings"])
         self.api.ok("PUT", "/jobs/mailed", job)
-        self.assertEqual(self.api.ok("GET", "/jobs/mailed"), job)
+        stored = self.api.ok("GET", "/jobs/mailed")
+        # Every update is a new version, even if it changes no field.
+        times = {key: stored[key] for key in ("updateTime", "updatedAt")}
+        self.assertEqual(stored, job | times | {"version": "2"})
 
     def test_a_mistake_in_a_filter_is_marked(self):
         errors = self.run_ctl("execution", "list", "--filter", "job = a AND ?").stderr
