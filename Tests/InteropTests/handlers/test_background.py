@@ -16,6 +16,11 @@ def is_alive(pid):
     return False
 
 
+def kill_group(leader):
+    with suppress(ProcessLookupError):
+        os.killpg(leader, signal.SIGKILL)
+
+
 class Commands(NodeCase):
     def submit(self, name, command, *flags):
         self.ctl("job", "create", name, "--command", command, "--directory", "/", *flags)
@@ -31,12 +36,13 @@ class Commands(NodeCase):
     def test_a_daemon_holds_no_slot_and_outlives_the_worker(self):
         worker = self.worker("w", "--slots", 1)
         beat = self.folder / "beat"
-        # It ends when a write fails, and when the test's folder is gone.
+        # The loop ends when a write fails, so its heartbeat shows that its streams still work.
         loop = f"while echo more && echo more >&2 && echo >>{beat}; do sleep 0.05; done"
         start = f"setsid sh -c '{loop}' & echo $! >{self.folder}/pid"
         execution = self.submit("daemon", start, "--keep-background")
         self.assertEqual(self.ended(execution)["state"], "COMPLETED")
         daemon = int((self.folder / "pid").read_text())
+        self.addCleanup(kill_group, daemon)
         self.assertRegex(self.lines(execution)[-1], rf"keep running.*sh \(pid {daemon}\)")
 
         descriptors = self.submit("descriptors", "ls /proc/$$/fd; true", "--keep-background")
