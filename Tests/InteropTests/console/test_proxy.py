@@ -70,7 +70,7 @@ class Proxy(ConsoleTest):
             self.open("/jobs/demo-talk/disable")
         self.assertEqual(fresh.value.status, 200)
         self.press("Disable")
-        self.is_told("disabled")
+        self.is_told("Disabled demo-talk.")
         self.press("Enable")
         expect(self.page).to_have_url(self.site.url + "/jobs/demo-talk")
         self.page.keyboard.type("gq")
