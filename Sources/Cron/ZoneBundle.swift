@@ -188,8 +188,8 @@ public struct ZoneBundle: Hashable, Sendable {
       throw ZoneError(
         .malformed,
         """
-        cannot keep the \(lost.count) zones that only the current zone data has: \
-        \(error.message)
+        the new zone data lacks \(lost.count) zones that the cluster has now, and they cannot be \
+        carried over: \(error.message)
         """)
     }
   }

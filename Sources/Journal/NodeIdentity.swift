@@ -86,8 +86,8 @@ public struct NodeIdentity: Hashable, Sendable {
     guard version == formatVersion, flags <= 1 else {
       throw DecodingFailure(
         """
-        the identity has format \(version).\(flags), but this release only supports format \
-        \(formatVersion)
+        the node's identity file has format \(version).\(flags), but this release only supports \
+        format \(formatVersion)
         """,
         isForeignFormat: true)
     }

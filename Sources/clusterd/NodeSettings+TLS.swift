@@ -153,8 +153,8 @@ extension NodeSettings {
         throw UsageFailure(
           .configuration,
           """
-          the private key's directory \(directory) \(use): move the key to a directory of its \
-          own, because that directory is hidden from handlers
+          the private key's directory \(directory) \(use): move the key to a directory of its own, \
+          because the directory that contains the key is hidden from handlers
           """)
       }
     }

@@ -487,7 +487,7 @@ extension Comments {
     carillon.v1.DeadLetter.reason The reason why the last delivery failed.
     carillon.v1.DeadLetter.time When the event became a dead letter.
     carillon.v1.Deduplication A deduplication rule. Among a job's executions that have the same key, only one runs at a time. An empty message means no rule.
-    carillon.v1.Deduplication.conflict What happens to a new execution when its key is already held. Default: `keep`.
+    carillon.v1.Deduplication.conflict What happens to a new execution when an earlier execution still holds the same deduplication key. Default: `keep`.
     carillon.v1.Deduplication.key_pointer A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.	A `dedup_key` in the request takes precedence.
     carillon.v1.Deduplication.window The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require a window.
     carillon.v1.DeleteBindingRequest.binding The name of the binding.
@@ -1003,7 +1003,7 @@ extension Comments {
     carillon.v1.Job.counts Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have ended in each final state.
     carillon.v1.Job.create_time Output only. When the job was created.
     carillon.v1.Job.creator Output only. The principal that created the job.
-    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	Without `key_pointer`, all executions that have no `dedup_key` share one key.
+    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other.
     carillon.v1.Job.description A description of what the job does.
     carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
     carillon.v1.Job.disabled Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own definition.
@@ -1014,7 +1014,7 @@ extension Comments {
     carillon.v1.Job.handler The code to run: a file in the module, a function in a file (`jobs/sync.py#run`), or the name of a handler that workers provide.	A job needs a handler, a command or steps.
     carillon.v1.Job.health Output only. The job's health. Only GetJob and ListJobs set this field.
     carillon.v1.Job.id Output only. The unique ID of the job.
-    carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	A job that has this field and was created disabled can be tried out: its scheduled runs are skipped, but a run that somebody requests starts.
+    carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	If a job has this field and was created disabled, you can still run the job manually to try it out. Its scheduled runs are skipped.
     carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload.
     carillon.v1.Job.input The standard input of the command. Default: the payload.
     carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
@@ -1027,7 +1027,7 @@ extension Comments {
     carillon.v1.Job.last_success Output only. The most recent execution that ended as COMPLETED.
     carillon.v1.Job.logs How much log output each attempt keeps.
     carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
-    carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job follows its module: it runs each new version, stops while the module is disabled, and is deleted with it.
+    carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job uses each new version of the module, does not run while the module is disabled, and is deleted when the module is deleted.
     carillon.v1.Job.name The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
     carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Job.next_run_time Output only. The time of the job's next scheduled run.
@@ -1431,7 +1431,7 @@ extension Comments {
     carillon.v1.LogLine.time When the line was written.
     carillon.v1.LogLines The content of a `LogChunk`.
     carillon.v1.LogPolicy Limits the size of an attempt's log.
-    carillon.v1.LogPolicy.limit_bytes The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.	That limit is the setting `log_bytes_per_attempt`.
+    carillon.v1.LogPolicy.limit_bytes The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.	The cluster's limit is the setting `log_bytes_per_attempt`.
     carillon.v1.LogPolicy.overflow What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
     carillon.v1.MaintenanceService Backs up, diagnoses and maintains individual nodes.
     carillon.v1.MaintenanceService.Compact Rewrites a node's stored state to free the space of deleted records. The compaction continues even if the call ends first.
@@ -1717,8 +1717,8 @@ extension Comments {
     carillon.v1.QueueService.UpdatePool Updates a pool. A pool cannot shrink below the size of a claim on it.
     carillon.v1.QueueService.UpdateQueue Updates a queue, or creates it if it does not exist.
     carillon.v1.RateLimit A rate limit, implemented as a token bucket.
-    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the number of starts that the rate allows in 100ms, but at least 1.	Only jobs and queues use this field.
-    carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	Only jobs use this field.
+    carillon.v1.RateLimit.burst How many executions may start at once under the rate limit after an idle period. Default: the number of starts that the rate allows in 100ms, but at least 1.	This field applies only to the rate limits of jobs and queues.
+    carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	This field applies only to the rate limit of a job.
     carillon.v1.RateLimit.period The period of the rate limit. Default: 1s.
     carillon.v1.RateLimit.permits The number of starts in each period. A rate limit requires this field.
     carillon.v1.RefuseExecutionRequest.execution The ID of the execution.
@@ -1815,17 +1815,17 @@ extension Comments {
     carillon.v1.Retention.cancelled Applies to cancelled executions.
     carillon.v1.Retention.completed Applies to completed executions.
     carillon.v1.Retention.failed Applies to executions that failed, timed out or expired.
-    carillon.v1.Retention.keep_last For each outcome (completed, failed or cancelled), always keep this many of the job's newest executions, regardless of the other retention limits. Default: the cluster's setting.	If neither the job nor the cluster sets it, 3 of each outcome are kept, unless the age limit is under one hour or the job's own `count` or `bytes` is exceeded.
+    carillon.v1.Retention.keep_last For each outcome (completed, failed or cancelled), always keep this many of the job's newest executions, regardless of the other retention limits. Default: the cluster's setting.	If neither the job nor the cluster sets this field, 3 executions of each outcome are kept. Those 3 are not protected if the age limit is under one hour, or if they exceed the job's own `count` or `bytes` limit.
     carillon.v1.RetryPolicy How often an execution is retried, and the backoff between attempts. The defaults given here are those of a job.
     carillon.v1.RetryPolicy.backoff Whether the delay between attempts grows or stays fixed. Default: `exponential`.
     carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
     carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
-    carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The leader draws the random number and records it in the log.
-    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.	These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
+    carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter.
+    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.	Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED.
     carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
     carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
-    carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.	It applies to attempts that end LOST, INTERRUPTED or MEMORY.
-    carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	An explicit 0 differs from an absent value.
+    carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.	Such attempts end as LOST, INTERRUPTED or MEMORY.
+    carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	Set 0 for no retries. If the field is absent, the default applies.
     carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`.
     carillon.v1.RevokeTokenRequest.token The ID of the token to revoke.
     carillon.v1.RollbackModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
@@ -2083,7 +2083,7 @@ extension Comments {
     carillon.v1.SummarizeJobsResponse.total The number of matching jobs in all pages.
     carillon.v1.Target Runs a job on several of the matching hosts. With the modes COUNT and ALL, the execution becomes the parent of one execution for each host.
     carillon.v1.Target.count The number of hosts for the mode `count`.
-    carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
+    carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	If a manifest omits the mode, the mode is `count` when `target.count` is set, and `all` otherwise.
     carillon.v1.Target.seen_within Also include offline hosts whose worker was connected within this period. With 0s, only online hosts are included. Default: 24h.
     carillon.v1.Target.stop_after Start no further wave after the job has failed on this many hosts. Default: 0, which means no limit.
     carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
@@ -2097,11 +2097,11 @@ extension Comments {
     carillon.v1.Timeouts Time limits for an execution and its attempts.
     carillon.v1.Timeouts.attempt The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
     carillon.v1.Timeouts.finish_within Report an execution as late if it is still unfinished this long after its earliest allowed start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
-    carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	That setting is also named `kill_grace`.
+    carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	The default comes from the cluster setting `kill_grace`.
     carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
     carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
-    carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	It counts from when the execution could first start. The execution then ends as TIMEOUT.
-    carillon.v1.Timeouts.without_contact How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout.	This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
+    carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	The time counts from when the execution could first start. An execution that exceeds the limit ends as TIMEOUT.
+    carillon.v1.Timeouts.without_contact How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout.	The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere meanwhile.
     carillon.v1.Token A credential that authenticates a principal: either a bearer token, or a client certificate with the given `subject`.
     carillon.v1.Token.create_time Output only. When the token was created.
     carillon.v1.Token.creator Output only. The principal that created the token.

@@ -30,8 +30,8 @@ struct HiddenText: Sendable {
       throw .field(
         field, .fieldInvalid,
         """
-        \(Masker.marker) keeps a hidden value only if the text around it is unchanged: enter \
-        the actual value instead
+        \(Masker.marker) stands for a hidden value, which can only be kept if you leave the \
+        surrounding text unchanged: enter the actual value instead
         """)
     }
   }

@@ -109,7 +109,11 @@ extension ServiceScript {
       }
       guard let root = try? specifiers.expand(parent) else {
         throw unit.refusal(
-          key, "the directory's location in a user's home depends on the systemd version")
+          key,
+          """
+          cannot tell where this directory belongs, because its location in a user's home depends on \
+          the systemd version
+          """)
       }
       var paths: [String] = []
       for name in names {

@@ -142,7 +142,11 @@ struct ServiceScript {
       let key = cleanup ?? runtimeDirectories.first.map({ _ in "RuntimeDirectory" })
     {
       throw unit.refusal(
-        key, "a job cannot clean up after background processes; run the program in the foreground")
+        key,
+        """
+        a job cannot perform this cleanup once its background processes have exited; run the program \
+        in the foreground
+        """)
     }
     let paths = commands.map(\.text) + variables.values + [unit.peek("WorkingDirectory") ?? ""]
     if let value = unit.peek("PrivateTmp"), UnitValue.boolean(value) != false,

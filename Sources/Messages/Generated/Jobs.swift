@@ -18,8 +18,8 @@ public struct Job: WireMessage {
   public var version: UInt64 = 0
   /// The module whose files the job runs, by name or ID.
   ///
-  /// The job follows its module: it runs each new version, stops while the module is disabled, and is
-  /// deleted with it.
+  /// The job uses each new version of the module, does not run while the module is disabled, and is
+  /// deleted when the module is deleted.
   public var module: String = ""
   /// The code to run: a file in the module, a function in a file (`jobs/sync.py#run`), or the name of a
   /// handler that workers provide.
@@ -66,7 +66,8 @@ public struct Job: WireMessage {
   private var rateBox: Box<RateLimit>?
   /// What happens to a new execution when another one already holds its deduplication key.
   ///
-  /// Without `key_pointer`, all executions that have no `dedup_key` share one key.
+  /// If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key`
+  /// count as duplicates of each other.
   public var deduplication: Deduplication?
   /// The workers that may run the job.
   public var placement: Placement?
@@ -160,8 +161,8 @@ public struct Job: WireMessage {
   /// Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file
   /// from an operator's edit. Other clients pass this field on unchanged.
   ///
-  /// A job that has this field and was created disabled can be tried out: its scheduled runs are skipped,
-  /// but a run that somebody requests starts.
+  /// If a job has this field and was created disabled, you can still run the job manually to try it out.
+  /// Its scheduled runs are skipped.
   public var importRecord: String = ""
   /// Output only. The time of the job's next scheduled run.
   public var nextRunTime: Instant?

@@ -397,8 +397,7 @@ public struct RetryPolicy: WireMessage {
   public var maxDelay: TimeSpan?
   /// The random variation of each retry delay, from 0 to 100 percent. Default: 20.
   ///
-  /// In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. The
-  /// leader draws the random number and records it in the log.
+  /// In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter.
   public var jitterPercent: UInt32 = 0
   /// The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay.
   /// Default: 2000.
@@ -406,14 +405,14 @@ public struct RetryPolicy: WireMessage {
   /// Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of
   /// memory. Default: 3.
   ///
-  /// These are the attempts that end LOST or MEMORY. The execution fails as POISONED.
+  /// Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED.
   public var lostLimit: UInt32 = 0
   /// Exit codes from 1 to 255 after which the execution is not retried.
   public var finalExitCodes: [Int32] = []
   /// Whether to start another attempt or fail the execution when an attempt loses its worker, is
   /// interrupted or runs out of memory. Default: `repeat`.
   ///
-  /// It applies to attempts that end LOST, INTERRUPTED or MEMORY.
+  /// Such attempts end as LOST, INTERRUPTED or MEMORY.
   public var onLost: RetryPolicy.OnLost = .unspecified
 
   public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: TimeSpan? = nil, maxDelay: TimeSpan? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = [], onLost: RetryPolicy.OnLost = .unspecified) {
@@ -437,7 +436,8 @@ public struct Timeouts: WireMessage {
   public var attempt: TimeSpan?
   /// The maximum duration of an execution, including waits and retries.
   ///
-  /// It counts from when the execution could first start. The execution then ends as TIMEOUT.
+  /// The time counts from when the execution could first start. An execution that exceeds the limit ends
+  /// as TIMEOUT.
   public var total: TimeSpan?
   /// Stop an attempt that reports no progress and writes no output for this long.
   ///
@@ -454,12 +454,13 @@ public struct Timeouts: WireMessage {
   public var finishWithin: TimeSpan?
   /// The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.
   ///
-  /// That setting is also named `kill_grace`.
+  /// The default comes from the cluster setting `kill_grace`.
   public var killGrace: TimeSpan?
   /// How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h.
   /// This is in addition to the worker's session timeout.
   ///
-  /// This time is added to the setting `session_ttl`. The execution is not started elsewhere meanwhile.
+  /// The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere
+  /// meanwhile.
   public var withoutContact: TimeSpan?
 
   public init(attempt: TimeSpan? = nil, total: TimeSpan? = nil, progress: TimeSpan? = nil, startWithin: TimeSpan? = nil, finishWithin: TimeSpan? = nil, killGrace: TimeSpan? = nil, withoutContact: TimeSpan? = nil) {
@@ -504,12 +505,12 @@ public struct RateLimit: WireMessage {
   /// How many executions may start at once under the rate limit after an idle period. Default: the number
   /// of starts that the rate allows in 100ms, but at least 1.
   ///
-  /// Only jobs and queues use this field.
+  /// This field applies only to the rate limits of jobs and queues.
   public var burst: UInt32 = 0
   /// A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key
   /// separately.
   ///
-  /// Only jobs use this field.
+  /// This field applies only to the rate limit of a job.
   public var keyPointer: String = ""
 
   public init(permits: UInt32 = 0, period: TimeSpan? = nil, burst: UInt32 = 0, keyPointer: String = "") {
@@ -585,7 +586,8 @@ public struct Deduplication: WireMessage {
     public static let allCases: [Self] = [.unspecified, .keep, .replace, .after, .refuse, .throttle, .debounce]
   }
 
-  /// What happens to a new execution when its key is already held. Default: `keep`.
+  /// What happens to a new execution when an earlier execution still holds the same deduplication key.
+  /// Default: `keep`.
   public var conflict: Deduplication.Conflict = .unspecified
   /// A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole
   /// job.
@@ -674,7 +676,7 @@ public struct Target: WireMessage {
 
   /// Whether the job runs on one, several or all of the matching hosts.
   ///
-  /// In a manifest, a target without a mode has `count` if it sets a count, and otherwise `all`.
+  /// If a manifest omits the mode, the mode is `count` when `target.count` is set, and `all` otherwise.
   public var mode: Target.Mode = .unspecified
   /// The number of hosts for the mode `count`.
   public var count: UInt32 = 0
@@ -1231,7 +1233,7 @@ public struct LogPolicy: WireMessage {
 
   /// The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.
   ///
-  /// That limit is the setting `log_bytes_per_attempt`.
+  /// The cluster's limit is the setting `log_bytes_per_attempt`.
   public var limitBytes: UInt64 = 0
   /// What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
   public var overflow: LogPolicy.Overflow = .unspecified

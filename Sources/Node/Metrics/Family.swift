@@ -25,7 +25,8 @@ enum Family {
     "carillon_call_duration_seconds", short, labels: ["method"],
     "Time from the arrival of a call to its response, excluding streams and long polls.")
   static let waitingCalls = MetricFamily(
-    "carillon_waiting_calls", .gauge, "Calls waiting for a leader, a commit or a read.")
+    "carillon_waiting_calls", .gauge,
+    "API calls that are waiting for a leader to be elected, a write to commit or a read to finish.")
 
   // MARK: Work
 
@@ -45,7 +46,7 @@ enum Family {
     "Finished executions that are still stored, excluding dead letters.")
   static let retainedBytes = MetricFamily(
     "carillon_retained_bytes", .gauge, labels: ["outcome"],
-    "Size of the stored finished executions, as counted for retention.")
+    "Size of the finished executions that are still stored, including payloads, results and logs.")
   static let idempotencyKeys = MetricFamily(
     "carillon_idempotency_keys", .gauge, "Number of stored idempotency keys.")
   static let maxIdempotencyKeys = MetricFamily(
@@ -74,7 +75,8 @@ enum Family {
     "carillon_pool_waiting_executions", .gauge, labels: ["pool"],
     "Executions waiting for free units in a pool.")
   static let holds = MetricFamily(
-    "carillon_holds", .gauge, "Keys, jobs, queues and pools that handlers have put on hold.")
+    "carillon_holds", .gauge,
+    "Concurrency keys, jobs, queues and pools that handlers have put on hold.")
   static let workers = MetricFamily(
     "carillon_workers", .gauge, labels: ["state"], "Workers with an open session.")
   static let workerSlots = MetricFamily(
@@ -83,13 +85,16 @@ enum Family {
   static let schedules = MetricFamily("carillon_schedules", .gauge, "Number of schedules.")
   static let scheduleLateness = MetricFamily(
     "carillon_schedule_lateness_seconds", long,
-    "Time from a run's scheduled time until the schedule fired or skipped it.")
+    "Time from a run's scheduled time until the schedule created or skipped that run.")
   static let scheduleStartDelay = MetricFamily(
     "carillon_schedule_start_delay_seconds", long,
     "Time from a run's scheduled time until a worker first received it, including jitter.")
   static let scheduleMissed = MetricFamily(
     "carillon_schedule_missed_total", .counter,
-    "Scheduled runs that were processed too late and left to the schedule's catch-up policy.")
+    """
+    Scheduled runs that were missed because the cluster processed them too late. The catch-up policy \
+    may still start them.
+    """)
   static let scheduleOverdue = MetricFamily(
     "carillon_schedule_overdue_seconds", .gauge,
     "Age of the oldest scheduled run that is due but not yet processed; 0 if there is none.")
@@ -101,7 +106,9 @@ enum Family {
 
   static let jobsByHealth = MetricFamily(
     "carillon_jobs_by_health", .gauge, labels: ["state"],
-    "Jobs in each health state. Each job is counted once, under its most urgent problem.")
+    """
+    Jobs in each health state. A job with several problems is counted only in the most urgent state.
+    """)
   static let jobUnhealthy = MetricFamily(
     "carillon_job_unhealthy", .gauge, labels: ["job_name", "state", "reason"],
     "1 while a job is unhealthy; absent while it is healthy.")
@@ -114,7 +121,10 @@ enum Family {
     "carillon_expiring_tokens", .gauge, "Access tokens that expire soon, or have just expired.")
   static let tokenExpiry = MetricFamily(
     "carillon_token_expiry_timestamp_seconds", .gauge,
-    "Earliest expiry time among the expiring tokens; 0 if there are none.")
+    """
+    Earliest expiry time among the tokens that `carillon_expiring_tokens` counts; 0 if there are \
+    none.
+    """)
 
   // MARK: Events
 
@@ -124,13 +134,16 @@ enum Family {
     "carillon_consumers", .gauge, "Number of consumers.")
   static let consumerLag = MetricFamily(
     "carillon_consumer_lag_events", .gauge, labels: ["consumer"],
-    "Events of a consumer that are neither acknowledged nor dead letters.")
+    "Pending events: those that a consumer has not acknowledged yet, excluding dead letters.")
   static let consumerOldestAge = MetricFamily(
     "carillon_consumer_oldest_age_seconds", .gauge, labels: ["consumer"],
     "Age of a consumer's oldest pending event; 0 if there is none.")
   static let consumerTimeToCut = MetricFamily(
     "carillon_consumer_time_to_cut_seconds", .gauge, labels: ["consumer"],
-    "Time until age-based retention may remove a pending event; absent if it cannot.")
+    """
+    Time until retention may remove a consumer's pending event because of its age. Absent if no \
+    pending event has an age limit.
+    """)
   static let consumerInFlight = MetricFamily(
     "carillon_consumer_in_flight_events", .gauge, labels: ["consumer"],
     "Deliveries waiting to be acknowledged.")
@@ -141,7 +154,10 @@ enum Family {
     "carillon_consumer_paused", .gauge, labels: ["consumer"], "1 while a consumer is paused.")
   static let consumerLagging = MetricFamily(
     "carillon_consumer_lagging", .gauge, labels: ["consumer"],
-    "1 while a consumer's oldest pending event is older than its limit, unless it is paused.")
+    """
+    1 while a consumer is not paused and has a pending event older than the consumer's \
+    `--lagging-after`.
+    """)
   static let consumerAcknowledged = MetricFamily(
     "carillon_consumer_acknowledged_events", .gauge, labels: ["consumer"],
     "Events acknowledged since the consumer was created.")
@@ -178,7 +194,10 @@ enum Family {
     "carillon_term", .gauge, "Current Raft term, which increases with each election.")
   static let leaderChanges = MetricFamily(
     "carillon_leader_changes_total", .counter,
-    "Leader changes that this node has seen; take the maximum over all nodes.")
+    """
+    Leader changes that this node has seen. For the cluster, use the maximum over all nodes, not the \
+    sum.
+    """)
   static let commitIndex = MetricFamily(
     "carillon_commit_index", .gauge, "Index of the last log entry known to be committed.")
   static let appliedIndex = MetricFamily(
@@ -187,11 +206,15 @@ enum Family {
     "carillon_commit_duration_seconds", short,
     "Time from writing log entries on the leader until they are committed.")
   static let disputed = MetricFamily(
-    "carillon_disputed", .gauge, "1 if writes have stopped because no majority agrees on the state."
+    "carillon_disputed", .gauge,
+    "1 if writes have stopped because the nodes' copies of the state differ and no majority agrees."
   )
   static let machineVersion = MetricFamily(
-    "carillon_machine_version", .gauge, "Active machine version of the cluster.")
-  static let voters = MetricFamily("carillon_voters", .gauge, "Number of voting members.")
+    "carillon_machine_version", .gauge,
+    "Active machine version, which determines the features and data format that the cluster uses.")
+  static let voters = MetricFamily(
+    "carillon_voters", .gauge,
+    "Number of voters, the members that elect the leader and count toward a majority.")
   static let votersUp = MetricFamily(
     "carillon_voters_up", .gauge, "Voters that respond to the leader, including the leader itself.")
   static let votersTolerated = MetricFamily(
@@ -210,13 +233,17 @@ enum Family {
 
   static let buildInfo = MetricFamily(
     "carillon_build_info", .gauge, labels: ["version", "machine_version"],
-    "Always 1. The labels give the release and the newest machine version that it supports.")
+    """
+    Always 1. The labels give this node's release, and the newest machine version that the release \
+    supports.
+    """)
   static let nodeInfo = MetricFamily(
     "carillon_node_info", .gauge, labels: ["node", "cluster_id", "role"],
     "Always 1. The labels give this node's name, cluster and role.")
-  static let logSize = MetricFamily("carillon_log_size_bytes", .gauge, "Size of the log files.")
+  static let logSize = MetricFamily(
+    "carillon_log_size_bytes", .gauge, "Size of the Raft log on this node's disk.")
   static let stateSize = MetricFamily(
-    "carillon_state_size_bytes", .gauge, "Size of the state files.")
+    "carillon_state_size_bytes", .gauge, "Size of the replicated state on this node's disk.")
   static let logSyncDuration = MetricFamily(
     "carillon_log_sync_duration_seconds", short, "Time to write and sync a batch of log entries.")
   static let logSyncPending = MetricFamily(
@@ -228,7 +255,7 @@ enum Family {
     "carillon_disk_free_bytes", .gauge, "Free space on the file system of the data directory.")
   static let diskMark = MetricFamily(
     "carillon_disk_mark_bytes", .gauge, labels: ["mark"],
-    "Free space below which the disk level becomes low or critical.")
+    "Threshold of free space below which `carillon_disk_level` becomes low or critical.")
   static let diskLevel = MetricFamily(
     "carillon_disk_level", .gauge,
     "Level of free disk space: 0 is normal, 1 is low and 2 is critical.")

@@ -231,7 +231,10 @@ final class BundleUpload {
       end,
       Failure(
         .dataLoss, .bundleCorrupt,
-        "an earlier upload stored different data under this hash: upload the bundle again"))
+        """
+        an earlier, unfinished upload stored different data under this hash, and that data has now \
+        been discarded: upload the bundle again
+        """))
   }
 
   private func finish(_ failure: Failure) {

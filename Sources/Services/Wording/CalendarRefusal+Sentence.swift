@@ -8,7 +8,8 @@ extension CalendarRefusal {
       invalid day '\(text)': use a date (2027-12-24), a yearly date (12-24) or a range \
       (2027-12-24..2028-01-02)
       """
-    case .inUse: "the calendar is used by schedule '\(text)': remove it from the schedule first"
+    case .inUse:
+      "the calendar is used by schedule '\(text)': remove the calendar from the schedule first"
     case .shortWindow: "a window needs a duration of at least 1s"
     }
   }

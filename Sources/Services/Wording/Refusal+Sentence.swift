@@ -25,14 +25,15 @@ extension Refusal {
     case .host(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
-    case .foreignSession: "this session belongs to another principal: open a new session"
+    case .foreignSession:
+      "this session belongs to another principal (user or worker): open a new session"
     case .lastAdmin:
       """
       this change would leave no cluster-wide admin whose token is valid for at least another \
       hour: create one first with 'clusterctl access grant NAME admin'
       """
     case .belongsToAnother(.binding, let principal):
-      "a binding with this name already exists for \(principal): choose another name"
+      "a role binding with this name already exists for \(principal): choose another name"
     case .belongsToAnother(_, let principal):
       """
       this token or certificate subject already identifies \(principal): use a different one, \
@@ -42,8 +43,8 @@ extension Refusal {
       "expected the 32-byte SHA-256 hash of a random secret, but got \(bytes) bytes"
     case .publisherScope:
       """
-      a publisher can only be restricted by event names, such as 'deploy.*': events have no \
-      queue, and only hook events have a module
+      the publisher role can only be restricted by event names, such as 'deploy.*', not by queue or \
+      module
       """
     case .signIn(let rule): rule.sentence
 
@@ -141,8 +142,8 @@ extension Refusal {
       """
     case .tooManyPlacements(let maximum):
       """
-      unfinished executions have reached the limit of \(maximum) different placement overrides: \
-      wait for some to finish, or cancel them
+      unfinished executions have reached the limit of \(maximum) different placement overrides \
+      (worker selectors set on individual executions): wait for some to finish, or cancel them
       """
     case .badFilter: "invalid event filter: use an expression such as 'payload.size > 10'"
     case .offsetOutOfRange(_, let offset, let first, let last):
@@ -158,9 +159,9 @@ extension Refusal {
       """
     case .foreignEvent(_, let name):
       """
-      this job may not emit \(quoted(name)) while the confine_roles setting is on: add the \
-      event to its module's emitters or, if the job has no module, grant its worker the \
-      publisher role for the event
+      this job may not emit \(quoted(name)) while the confine_roles setting is on: add the event to \
+      the emitters in the manifest of the job's module; if the job has no module, grant the job's \
+      worker the publisher role for the event
       """
     case .undeclaredEvent(_, let name):
       """
@@ -172,8 +173,8 @@ extension Refusal {
         + "up, discard their dead letters, or raise hard_cap_bytes"
     case .badHardCap:
       """
-      a hard cap requires consumers_win, and must be at least 1 KiB and greater than \
-      retention.bytes; the default is 1 GiB
+      a hard cap requires consumers_win to be set; hard_cap_bytes (1 GiB by default) must be at \
+      least 1 KiB, and must be greater than retention.bytes
       """
     case .eventTypeInUse(let type, let module):
       """
@@ -187,8 +188,8 @@ extension Refusal {
       """
     case .emitterConflict(_, let module):
       """
-      module \(quoted(module)) declares a different value for this event: use the same value, \
-      or set it in only one of the modules
+      module \(quoted(module)) declares a different value for this field of the same event: use the \
+      same value, or set the field in only one of the modules
       """
     case .tooManyTypePatterns(let count):
       """
@@ -255,7 +256,7 @@ extension Refusal {
       """
     case .versionMismatch(let kind, let id, 0, _):
       """
-      \(kind.name) \(quoted(id)) has been deleted, and another \(kind.name) now has its name: \
+      \(kind.name) \(quoted(id)) has been deleted, and another \(kind.name) now has the same name: \
       reload and try again
       """
     case .versionMismatch(let kind, let name, let has, let expected):
@@ -265,15 +266,16 @@ extension Refusal {
       """
     case .foreignJob(let job):
       """
-      job \(quoted(job)) already exists and does not come from this module's manifest: job \
-      names are unique across the cluster, so rename the handler or delete the existing job
+      job \(quoted(job)) already exists and does not come from this module's manifest: job names are \
+      unique across the cluster, so give the job another name in the manifest, or delete the \
+      existing job
       """
 
     // The state of a resource.
     case .jobHasLiveExecutions(let job, let live):
       """
       job \(quoted(job)) has \(unfinished(live)): choose whether to cancel that work or let it \
-      finish
+      finish when the job is deleted
       """
     case .executionLive(let id, let state):
       """
@@ -356,9 +358,9 @@ extension Refusal {
       "limit reached: the cluster already has \(count) \(kind.plural); delete some first"
     case .idempotencyKeysFull(let count):
       """
-      the idempotency key table is full (\(count) keys): try again later, send the request \
-      without a key, or raise the idempotency_keys setting; keys sent with an idempotency-ttl \
-      expire sooner
+      the idempotency key table is full (\(count) keys): try again later, send the request without a \
+      key, or raise the idempotency_keys setting; to make keys expire sooner, send them with the \
+      idempotency-ttl header
       """
     case .idempotencyKeyReused:
       """
@@ -377,8 +379,8 @@ extension Refusal {
       """
     case .delayedEventsFull(let count, let bytes, _):
       """
-      no capacity for these delayed events, because \(count) are already waiting (\(bytes) \
-      bytes): try again later, or cancel some
+      no capacity for these delayed events, because \(count) delayed events are already waiting \
+      (\(bytes) bytes): try again later, or cancel some
       """
     case .hookCallsFull(let count):
       """

@@ -65,7 +65,7 @@ struct SessionClosing {
   private static let stillAlive = Failure(
     .failedPrecondition, .fieldInvalid,
     """
-    the session's worker is still running, so this host is probably a clone of that worker's \
-    host: give each worker its own name and data directory
+    the session's worker is still running, so the caller's host is probably a clone of that \
+    worker's host: give each worker its own name and data directory
     """)
 }

@@ -48,19 +48,24 @@ extension FieldTable<Schedule> {
       "spread", \.spread,
       manifest: .init(
         "spread", .duration(max: day), "none",
-        "Delay all runs by the same fixed duration up to this value.")),
+        """
+        Delay all runs by one fixed offset of up to this value. The offset is derived from the \
+        schedule's ID, so that schedules with the same times do not all start at once.
+        """)),
   ]
 
   private static let policies: [ScheduleField] = [
     ScheduleField(
       "overlap", \.overlap,
       manifest: .init(
-        "overlap", .choice, "skip", "What happens to a run while an earlier one has not finished.")),
+        "overlap", .choice, "skip",
+        "What happens when a run is due while an earlier run of the schedule has not finished.")),
     ScheduleField(
       "buffer_limit", \.bufferLimit,
       manifest: .init(
         "bufferLimit", .number(1...Int64(ScheduleState.maxBuffered)), "1000",
-        "The maximum number of scheduled runs that `buffer-all` holds.")),
+        "The maximum number of runs that may wait for an earlier run if `overlap` is `buffer-all`.")
+    ),
     ScheduleField(
       "lateness", \.lateness,
       manifest: .init(
@@ -71,7 +76,9 @@ extension FieldTable<Schedule> {
         """)),
     ScheduleField(
       "catch_up", \.catchUp,
-      manifest: .init("catchUp", .choice, "latest", "Which missed runs are run later.")),
+      manifest: .init(
+        "catchUp", .choice, "latest",
+        "Which missed runs are started late: only the latest, each of them, or none.")),
     ScheduleField(
       "catch_up_window", \.catchUpWindow,
       manifest: .init(
@@ -81,7 +88,7 @@ extension FieldTable<Schedule> {
       "catch_up_limit", \.catchUpLimit,
       manifest: .init(
         "catchUpLimit", .number(1...200), "100",
-        "The maximum number of missed runs that `each` runs.")),
+        "The maximum number of missed runs that are started late if `catchUp` is `each`.")),
   ]
 
   private static let contents: [ScheduleField] = [

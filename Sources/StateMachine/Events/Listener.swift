@@ -44,11 +44,17 @@ struct ListenerOptions: Sendable, Hashable {
       since: .v9),
     ManifestKey(
       "coalesce", .flag, "`false`",
-      "Whether to keep at most one live execution for each event key.",
+      """
+      Whether to keep at most one unfinished execution for each event key. When that execution ends, \
+      one more starts with the newest event that arrived in the meantime.
+      """,
       since: .v9),
     ManifestKey(
       "reenter", .number(0...1_000), "0",
-      "How many times a chain of causes that already includes the listener may start it again.",
+      """
+      How many more times the listener may run for events that its own execution caused, directly or \
+      through other listeners. The default prevents loops.
+      """,
       since: .v9),
   ]
 

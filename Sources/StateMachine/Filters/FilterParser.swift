@@ -114,8 +114,8 @@ struct FilterParser {
       position = start
       throw refuse(
         """
-        too many searches in '\(name)': the limit is \(Filter.maxSearches), because each search \
-        reads the whole text
+        too many searches in '\(name)': a filter can have at most \(Filter.maxSearches) terms that \
+        search a text field with ':', as in \(name):word
         """)
     }
     return term

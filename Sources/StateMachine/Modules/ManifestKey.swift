@@ -143,8 +143,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     ManifestKey(
       "name", .text(maximum: 255), "",
       """
-      The name of the secret. If no other key is set, its value is in the file \
-      `$CARILLON_SECRETS/NAME`.
+      The name of the secret. Unless you set `environment`, `file` or `descriptor`, the secret's \
+      value is in the file `$CARILLON_SECRETS/NAME`.
       """),
     ManifestKey(
       "environment", .text(maximum: 255), "none",
@@ -186,9 +186,15 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   private static let scheduleKeys = [
     ManifestKey(
       "name", .text(maximum: 255), "default",
-      "The name of the schedule. `default` is the job's own `schedule`."),
+      """
+      The name of the schedule. The name `default` refers to the schedule that the job's `schedule` \
+      key defines.
+      """),
     ManifestKey(
       "anchorTime", .time, "`startTime`, or the schedule's creation time",
-      "A scheduled time from which the `every` interval is counted."),
+      """
+      The time from which the `every` interval is counted. Runs are scheduled whole intervals from \
+      this time.
+      """),
   ]
 }

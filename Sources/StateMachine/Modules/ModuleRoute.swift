@@ -27,7 +27,9 @@ struct ModuleRoute: Sendable, Hashable {
     ManifestKey(
       "name", .text(maximum: 255), "",
       "The name of the route, which is the last segment of its URL path."),
-    ManifestKey("event", .text(maximum: 255), "", "The name of the event that a call publishes."),
+    ManifestKey(
+      "event", .text(maximum: 255), "",
+      "The name of the event that is published when the route's URL is called."),
     ManifestKey(
       "description", .text(maximum: Bounds.text), "none", "A human-readable description."),
     ManifestKey("role", .choice(roles.map(\.name)), "`publisher`", "The role that a caller needs."),

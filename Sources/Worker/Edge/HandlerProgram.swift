@@ -58,8 +58,8 @@ enum HandlerProgram: Hashable, Sendable {
     } else {
       throw Refusal(
         description: """
-          '\(name)' is not executable: run chmod +x on it before you push it, or give it a \
-          known script extension \
+          '\(name)' is not executable: run chmod +x on the file before you deploy its module, or \
+          give the file a known script extension \
           (\(ScriptStart.interpreters.keys.sorted().joined(separator: ", ")))
           """
       )

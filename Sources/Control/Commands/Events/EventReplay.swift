@@ -80,7 +80,7 @@ struct EventReplay: ClusterCommand {
       }
     default:
       throw Problem(
-        "a replay needs a start, and takes either times or offsets",
+        "a replay needs a start, and its range must be given either as times or as offsets",
         hint: "use --since TIME [--until TIME], or --from OFFSET [--through OFFSET]", status: .usage
       )
     }

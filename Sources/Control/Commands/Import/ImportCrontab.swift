@@ -99,7 +99,9 @@ struct ImportCrontab: AsyncParsableCommand {
       if bytes.isEmpty, flags.prune {
         throw Problem(
           "\(name) is empty, so --prune would delete all its jobs",
-          hint: "if that is intended, add a comment line to the file", status: .data)
+          hint:
+            "if that is intended, add a comment line to the file, so that it is no longer empty",
+          status: .data)
       }
       crontabs.append((name, bytes))
     }
