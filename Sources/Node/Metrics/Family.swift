@@ -76,7 +76,7 @@ enum Family {
     "Executions waiting for free units in a pool.")
   static let holds = MetricFamily(
     "carillon_holds", .gauge,
-    "Concurrency keys, jobs, queues and pools that handlers have put on hold.")
+    "Concurrency, rate and fairness keys, jobs, queues and pools that handlers have put on hold.")
   static let workers = MetricFamily(
     "carillon_workers", .gauge, labels: ["state"], "Workers with an open session.")
   static let workerSlots = MetricFamily(
