@@ -34,6 +34,9 @@ def main():
             page.emulate_media(color_scheme=colours)
             answer = page.goto(estate.url + address.format(failed=failed), wait_until="networkidle")
             assert answer.ok, f"{address}: {answer.status}"
+            # An overloaded machine can cause the warning about a missing quorum.
+            warnings = page.locator("#strip .callout").all_inner_texts()
+            assert not warnings, f"{address}: {warnings}"
             page.screenshot(path=folder / f"{name}.png", caret="initial")
 
 
