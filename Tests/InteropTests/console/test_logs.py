@@ -2,6 +2,7 @@
 
 import re
 import signal
+from itertools import pairwise
 
 from browser import ConsoleTest, count_lines, photograph
 from nodes import eventually
@@ -92,16 +93,21 @@ class Logs(ConsoleTest):
         expect(target).to_be_in_viewport()
 
     def test_a_log_of_16_mib(self):
-        # Lines of 1 KiB, and 100 more than the cluster keeps.
-        (execution,) = self.site.print_lines(16 * 1024 + 100, width=1023)
+        # Lines of 1 KiB, and 100 more than the cluster keeps. It omits the middle of the log.
+        total = 16 * 1024 + 100
+        (execution,) = self.site.print_lines(total, width=1023)
         kept = int(self.site.wait(execution, "COMPLETED", 120)["logBytes"]) // 1024
         self.assertGreater(kept, 16_000)
         self.open(f"/executions/{execution}")
-        expect(self.page.locator("#lines pre").last).to_contain_text(re.compile("dropped|omitted"))
+        expect(self.page.locator("#lines pre").last).to_contain_text(f"line {total - 1}")
         expect(self.page.locator("#earlier")).to_have_count(0, timeout=120_000)
-        numbers = self.page.evaluate(NUMBERS).split()
+        remarks = self.page.locator("#lines :is(.system, .remark)")
+        expect(remarks.filter(has_text=re.compile("dropped|omitted"))).to_have_count(1)
+        numbers = [int(number) for number in self.page.evaluate(NUMBERS).split()]
         self.assertGreaterEqual(len(numbers), kept)
-        self.assertTrue(numbers == [str(number) for number in range(len(numbers))])
+        gaps = [(last, first) for last, first in pairwise(numbers) if first != last + 1]
+        self.assertEqual((numbers[0], len(gaps), numbers[-1]), (0, 1, total - 1), gaps)
+        self.assertLess(*gaps[0])
 
     def test_seven_tabs_follow_and_an_eighth_loads(self):
         tabs = []
