@@ -22,7 +22,8 @@ struct CrontabTests {
   @Test(arguments: [
     ("0 0 12 * * ? * x", "extra time field"), ("0 0 1 * * MON x", "extra time field"),
     ("61 * * * * x", "out of range"),
-    ("0 0 30 2 * x", "no day"), ("0 22-2 * * * x", "backwards"), ("@manually x", "dkron"),
+    ("0 0 30 2 * x", "never matches"), ("0 22-2 * * * x", "ends before it starts"),
+    ("@manually x", "dkron"),
     ("* * * * *", "no command"), ("@daily #!x", "no command"), ("hello", "expected either"),
     ("0\u{A0}1 * * * x", "U+00A0"), ("export A=1", "export"), ("A='b", "quote"),
     ("@daily a\0", "UTF-8"),

@@ -201,7 +201,7 @@ import Units
     let (stream, _) = try await WorkStreamTests.open(cluster, 0, by: "ci")
     let refused = try await cluster.call(0, Methods.EventService.subscribe, Empty(), as: "ci")
     #expect(
-      refused.code == .resourceExhausted && refused.text.contains("streams, 1 at"), "\(refused)")
+      refused.code == .resourceExhausted && refused.text.contains("1 open stream"), "\(refused)")
     let waiting = ExecuteJobRequest(job: "a", wait: true)
     #expect(
       try await cluster.call(0, Methods.JobService.executeJob, waiting, as: "ci").text

@@ -81,7 +81,7 @@ import Units
     let refused = try await BundleTests.upload(wrong, as: whole, to: cluster)
     #expect(refused?.code == .dataLoss)
     #expect(
-      refused?.message.contains("upload the bundle again") ?? false, "\(refused?.message ?? "")")
+      refused?.message.contains("upload it again") ?? false, "\(refused?.message ?? "")")
     #expect(try await BundleTests.received(whole, cluster) == UInt64(first))
     #expect(try await BundleTests.upload(whole, from: first, to: cluster)?.code == .ok)
     #expect(try await BundleTests.received(whole, cluster) == UInt64(whole.count))

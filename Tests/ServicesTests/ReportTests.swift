@@ -147,8 +147,7 @@ import Units
       _ = try await WorkStreamTests.enqueue(cluster)
       let waits: Execution = try await cluster.ask(
         1, Methods.ExecutionService.getExecution, GetExecutionRequest(execution: execution))
-      return waits.waiting?.detail.contains(
-        "worker 'w' has free capacity but is not requesting work") == true
+      return waits.waiting?.detail.contains(/'w' .*free capacity but .*not requesting work/) == true
     }
     try await cluster.stop()
   }
