@@ -1044,6 +1044,8 @@ export function reasonToHold(change) {
 .tiles b { color: var(--tone, var(--text)); font-size: 24px; line-height: 32px; font-weight: 600 }
 .tiles :is(.failed, .warning) { box-shadow: inset 0 3px var(--tone) }
 #attention .wide :is(a, .muted) { white-space: nowrap }
+/* A cell lists several links, one below the other, and each needs a target of at least 24px. */
+#workers td { line-height: 26px }
 .next-step:empty { display: none }
 .callout .next-step { margin-top: 4px; color: inherit }
 
@@ -1053,7 +1055,6 @@ export function reasonToHold(change) {
 #jobs .wide ~ .wide .muted { font-size: 12px }
 @media (min-width: 861px) {
   :is(#alerts, #attention) td.actions:empty { display: table-cell }
-  #workers td { padding-block: 4px }
   #jobs .wide { width: 58% }
   #jobs .wide ~ .wide { width: 42% }
 }
