@@ -268,7 +268,7 @@ import Units
     let nodes = CertificateText.nodes(among: made)
     #expect(nodes == ["\(pki)/dc1%2Fn1", "\(pki)/n2"])
     let lines = CertificateText.created(made, in: pki, nodes: nodes)
-    #expect(lines.last?.hasPrefix("made \(pki)/dc1%2Falice; clients without") == true)
+    #expect(lines.last?.hasPrefix("created \(pki)/dc1%2Falice; clients without") == true)
   }
 
   @Test func renewSaysWhoNeedsTheNewFiles() {

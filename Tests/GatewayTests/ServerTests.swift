@@ -124,7 +124,7 @@ import Units
       try await stream.wait(for: "\"live\":true")
       try await eventually("the poll") { seen.waiting.load(ordering: .relaxed) == 1 }
       let refused = try await Socket(gateway.address, "GET /events:subscribe").wait(
-        for: "1 streams")
+        for: "1 concurrent streams")
       #expect(refused.hasPrefix("HTTP/1.1 503") && refused.contains("Retry-After: 1"))
       for socket in [poll, stream] { try await socket.channel.close() }
       try await eventually("both ends", within: .seconds(3)) {

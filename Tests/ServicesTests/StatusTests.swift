@@ -149,7 +149,7 @@ func memberWithoutFigures() async throws {
   try #require(cluster.nodes[0].credentials).replace(with: foreign.set("n1"))
   try await cluster.eventually("the reason at the other node") {
     try await cluster.status(1).warnings.contains {
-      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("that is not trusted")
+      $0.hasPrefix("cannot get the status of n1: ") && $0.contains("is not a trusted")
     }
   }
   try await cluster.stop()
