@@ -74,7 +74,7 @@ extension ServicesTests {
       try await refused(
         Cluster.replaceMember,
         ReplaceMemberRequest(member: "#\(second + 1)", address: "127.0.0.1:9", name: "n4"),
-        .failedPrecondition, "until a majority of the voters is responding")
+        .failedPrecondition, "the cluster would have no majority without")
       try await refused(
         Cluster.transferLeadership, TransferLeadershipRequest(member: "n\(third + 1)"),
         .failedPrecondition, "is not responding")

@@ -139,9 +139,7 @@ extension JobNotice {
   private var failure: String {
     let reported = error.isEmpty ? "" : ": \(error)"
     switch reason {
-    case "TIMEOUT":
-      // Workers usually report "timed out after 5m", and the timeout should be mentioned only once.
-      return error.hasPrefix("timed out") ? "the run \(error)" : "the run timed out\(reported)"
+    case "TIMEOUT": return "the run hit a time limit\(reported)"
     case "ATTEMPT_LOST": return "the attempt was interrupted and will not be retried\(reported)"
     case "POISONED": return "too many attempts in a row were interrupted\(reported)"
     default:

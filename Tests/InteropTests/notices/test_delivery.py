@@ -61,7 +61,7 @@ class Delivery(NoticeCase):
         self.delivered("recipient=kinds", 4)
         notices = {one["job"]: one for request in server.requests for one in request.notices}
         for job, kind, host, words in [
-            ("stuck", "failed", "db1", "the run timed out"),
+            ("stuck", "failed", "db1", "the run hit a time limit"),
             ("long", "ran_too_long", "db1", "more than 1s"),
             ("late", "did_not_start", "", "db9"),
             ("stale", "no_success", "", "more than 1s"),
