@@ -171,7 +171,7 @@ import X509
       try CertificateSet(reading: files, at: TestDirectory.now, node: nil)
     }
     #expect(problem?.sentence == "\(folder.path)/authority.pem expired on 2026-02-27")
-    #expect(problem?.hint == "clusterctl cert renew pki ca")
+    #expect(problem?.hint == "renew it with 'clusterctl cert renew pki ca'")
   }
 
   @Test func clockBefore1970IsNamed() throws {
