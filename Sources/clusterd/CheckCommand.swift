@@ -86,8 +86,8 @@ struct CheckCommand: AsyncParsableCommand {
       guard let (why, isCertain) = StartCheck.obstacle(at: address) else { continue }
       let sentence =
         "cannot listen on \(address): \(why); "
-        + (isCertain ? "" : "stop the process that is using the address, or ")
-        + "choose another address with \(flag)"
+        + (isCertain ? "" : "free the address, or ")
+        + "choose another one with \(flag)"
       // If stopping the node cannot free the address, fail: a restart would only take a working
       // node down.
       if beforeStart || isCertain { throw NodeEnd(.unavailable, sentence) }

@@ -18,6 +18,6 @@ import Units
   status.members[1].certificates = [term(.console, days: 2), term(.node, days: 200)]
   #expect(
     CertificateText.firstToEnd(in: status)
-      == "CERTIFICATES  first to expire: the console's certificate 'CN=web' of n2 ends in 2 days, on "
+      == "CERTIFICATES  first to expire: the console's certificate 'CN=web' of n2 expires in 2 days, on "
       + "2026-03-03")
 }

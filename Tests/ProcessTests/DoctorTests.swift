@@ -82,7 +82,8 @@ extension ProcessTests {
         expect(
           findings,
           [
-            "/quorum": "BAD 1 of 3", "n1/member": "BAD", "n3/member": "BAD", "n2/member": "GOOD",
+            "/quorum": "BAD n2 sees 1 of 3", "n1/member": "BAD", "n3/member": "BAD",
+            "n2/member": "GOOD",
             "n2/sync": "",
           ])
         cluster.killAll()

@@ -105,7 +105,8 @@ import Units
     node.deploy(files: "v2")
     node.propose(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())
     #expect(node.shownJob("j")?.bundle == SingleNode.bundle("v1").description)
-    #expect(node.shownJob("j")?.warnings.first?.hasPrefix("the job runs old files") == true)
+    #expect(
+      node.shownJob("j")?.warnings.first?.hasPrefix("the job runs an outdated version") == true)
     #expect(changes(node.deploy(files: "v2")) == ["updated"])
     try node.expectSameAfterRestart()
     let session = node.session()
