@@ -14,11 +14,11 @@ extension ProcessTests {
       #expect(parts[1].contains("n4 (#4) is announced at"))
       #expect(parts[1].contains("n4 (#4) is a voter   voters n1 "))
       #expect(parts[1].contains("member n4 removed   voters n1 "))
-      #expect(parts[2].contains("n5 (#5) is a voter") && parts[2].contains("could be removed"))
-      #expect(parts[3].contains("n6 (#6) is a voter in the place of n3 (#"))
-      #expect(parts[4].contains("n1 leads") && parts[4].contains("member n2 removed"))
-      #expect(parts[5].contains("all 2 members are equal at entry"))
-      #expect(parts[5].components(separatedBy: "are equal at entry").count == 3)
+      #expect(parts[2].contains("n5 (#5) is now a voter") && parts[2].contains("would be removed"))
+      #expect(parts[3].contains("n6 (#6) is a voter and replaces n3 (#"))
+      #expect(parts[4].contains("n1 is the leader") && parts[4].contains("member n2 removed"))
+      #expect(parts[5].contains("all 2 members have the same state"))
+      #expect(parts[5].components(separatedBy: "have the same state").count == 3)
     }
   }
 }
