@@ -157,7 +157,7 @@ extension ProcessTests {
             return list.workers.contains { $0.seenTime != nil }
           }
           #expect(try await client.execution(waiting).state == .pending)
-          #expect(seen.count("over 64 cancelled handlers") == 1)
+          #expect(seen.count("more than 64 cancelled handlers") == 1)
           seen.add("release")
           #expect(try await client.wait(for: waiting).state == .completed)
         }
