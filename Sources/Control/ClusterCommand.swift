@@ -21,7 +21,7 @@ extension ClusterCommand {
     } catch {
       let explained = await JobSuggestion.added(to: error, on: cluster)
       await cluster.close()
-      throw explained
+      throw FlagNames.applied(to: explained, of: self)
     }
     await cluster.close()
   }

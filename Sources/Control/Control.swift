@@ -124,7 +124,24 @@ public enum Control {
 
   /// Returns the arguments in the form that the parser expects.
   static func normalized(_ arguments: [String]) -> [String] {
-    Synonyms.expanded(movingGlobalOptionsLast(arguments))
+    joiningNegativeValues(Synonyms.expanded(movingGlobalOptionsLast(arguments)))
+  }
+
+  /// Turns `--retries -1` into `--retries=-1`. Otherwise the parser would take the number for an
+  /// option, and report a missing value.
+  private static func joiningNegativeValues(_ arguments: [String]) -> [String] {
+    let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
+    var joined: [String] = []
+    for word in arguments[..<end] {
+      if word.hasPrefix("-"), word.dropFirst().first?.isNumber == true, let flag = joined.last,
+        flag.hasPrefix("--"), !flag.contains("=")
+      {
+        joined[joined.count - 1] = "\(flag)=\(word)"
+      } else {
+        joined.append(word)
+      }
+    }
+    return joined + arguments[end...]
   }
 
   /// Allows global options before and between the words of a command: `clusterctl --endpoint A cert -o
@@ -191,6 +208,24 @@ struct CompletionCommand: AsyncParsableCommand {
       case .zsh: .zsh
       case .fish: .fish
       }
-    Terminal.print(Clusterctl.completionScript(for: kind))
+    let script = Clusterctl.completionScript(for: kind)
+    Terminal.print(shell == .bash ? CompletionCommand.addingSynonyms(toBash: script) : script)
+  }
+
+  /// Adds cases for words such as `retry`, because the generated script knows only the commands' names.
+  private static func addingSynonyms(toBash script: String) -> String {
+    let requeue = ["    retry|rerun|requeue) _clusterctl_execution_requeue ;;"]
+    let cancel = ["    cancel|kill) _clusterctl_execution_cancel ;;"]
+    var lines: [String] = []
+    var needsCases = false
+    for line in script.split(separator: "\n", omittingEmptySubsequences: false) {
+      lines.append(String(line))
+      if line.hasSuffix("() {") {
+        needsCases = line == "_clusterctl() {" || line == "_clusterctl_execution() {"
+      } else if needsCases, line.hasSuffix("case \"${subcommand}\" in") {
+        lines += requeue + cancel
+      }
+    }
+    return lines.joined(separator: "\n")
   }
 }

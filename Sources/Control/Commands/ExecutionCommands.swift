@@ -75,7 +75,8 @@ enum ExecutionText {
       ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
       ("finish by", execution.finishByTime.map(TimeText.utc) ?? ""),
       ("approval", execution.approval?.summary ?? ""),
-      ("deduplication key", execution.dedupKey), ("causation", execution.causation),
+      ("deduplication key", execution.dedupKey),
+      ("causation", execution.causation == execution.requeuedFrom ? "" : execution.causation),
       ("correlation", execution.correlation), ("content type", isJSON ? "" : execution.contentType),
     ]
     let own = FieldValues(of: Job(retry: execution.retry, timeouts: execution.timeouts))

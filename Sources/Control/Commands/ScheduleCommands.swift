@@ -55,8 +55,8 @@ enum ScheduleText {
     "description", "exclusions",
   ]
 
-  static func lines(_ schedule: Schedule) -> [String] {
-    var lines = table([schedule], wide: true).lines
+  static func lines(_ schedule: Schedule, disabledJobs: Set<String> = []) -> [String] {
+    var lines = table([schedule], wide: true, disabledJobs: disabledJobs).lines
     if !schedule.description.isEmpty { lines.append(schedule.description) }
     lines += FieldValues(of: schedule).lines(of: ScheduleOptions.type, except: ownLines)
     lines += FieldLine.windows("exclusions", schedule.exclusions)
@@ -68,7 +68,27 @@ enum ScheduleText {
     return lines + schedule.warnings.map { "warning: \($0)" }
   }
 
-  static func table(_ schedules: [Schedule], wide: Bool) -> Table {
+  /// Returns the names of disabled jobs, whose scheduled runs are skipped although their schedules
+  /// report a next run. Only tables show this, and a job that cannot be read counts as enabled.
+  static func disabledJobs(of schedules: [Schedule], on cluster: Cluster) async -> Set<String> {
+    guard cluster.output == .table || cluster.output == .wide, let first = schedules.first else {
+      return []
+    }
+    let jobs = try? await Listing<Job>(limit: 5_000) { size, token in
+      if schedules.allSatisfy({ $0.job == first.job }) {
+        let job: Job = try await cluster.read(
+          Methods.JobService.getJob, GetJobRequest(job: first.job))
+        return ([job], "")
+      }
+      let page: ListJobsResponse = try await cluster.read(
+        Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
+      return (page.jobs, page.nextPageToken)
+    }
+    let all: [Job] = jobs?.items ?? []
+    return Set(all.filter { $0.enabled == false || $0.isModuleDisabled }.map(\.name))
+  }
+
+  static func table(_ schedules: [Schedule], wide: Bool, disabledJobs: Set<String> = []) -> Table {
     let now = TimeText.now()
     var table = Table(
       [
@@ -77,13 +97,16 @@ enum ScheduleText {
       ] + (wide ? [.init("ID")] : []), width: Terminal.width)
     for schedule in schedules {
       let isStuck = schedule.nextRunTime == nil && !schedule.warnings.isEmpty
+      let isJobDisabled = disabledJobs.contains(schedule.job)
+      let nextRun = isJobDisabled ? nil : schedule.nextRunTime
+      let activity = isJobDisabled ? "job disabled" : isStuck ? "stuck" : "active"
       let state =
         schedule.pause != nil
-        ? "paused" : !(schedule.enabled ?? true) ? "disabled" : isStuck ? "stuck" : "active"
+        ? "paused" : !(schedule.enabled ?? true) ? "disabled" : activity
       table.add(
         [
           schedule.name, schedule.job, timing(schedule), schedule.zone,
-          next(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped, now: now) ?? "–",
+          next(nextRun, isSkipped: schedule.nextRunSkipped, now: now) ?? "–",
           schedule.lastRunTime.map { TimeText.moment($0, now: now) } ?? "–", "\(schedule.runs)",
           "\(schedule.skips)", "\(schedule.missed)", state,
         ] + (wide ? [schedule.id] : []))
@@ -115,8 +138,9 @@ struct ScheduleList: ListCommand {
         ListSchedulesRequest(pageSize: size, pageToken: token, filter: filter, job: job))
       return (page.schedules, page.nextPageToken)
     }
+    let disabled = await ScheduleText.disabledJobs(of: schedules.items, on: cluster)
     Printer(format: cluster.output).list(schedules.items, names: \.id) {
-      ScheduleText.table($0, wide: $1)
+      ScheduleText.table($0, wide: $1, disabledJobs: disabled)
     }
     schedules.reportTruncation("-n")
   }
@@ -138,7 +162,10 @@ struct ScheduleGet: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let found: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
-    Printer(format: cluster.output).object(found, name: found.id) { ScheduleText.lines(found) }
+    let disabled = await ScheduleText.disabledJobs(of: [found], on: cluster)
+    Printer(format: cluster.output).object(found, name: found.id) {
+      ScheduleText.lines(found, disabledJobs: disabled)
+    }
   }
 }
 

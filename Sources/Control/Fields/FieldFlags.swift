@@ -116,6 +116,12 @@ struct GivenFields: Sendable {
     rows.first { $0.row.path == path }.map { $0.texts.last ?? "" }
   }
 
+  /// Returns the flag with which a field was given a value, such as `--step`.
+  func flag(for path: String) -> String? {
+    rows.first { $0.row.path == path && !$0.texts.isEmpty && $0.texts != ["false"] }
+      .map { "--" + $0.row.flag }
+  }
+
   /// Applies the given flags to `values`. An empty text removes a value.
   func applied(to values: FieldValues, time: ReadTime) async throws -> FieldValues {
     var values = values

@@ -48,6 +48,36 @@ class CommandLine(unittest.TestCase):
         done = self.cluster.run(BIN / "clusterctl", "job", "list", "--colour", statuses=[64])
         self.assertRegex(done.stderr, r"\Aerror: unknown option '--colour'.*\nhint: .*\n\Z")
 
+    def test_errors_use_the_words_of_the_command_line(self):
+        self.ctl("job create finished --command true")
+        self.ctl("run finished --wait")
+        for line, expected in [
+            ("job create y --command true --step a", "error: --step: "),
+            (
+                "notification channel create c --mail a@b.c --on failed",
+                "--on has no effect without",
+            ),
+            ("job create y --command true --retries -1", "'-1'"),
+            ("cancel finished", "has already finished with state COMPLETED"),
+        ]:
+            done = self.cluster.run(BIN / "clusterctl", *line.split(), statuses=[64, 65])
+            self.assertIn(expected, done.stderr)
+
+    def test_schedule_of_a_disabled_job_is_not_active(self):
+        self.ctl("job create resting --command true --schedule @yearly")
+        self.ctl("job disable resting")
+        for line in "schedule list", "schedule get resting/default":
+            self.assertIn("job disabled", self.ctl(line))
+
+    def test_bash_completes_retry_like_requeue(self):
+        for words in "retry", "execution retry":
+            script = (
+                f"source <({BIN}/clusterctl completion bash); "
+                f"COMP_WORDS=(clusterctl {words} --keep); COMP_CWORD={len(words.split()) + 1}; "
+                '_clusterctl clusterctl --keep retry; echo "${COMPREPLY[@]}"'
+            )
+            self.assertIn("--keep-definition", self.cluster.run("bash", "-c", script).stdout)
+
     def test_completion_knows_the_cluster(self):
         self.ctl("job create known --command true")
         self.ctl("secret set db/password", stdin="correct horse")

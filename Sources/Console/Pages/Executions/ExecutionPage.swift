@@ -115,7 +115,7 @@ enum ExecutionPage {
       ("Reason", .excerpt(DisplayName.reason(attempt.reason))),
       ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
       ("Handler version", .excerpt(attempt.handlerVersion)),
-      ("Handler duration", attempt.handlerDuration.map { .duration($0) }),
+      ("Run time", attempt.handlerDuration.map { .duration($0) }),
       ("CPU time", attempt.cpuTime.map { .duration($0) }),
       ("Peak memory", size(attempt.peakMemoryBytes)), ("Log size", size(attempt.logBytes)),
       ("Log output omitted", size(attempt.logDroppedBytes)),

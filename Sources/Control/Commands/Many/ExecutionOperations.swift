@@ -69,9 +69,21 @@ struct ExecutionCancel: ClusterCommand {
   }
 
   private func cancel(_ id: String, grace: TimeSpan?, on cluster: Cluster) async throws {
-    let state: Execution = try await cluster.write(
-      Methods.ExecutionService.cancelExecution,
-      CancelExecutionRequest(execution: id, reason: reason, grace: grace))
+    let state: Execution
+    do {
+      state = try await cluster.write(
+        Methods.ExecutionService.cancelExecution,
+        CancelExecutionRequest(execution: id, reason: reason, grace: grace))
+    } catch var problem as Problem where problem.code.hasSuffix("EXECUTION_TERMINAL") {
+      // The cluster gives the same error for a finished execution and for one that no longer exists.
+      let found: Execution? = try? await cluster.read(
+        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
+      )
+      if let name = found?.state.protoName {
+        problem.message = "execution \(id) has already finished with state \(name)"
+      }
+      throw problem
+    }
     Printer(format: cluster.output).object(state, name: state.id) {
       state.cancelling
         ? ["execution \(state.id) is being cancelled by \(state.worker)"]

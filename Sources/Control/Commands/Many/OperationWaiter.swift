@@ -11,6 +11,13 @@ enum OperationWaiter {
   static func finish(_ operation: Operation, on cluster: Cluster) async throws {
     let ended = try await wait(operation, on: cluster)
     Printer(format: cluster.output).object(ended, name: ended.id) { OperationText.summary(ended) }
+    if ended.kind == .requeue, ended.skipped > 0, OperationText.count(ended).contains("execution") {
+      Terminal.printError(
+        """
+        note: an execution is skipped if it is part of another one, such as a step of a flow (requeue \
+        the flow instead), if you may not run its job, or if it was requeued or deleted in the meantime
+        """)
+    }
     if let problem = OperationText.problem(ended) { throw problem }
   }
 

@@ -106,6 +106,9 @@ struct NoticeChannelCreate: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let channel: NoticeChannel = try await settings.given.message(["name": .text(name)])
+    guard channel.on.isEmpty || channel.allJobs || !channel.modules.isEmpty else {
+      throw Problem("--on has no effect without --all-jobs or --module", status: .data)
+    }
     let made: NoticeChannel = try await cluster.write(
       Methods.NoticeService.createNoticeChannel,
       CreateNoticeChannelRequest(channel: channel, validateOnly: dryRun))

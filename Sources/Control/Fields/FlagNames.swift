@@ -1,0 +1,32 @@
+internal import ArgumentParser
+
+/// Rewrites an error about a field of the API so that it names the flag that the user typed.
+enum FlagNames {
+  /// Returns the error unchanged unless it begins with the path of a field that `command` was given.
+  static func applied(to error: any Error, of command: Any) -> any Error {
+    guard var problem = error as? Problem, problem.message.hasPrefix(problem.field + ": ") else {
+      return error
+    }
+    // The path may begin with the request's field for the whole record, as in `job.steps`.
+    let paths = [problem.field, String(problem.field.drop { $0 != "." }.dropFirst())]
+    for child in Mirror(reflecting: command).children {
+      guard let given = (child.value as? any GivenFieldsSource)?.given,
+        let flag = paths.compactMap({ given.flag(for: $0) }).first
+      else { continue }
+      problem.message = flag + String(problem.message.dropFirst(problem.field.count))
+      return problem
+    }
+    return error
+  }
+}
+
+/// A property of a command that holds the flags of a table.
+protocol GivenFieldsSource {
+  var given: GivenFields { get }
+}
+
+extension FieldFlags: GivenFieldsSource {}
+
+extension OptionGroup: GivenFieldsSource where Value: GivenFieldsSource {
+  var given: GivenFields { wrappedValue.given }
+}
