@@ -1,7 +1,7 @@
 """Repeats earlier calls on one node with their idempotency keys, and expects the original responses.
 
-Only wording may differ: error messages, warnings, and the reason why an execution is waiting. If there
-are many calls, repeats a sample that includes at least one call for each case.
+Only wording may differ: error messages, warnings, an operation's description, and the reason why an
+execution is waiting. If there are many calls, repeats a sample with at least one call for each case.
 """
 
 import argparse
@@ -28,12 +28,18 @@ def choose(calls: list[Any], max_calls: int, random: Random) -> list[Any]:
     return [calls[number] for number in sorted(chosen)]
 
 
+def is_operation(response: dict[str, Any]) -> bool:
+    return "kind" in response and "state" in response
+
+
 def held(method: str, answer: list[Any]) -> list[Any]:
-    """Returns the response without what may change: warnings, a new job's next run, and wait details."""
+    """Returns the response without what may change: wording, and a new job's next run."""
     held = json.loads(json.dumps(answer))
     if isinstance(held[3], dict):
         held[3].pop("warnings", None)
         held[3].pop("warning_details", None)
+        if is_operation(held[3]):
+            held[3].pop("description", None)
         if method == "JobService.CreateJob":
             held[3].pop("next_run_time", None)
     if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):
