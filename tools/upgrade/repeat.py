@@ -38,8 +38,9 @@ def held(method: str, answer: list[Any]) -> list[Any]:
     if isinstance(held[3], dict):
         held[3].pop("warnings", None)
         held[3].pop("warning_details", None)
-        if is_operation(held[3]):
-            held[3].pop("description", None)
+        for part in (held[3], held[3].get("operation", {})):
+            if is_operation(part):
+                part.pop("description", None)
         if method == "JobService.CreateJob":
             held[3].pop("next_run_time", None)
     if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):

@@ -163,7 +163,9 @@ struct ExecutionRequeue: ClusterCommand {
       "requeue \($0)"
     } start: { selection, validateOnly in
       guard let operation = try await requeue(selection, validateOnly, on: cluster).operation else {
-        throw Problem("the cluster's response does not contain an operation", status: .software)
+        throw Problem(
+          "the cluster did not say whether the operation started: see 'clusterctl operation list'",
+          status: .software)
       }
       return operation
     }

@@ -77,7 +77,7 @@ struct WorkerJoin: ClusterCommand {
     }
     if user.contains("") { throw ValidationError("--user must not be empty") }
     if flags.contains(where: { $0 == "--data" || $0.hasPrefix("--data=") }) {
-      throw ValidationError("--data must come before --")
+      throw ValidationError("--data must come before the separator '--'")
     }
     if service, data != nil {
       throw ValidationError(
