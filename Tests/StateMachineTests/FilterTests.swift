@@ -35,7 +35,7 @@ import Units
     ("a=\"ü\" AND d=1", "at character 11: cannot filter by 'd'"),
     ("t > \"2027-01-01T00:00:00\"", "invalid time"),
     (String(repeating: "(", count: 4_000), "nested too deeply: the limit is 16 levels"),
-    (Array(repeating: "error:x", count: 9).joined(separator: " OR "), "'error': the limit is 8,"),
+    (Array(repeating: "error:x", count: 9).joined(separator: " OR "), "can have at most 8 terms"),
     (
       Array(repeating: "a=1", count: 65).joined(separator: " OR "),
       "too many terms: the limit is 64"
