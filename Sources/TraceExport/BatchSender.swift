@@ -20,6 +20,8 @@ final class BatchSender {
   /// The spans taken from the tracer that are not yet exported or given up. The current batch is first.
   private var spans: ArraySlice<TraceSpan> = []
   private var failures = 0
+  /// The number of requests that have ended, which identifies the current request.
+  private var endedRequests = 0
   private var connection: CollectorConnection?
   /// Ends the current request at its time limit. Nil if no request is in progress.
   private var requestTimer: Scheduled<Void>?
@@ -44,6 +46,7 @@ final class BatchSender {
   }
 
   func sendNext() {
+    guard requestTimer == nil else { return }
     if spans.isEmpty { spans = tracer.takeAll()[...] }
     if spans.isEmpty { return onStopped == nil ? pause(options.interval) : finish() }
     let batch = spans.prefix(options.batch)
@@ -53,14 +56,17 @@ final class BatchSender {
     }
     // libcurl can exceed its own time limit while it waits for a name server.
     let limit = TimeAmount.microseconds(options.timeout.microseconds)
-    requestTimer = loop.assumeIsolated().scheduleTask(in: limit) { [self, count = batch.count] in
+    let (request, count) = (endedRequests, batch.count)
+    requestTimer = loop.assumeIsolated().scheduleTask(in: limit) { [self] in
+      // Cancelling does not stop a timer that is already due, as this one is when libcurl times out.
+      guard request == endedRequests else { return }
       requestTimer = nil
       self.connection.take()?.close()
       ended(.timedOut(after: options.timeout), count: count)
     }
     let response = loop.makePromise(of: ExportResult.self)
     connection.send(OTLP.request(batch, of: resource)) { response.succeed($0) }
-    response.futureResult.assumeIsolated().whenSuccess { [self, count = batch.count] result in
+    response.futureResult.assumeIsolated().whenSuccess { [self] result in
       // A timeout or a stop closes the connection, and has already dealt with this batch.
       guard connection === self.connection else { return }
       requestTimer.take()?.cancel()
@@ -69,6 +75,7 @@ final class BatchSender {
   }
 
   private func ended(_ result: ExportResult, count: Int) {
+    endedRequests += 1
     switch result {
     case .accepted(let rejected):
       if rejected > 0 { warn("the collector rejected some spans") } else { noteSuccess() }
@@ -120,7 +127,7 @@ final class BatchSender {
       finish()
     }
     timer?.cancel()
-    if requestTimer == nil { sendNext() }
+    sendNext()
   }
 
   private func finish() {

@@ -105,8 +105,9 @@ import Units
       $0.timeout = .milliseconds(300)
       $0.attempts = 100
     }
-    try await eventually("it is sent") { tracer.counts.exported == 1 }
+    try await eventually("it is sent") { tracer.counts.exported >= 1 }
     await exporter.stop(within: .seconds(60))
+    #expect(tracer.counts.exported == 1, "the timeout was handled twice")
     #expect(log.lines.first?.contains("did not respond") == true, "\(log.lines)")
     try await mock.close()
   }
