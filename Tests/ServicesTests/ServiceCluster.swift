@@ -115,7 +115,8 @@ final class ServiceCluster: Sendable {
     var answer = Answer(code: .unavailable, text: "", body: [])
     try await eventually("a leader that is ready") {
       answer = try await callOnce(node, method, request, metadata, timeout)
-      let isTemporary = answer.text.contains("try again")
+      // Most clusters in these tests never load time zone data.
+      let isTemporary = answer.text.contains("try again") && !answer.text.contains("time zone data")
       return answer.code != .unavailable || !isTemporary
     }
     return answer
