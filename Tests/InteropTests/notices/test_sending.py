@@ -52,7 +52,7 @@ class Mail(NoticeCase):
         self.assertNotIn("battery", self.refused(TEST, "rejected the login with code 535"))
         self.log_in(f"smtp://localhost:{server.port}")
         self.refused(
-            "notification setup --from nobody --smtp-password-file -", "sender", given="other"
+            "notification setup --from nobody --smtp-password-file -", "--from: ", given="other"
         )
         self.ctl(TEST)
         self.assertTrue(json.loads(self.ctl("secret get notices/smtp-password -o json"))["noJobs"])
