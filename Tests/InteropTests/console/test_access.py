@@ -55,7 +55,7 @@ class Access(ConsoleTest):
         self.assertEqual(violations(self.page), [])
         photograph(self.page, "sign-in")
         other = self.operator[:-1] + ("a" if self.operator[-1] != "a" else "b")
-        for wrong in "hunter2", other:
+        for wrong in "s3cr3t7", other:
             self.sign_in(wrong)
             self.is_refused("token")
             self.assertNotIn(wrong, self.page.content())

@@ -43,11 +43,11 @@ class Flows(ConsoleTest):
         self.press("Create")
         self.sees("dependency cycle")
         steps = (
-            'keys=rotate-keys {"password":"hunter2"}\nbackup-database\npatch:keys,backup-database'
+            'keys=rotate-keys {"password":"s3cr3t7"}\nbackup-database\npatch:keys,backup-database'
         )
         self.fill({"Steps": steps + "\ncheck=rotate-keys:patch,keys"})
         self.press("Create")
-        self.assertNotIn("hunter2", self.page.content())
+        self.assertNotIn("s3cr3t7", self.page.content())
         self.look("job-steps")
 
         self.press("Run…", "Run")

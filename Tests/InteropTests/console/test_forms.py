@@ -52,7 +52,7 @@ class Forms(EstateTest):
         for offer in "app1", "on-call", "db-password":
             self.control(offer).click()
         self.unfold("Create a secret")
-        self.fill({"Secret name": "dump/key", "Secret value": "hunter2"})
+        self.fill({"Secret name": "dump/key", "Secret value": "s3cr3t7"})
         self.foresees("02:00", "creates the secret dump/key", "--secret dump/key=DUMP_KEY")
         expect(self.main).not_to_contain_text("will fail")
         self.assertEqual(violations(self.page), [])
@@ -71,7 +71,7 @@ class Forms(EstateTest):
         self.tolerate(400, 403, 409)
         self.forget("/secrets/half", "/jobs/half")
         right = {"Name": "half", "Command": "true", "Cron expression": "", "Hosts": ""}
-        right |= {"Secret name": "half", "Secret value": "hunter2"}
+        right |= {"Secret name": "half", "Secret value": "s3cr3t7"}
         self.open("/jobs/-/new")
         self.unfold("Create a secret")
         for label, text in [
@@ -87,23 +87,23 @@ class Forms(EstateTest):
             self.press("Create")
             self.is_wrong(label)
             expect(self.field(label)).to_have_value(text)
-            self.assertNotIn("hunter2", self.page.content())
+            self.assertNotIn("s3cr3t7", self.page.content())
             self.assertFalse(self.site.has("/jobs/half") or self.site.has("/secrets/half"), label)
         self.fill(right)
         self.page.context.clear_cookies()
         self.press("Create")
         self.sees("Your session has expired")
-        self.assertNotIn("hunter2", self.page.content())
+        self.assertNotIn("s3cr3t7", self.page.content())
 
     def test_a_secret_is_asked_for_again_if_its_form_is_gone(self):
         self.tolerate(404)
         self.site.post("/secrets", name="gone", value="eA==")
         self.open("/cluster/secrets/gone/set")
         self.site.api.ok("DELETE", "/secrets/gone")
-        self.fill({"Value": "hunter2"})
+        self.fill({"Value": "s3cr3t7"})
         self.press("Save")
         self.sees("Enter the secret's value again")
-        self.assertNotIn("hunter2", self.page.content())
+        self.assertNotIn("s3cr3t7", self.page.content())
 
     def test_a_missing_file_is_refused_and_a_new_queue_is_named(self):
         self.tolerate(400)
@@ -151,12 +151,12 @@ class Forms(EstateTest):
         self.press("Edit…", "Save")
         self.is_told("No changes to save.")
 
-        job["environment"] = {"DB_PASSWORD": "hunter2"}
+        job["environment"] = {"DB_PASSWORD": "s3cr3t7"}
         self.apply(json.dumps(job))
         hidden = self.export("rich")
         self.assertIn("passwordsAreHidden", self.apply(hidden).stderr)
         self.press("Copy…")
-        self.assertNotIn("hunter2", hidden + self.page.content())
+        self.assertNotIn("s3cr3t7", hidden + self.page.content())
         self.press("Create")
         self.assertIn("4 unchanged", self.apply(json.dumps(job | {"name": "rich-copy"})).stdout)
 

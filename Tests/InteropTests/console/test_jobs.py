@@ -79,19 +79,19 @@ class Jobs(ConsoleTest):
 
     def test_passwords_are_hidden_and_survive_an_edit(self):
         schema = {"properties": {"pin": {"type": "string", "format": "password"}}}
-        config = {"db_password": "hunter2", "n": 1}
+        config = {"db_password": "s3cr3t7", "n": 1}
         self.site.job("vault", "done.sh", payloadSchema=schema, config=config)
-        done = self.site.enqueue("vault", "COMPLETED", payload={"pin": "hunter2", "n": 1})
+        done = self.site.enqueue("vault", "COMPLETED", payload={"pin": "s3cr3t7", "n": 1})
         for path in ("/jobs/vault", f"/executions/{done}", f"/executions/{done}/requeue"):
             self.open(path)
-            self.assertNotIn("hunter2", self.page.content())
+            self.assertNotIn("s3cr3t7", self.page.content())
         self.fill({"Payload": '{"pin": "***", "n": 2}'})
         self.press("Run again")
         requeued = self.site.get(f"/executions/{self.last_name}")
-        self.assertEqual(requeued["payload"], {"pin": "hunter2", "n": 2})
+        self.assertEqual(requeued["payload"], {"pin": "s3cr3t7", "n": 2})
 
         self.open("/jobs/vault/edit")
-        self.assertNotIn("hunter2", self.page.content())
+        self.assertNotIn("s3cr3t7", self.page.content())
         self.unfold("Labels, configuration and schema")
         self.fill({"Configuration": '{"db_password": "***", "n": 2}'})
         self.press("Save")

@@ -7,7 +7,7 @@ class Secrets(ConsoleTest):
     def test_the_life_of_a_secret(self):
         self.open("/cluster/secrets")
         self.press("New secret…")
-        self.fill({"Name": "db/password", "Value": "hunter2", "Allowed modules": "billing"})
+        self.fill({"Name": "db/password", "Value": "s3cr3t7", "Allowed modules": "billing"})
         self.press("Create", "Update value…")
         self.fill({"Value": "hunter3"})
         self.press("Save", "Edit…")
