@@ -28,24 +28,27 @@ def choose(calls: list[Any], max_calls: int, random: Random) -> list[Any]:
     return [calls[number] for number in sorted(chosen)]
 
 
-def is_operation(response: dict[str, Any]) -> bool:
-    return "kind" in response and "state" in response
+def without_wording(value: Any) -> Any:
+    """Returns a copy without the fields that are worded anew for each response, at any depth."""
+    if isinstance(value, list):
+        return [without_wording(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    wording = {"warnings", "warning_details"}
+    if "kind" in value and "state" in value:  # An operation.
+        wording.add("description")
+    if "reason" in value or "code" in value:  # An error, or the reason for a wait.
+        wording.update(("message", "detail", "subject"))
+    if "name" in value and "users" in value:  # A secret.
+        wording.add("users")
+    return {key: without_wording(item) for key, item in value.items() if key not in wording}
 
 
 def held(method: str, answer: list[Any]) -> list[Any]:
     """Returns the response without what may change: wording, and a new job's next run."""
-    held = json.loads(json.dumps(answer))
-    if isinstance(held[3], dict):
-        held[3].pop("warnings", None)
-        held[3].pop("warning_details", None)
-        for part in (held[3], held[3].get("operation", {})):
-            if is_operation(part):
-                part.pop("description", None)
-        if method == "JobService.CreateJob":
-            held[3].pop("next_run_time", None)
-    if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):
-        held[3]["waiting"].pop("detail", None)
-        held[3]["waiting"].pop("subject", None)
+    held: list[Any] = without_wording(json.loads(json.dumps(answer)))
+    if isinstance(held[3], dict) and method == "JobService.CreateJob":
+        held[3].pop("next_run_time", None)
     return held
 
 
