@@ -128,7 +128,11 @@ class Alerts(Surfaces, unittest.TestCase):
         rows = self.rows(page)
         self.assertCountEqual(rows, alerts)
         for subject, alert in alerts.items():
-            self.assertIn(alert["nextStep"], rows[subject])
+            if STATES.get(subject, "").lower() == "failing":
+                # The row links to the failed run instead of suggesting commands.
+                self.assertIn(f"/executions/{alert['health']['execution']}", rows[subject])
+            else:
+                self.assertIn(alert["nextStep"], rows[subject])
             self.assertIn(STATES.get(subject, "").title(), rows[subject])
         self.assertIn(f"/executions/{alerts['hangs']['health']['execution']}/cancel", rows["hangs"])
         self.assertIn("/consumers/cmdb/skip", rows["cmdb"])
