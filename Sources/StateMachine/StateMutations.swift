@@ -56,6 +56,16 @@ package struct StateMutations: OptionSet, Sendable {
   package static let takesNoUnits = StateMutations(rawValue: 1 << 23)
   /// A queue stays open for the first half second of its exclusion window.
   package static let closesLate = StateMutations(rawValue: 1 << 24)
+  /// The steps and hosts of a fixed run use the newest versions of their jobs.
+  package static let usesNewestDefinitions = StateMutations(rawValue: 1 << 25)
+  /// Purging a queue also cancels the flows that have begun.
+  package static let purgesBegunRuns = StateMutations(rawValue: 1 << 26)
+  /// A cancelled flow releases its key and its place in its schedule while its parts still run.
+  package static let releasesKeysEarly = StateMutations(rawValue: 1 << 27)
+  /// A rejected step counts as an ordinary failure, which a policy can ignore.
+  package static let passesRejections = StateMutations(rawValue: 1 << 28)
+  /// A requester can approve their own execution although its job forbids that.
+  package static let approvesOwnRequests = StateMutations(rawValue: 1 << 29)
   /// A job stays healthy although its runs are skipped because of overlap.
   package static let ignoresSkips = StateMutations(rawValue: 1 << 30)
   /// A recipient that is added while a job has a problem is not notified of that problem.

@@ -113,6 +113,7 @@ extension Comments {
     carillon.v1.ApprovalState.role The role that may decide, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.time When the decision was made.
     carillon.v1.ApproveExecutionRequest.execution The ID of the execution.
+    carillon.v1.ApproveExecutionRequest.fingerprint The `fingerprint` of the plan that the approver saw. If it is set, the call fails unless the execution still has that plan.
     carillon.v1.ApproveExecutionRequest.note A note that is stored with the decision.
     carillon.v1.ApproveExecutionRequest.revision The `approval.revision` that the approver saw. The call fails if the execution has a different revision.
     carillon.v1.Attempt One try of an execution on a worker.
@@ -252,6 +253,7 @@ extension Comments {
     carillon.v1.ChildResult.error The error, if the execution did not complete.
     carillon.v1.ChildResult.execution The ID of the execution.
     carillon.v1.ChildResult.host The name of the host, if the entry is the run on one host.
+    carillon.v1.ChildResult.item_number The position of the item in its list, counting from 1, if the entry belongs to a step with `for_each`.
     carillon.v1.ChildResult.job The name of the job.
     carillon.v1.ChildResult.result The output that the handler returned.
     carillon.v1.ChildResult.result_bytes The size of the result, in bytes.
@@ -719,6 +721,7 @@ extension Comments {
     carillon.v1.Execution.child_policy What happens when one of the execution's children does not complete.
     carillon.v1.Execution.children The number of the execution's children, steps or hosts.
     carillon.v1.Execution.children_open The number of children, steps or hosts that have not ended.
+    carillon.v1.Execution.command The command that the execution runs or ran. Only GetExecution sets this field.
     carillon.v1.Execution.concurrency_key The key to which the job's `concurrency.limit_per_key` applies.
     carillon.v1.Execution.content_type The media type of `payload`. If it is empty, the payload is JSON.
     carillon.v1.Execution.correlation The ID of the event or execution at the root of the chain of causes.
@@ -733,12 +736,14 @@ extension Comments {
     carillon.v1.Execution.end_reason A machine-readable reason why the execution ended, such as `POISONED` or `RESULT_TOO_LARGE`. It supplements `error`.
     carillon.v1.Execution.end_time When the execution ended.
     carillon.v1.Execution.error The error of the last attempt.
+    carillon.v1.Execution.failed_part The step, host or child whose failure made the execution fail. If there are several, it is the first.
     carillon.v1.Execution.fairness_key The key by which the job's starts are shared fairly.
     carillon.v1.Execution.finish_by_time The execution is reported as late if it has not ended by this time.
     carillon.v1.Execution.flow_depth The number of levels between the execution and the top of its flow.
     carillon.v1.Execution.handler The handler that the execution runs.
-    carillon.v1.Execution.host The name of the host, if the execution is the run on one host of its parent's target.
+    carillon.v1.Execution.host The name of the host, if the execution is the run on one host of its parent's target, or a step of such a run.
     carillon.v1.Execution.id The unique ID of the execution, which stays the same across retries.
+    carillon.v1.Execution.item The item of the list, as JSON, if the execution belongs to a step with `for_each`.
     carillon.v1.Execution.job The name of the job.
     carillon.v1.Execution.job_version The version of the job that the execution runs.
     carillon.v1.Execution.labels Labels for finding the execution in lists.
@@ -778,6 +783,20 @@ extension Comments {
     carillon.v1.Execution.worker The name of the worker that runs or ran the last attempt.
     carillon.v1.Execution.worker_host The host of `worker`, if the attempt records one. See `Attempt.host`.
     carillon.v1.Execution.worker_lost_time When the cluster noticed that the worker had stopped responding. It is set only while the execution is RUNNING on such a worker.
+    carillon.v1.ExecutionChanges What changed between a job's last success and a later execution.
+    carillon.v1.ExecutionChanges.Change One difference between the two executions.
+    carillon.v1.ExecutionChanges.Change.after The value in the execution, as text.
+    carillon.v1.ExecutionChanges.Change.author The principal that made the change, if it is known.
+    carillon.v1.ExecutionChanges.Change.before The value at the last success, as text.
+    carillon.v1.ExecutionChanges.Change.job The job that the change belongs to. In a flow, this may be the job of a step.
+    carillon.v1.ExecutionChanges.Change.kind The kind of thing that changed.
+    carillon.v1.ExecutionChanges.Change.subject The name of the field, module or secret.
+    carillon.v1.ExecutionChanges.Change.time When the change was made, if that is known.
+    carillon.v1.ExecutionChanges.changes The differences.
+    carillon.v1.ExecutionChanges.incomplete Whether some differences may be missing, because there are too many or a version is no longer kept.
+    carillon.v1.ExecutionChanges.last_success The ID of the job's last successful execution before this one. It is empty if there is none.
+    carillon.v1.ExecutionChanges.last_success_host The host that ran that execution, if it is known.
+    carillon.v1.ExecutionChanges.last_success_time When that execution ended.
     carillon.v1.ExecutionProgress The progress that a handler has reported.
     carillon.v1.ExecutionProgress.message A description of the current activity.
     carillon.v1.ExecutionProgress.percent The percentage of the work that is done, from 0 to 100.
@@ -794,12 +813,16 @@ extension Comments {
     carillon.v1.ExecutionService.EnqueueBatch Creates up to 10,000 executions. Either all of them are accepted, or none.
     carillon.v1.ExecutionService.FollowExecution Streams an execution's state changes, progress and log lines. The stream can resume from a position without a gap.
     carillon.v1.ExecutionService.GetExecution Returns an execution.
+    carillon.v1.ExecutionService.GetExecutionChanges Returns what changed between the last success of an execution's job and the execution.
     carillon.v1.ExecutionService.GetFlow Returns the tree of steps, hosts and children below an execution.
+    carillon.v1.ExecutionService.GetRunPlan Returns what a live execution will run and where, which is what an approval covers.
     carillon.v1.ExecutionService.ListExecutions Lists executions.
     carillon.v1.ExecutionService.ListLogs Returns the log lines of an attempt.
     carillon.v1.ExecutionService.ListOutcomes Returns the number of executions that ended in each minute of the last 24 hours, by outcome.
+    carillon.v1.ExecutionService.PreviewRun Returns what a request would run and where, without creating anything.
     carillon.v1.ExecutionService.RefuseExecution Rejects an execution that is waiting for approval. The execution ends as CANCELLED, with the reason REFUSED.
     carillon.v1.ExecutionService.RequeueExecutions Runs ended executions again, as new executions. With a filter, the work is done by an operation.
+    carillon.v1.ExecutionService.RunCommand Runs a one-off command without a job of its own. It requires the right to create command jobs.
     carillon.v1.Extend A request to postpone the deadline of a running attempt.
     carillon.v1.Extend.by The time from now until the new deadline, at most 24 hours. A deadline that is already later does not change.
     carillon.v1.Extend.execution The ID of the execution.
@@ -829,31 +852,57 @@ extension Comments {
     carillon.v1.FailExecutionRequest.session The ID of the worker's session.
     carillon.v1.FailExecutionResponse.next_attempt_time The earliest start of the next attempt, if the execution is retried.
     carillon.v1.FailExecutionResponse.state The state of the execution after the report.
+    carillon.v1.FailedPart The innermost part of a flow that failed.
+    carillon.v1.FailedPart.end_reason The machine-readable reason why the part ended, such as `HOST_AWAY` or `NOT_A_LIST`.
+    carillon.v1.FailedPart.error The beginning of the part's error message.
+    carillon.v1.FailedPart.execution The ID of the part's execution. It is empty if the part could not be created.
+    carillon.v1.FailedPart.job The name of the job that the part runs.
+    carillon.v1.FailedPart.path The names of the hosts and steps that lead to the part, joined by slashes, such as `web1/check`.
+    carillon.v1.FailedPart.state The state in which the part ended.
     carillon.v1.FetchRequest.consumer The name of the consumer.
     carillon.v1.FetchRequest.count The maximum number of deliveries to return, at most 1,000. The default is 100.
     carillon.v1.FetchRequest.wait How long to wait for the first delivery, at most 5 minutes. By default, the call does not wait.
     carillon.v1.FetchResponse.deliveries The deliveries. Each must be acknowledged or rejected before its deadline.
     carillon.v1.FetchResponse.gap The offsets that the consumer lost because retention deleted the events.
+    carillon.v1.FieldChange A field whose value differs between two versions of a definition.
+    carillon.v1.FieldChange.after The later value as text. It is empty if the field is no longer set.
+    carillon.v1.FieldChange.before The earlier value as text. It is empty if the field was not set.
+    carillon.v1.FieldChange.field The path of the field, such as `command` or `retry.retries`.
     carillon.v1.FlowNode One execution, step or host in the tree of a flow.
+    carillon.v1.FlowNode.allow_failure Whether the node is a step that is allowed to fail.
     carillon.v1.FlowNode.away Whether the host has no worker that could run the execution.
+    carillon.v1.FlowNode.canary Whether the node is a host in the canary wave.
     carillon.v1.FlowNode.depth The level of the node below the requested execution.
     carillon.v1.FlowNode.execution The execution, without its payload, result and attempts. A step or host that has not started has no ID and is BLOCKED.
     carillon.v1.FlowNode.host The name of the host, if the node is the run on one host.
+    carillon.v1.FlowNode.item_number The position of the item in its list, counting from 1, if the node is an item of a step with `for_each`.
     carillon.v1.FlowNode.kept Whether the node completed before the flow was requeued, and so does not run again.
+    carillon.v1.FlowNode.label A short name for the node: the name of its step, host or job, or the beginning of its item.
     carillon.v1.FlowNode.more_children Whether the node has children that the response omits.
     carillon.v1.FlowNode.needs The names of the steps that this step needs.
     carillon.v1.FlowNode.parent The ID of the parent execution.
-    carillon.v1.FlowNode.skipped Whether the flow ended without reaching the node. Its execution then has no ID and is CANCELLED.
+    carillon.v1.FlowNode.runs_always Whether the node is a step that runs whatever the outcome of the steps before it.
+    carillon.v1.FlowNode.runs_on_failure Whether the node is a step that runs only after a failure.
+    carillon.v1.FlowNode.skipped Whether the node did not run, because the flow ended or its condition was not met. Its execution then has no ID and is CANCELLED.
     carillon.v1.FlowNode.step The name of the step, if the node is one.
     carillon.v1.FlowNode.wave The number of the host's wave, counting from 1. It is 0 if `kept` is set.
-    carillon.v1.FlowStep One step of a flow, which runs another job.
-    carillon.v1.FlowStep.job The name of the job to run. The default is the name of the step.
+    carillon.v1.FlowStep One step of a flow, which runs a command or another job.
+    carillon.v1.FlowStep.allow_failure If true, a failure of this step counts as a success for the flow and for the steps that need it.
+    carillon.v1.FlowStep.command A shell command line or a script, to run instead of another job. It uses the settings of the job that defines the step, such as its user, environment, secrets and placement.
+    carillon.v1.FlowStep.for_each A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step.
+    carillon.v1.FlowStep.job The name of the job to run. The default is the name of the step, unless the step has a `command`.
     carillon.v1.FlowStep.name The name of the step, which must be unique within the job.
     carillon.v1.FlowStep.needs The names of the steps that must complete first. This step receives their results in its lease.
+    carillon.v1.FlowStep.on A label selector for the workers that run this step. It replaces the flow's placement. In a flow that runs host by host, the step then runs on such a worker on behalf of the current host.
+    carillon.v1.FlowStep.parallel The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
     carillon.v1.FlowStep.payload The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
+    carillon.v1.FlowStep.retries The number of retries. The default is the number of the job that the step runs.
+    carillon.v1.FlowStep.timeout The time limit for each attempt of the step. The default is the limit of the job that the step runs.
+    carillon.v1.FlowStep.when The outcomes under which the step runs. A step that runs on FAILURE or ALWAYS and has no `needs` waits for the flow's other steps.
     carillon.v1.FollowExecutionRequest.children If true, the stream also includes the states of the executions below this one. When the stream resumes from a `position`, each of these states is sent again.
     carillon.v1.FollowExecutionRequest.execution The ID of the execution.
     carillon.v1.FollowExecutionRequest.omit_logs If true, the stream omits log lines.
+    carillon.v1.FollowExecutionRequest.part_logs If true, the stream also includes the log lines of the execution's steps, hosts and children.
     carillon.v1.FollowExecutionRequest.position The position of the last item that the client received. If it is empty, the stream starts at the beginning.
     carillon.v1.FollowExecutionResponse.execution The ID of the execution that the item belongs to.
     carillon.v1.FollowExecutionResponse.line A log line.
@@ -898,6 +947,7 @@ extension Comments {
     carillon.v1.GetConsumerRequest.consumer The name of the consumer.
     carillon.v1.GetEventRequest.event The ID of the event, or `#` followed by its offset.
     carillon.v1.GetEventTypeRequest.event_type The name of the event type.
+    carillon.v1.GetExecutionChangesRequest.execution The ID of the execution.
     carillon.v1.GetExecutionRequest.execution The ID of the execution.
     carillon.v1.GetExecutionRequest.include_logs If true, the response includes the log in `logs`.
     carillon.v1.GetExecutionRequest.omit_payload If true, the response omits the payload.
@@ -909,11 +959,14 @@ extension Comments {
     carillon.v1.GetFlowResponse.nodes The nodes in this page. Parents come before their children.
     carillon.v1.GetHostRequest.host The name of the host.
     carillon.v1.GetJobRequest.job The name or ID of the job.
+    carillon.v1.GetJobVersionRequest.job The name or ID of the job.
+    carillon.v1.GetJobVersionRequest.version The number of the version.
     carillon.v1.GetModuleRequest.module The name or ID of the module.
     carillon.v1.GetNoticeChannelRequest.channel The name of the channel.
     carillon.v1.GetOperationRequest.operation The ID of the operation.
     carillon.v1.GetPoolRequest.pool The name or ID of the pool.
     carillon.v1.GetQueueRequest.queue The name of the queue.
+    carillon.v1.GetRunPlanRequest.execution The ID of a live execution.
     carillon.v1.GetScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.GetSecretKeysRequest.local If true, only the node that responds is examined, which works without a leader.
     carillon.v1.GetSecretRequest.secret The name of the secret.
@@ -992,7 +1045,7 @@ extension Comments {
     carillon.v1.ItemError.message A human-readable description of the error.
     carillon.v1.ItemError.reason A stable, machine-readable reason in upper case, such as `QUEUE_FULL`.
     carillon.v1.ItemError.retry_after How long to wait before a retry, if a retry can help.
-    carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version.
+    carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version. Neither exception applies once a run is fixed, which happens when it is approved or when its first step, host or child can start.
     carillon.v1.Job.approval Make each execution wait until somebody with this role approves it.
     carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
@@ -1046,11 +1099,12 @@ extension Comments {
     carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
     carillon.v1.Job.secrets The secrets that the job receives.
     carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
-    carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs another job, and starts after the steps that it depends on.
+    carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs a command or another job, and starts after the steps that it depends on.	If the job also runs on several hosts, all of its steps run on each host.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
     carillon.v1.Job.target How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one.
     carillon.v1.Job.timeouts Time limits for attempts and executions.
     carillon.v1.Job.update_time Output only. When the job was last changed.
+    carillon.v1.Job.used_by Output only. The names of up to 100 jobs that have a step that runs this job. Only GetJob sets this field.
     carillon.v1.Job.user The user that the job runs as. Default: the worker's user.	Executions wait for a worker that is allowed to switch to this user.
     carillon.v1.Job.usual_duration Output only. The median duration of the last five attempts that completed.
     carillon.v1.Job.version Output only. The version of the job, which increases with each change.
@@ -1075,6 +1129,7 @@ extension Comments {
     carillon.v1.JobHealth.usual_duration The usual duration of the job's attempts.
     carillon.v1.JobNotice A notification about one job, for one recipient.
     carillon.v1.JobNotice.attempt The number of the attempt.
+    carillon.v1.JobNotice.changes What changed since the job's last success. It is set only in the messages about a failure.
     carillon.v1.JobNotice.count The number of changes that the notification covers. A waiting notification is merged into the next one of the same job and kind.
     carillon.v1.JobNotice.end_time When the notification was delivered, discarded or superseded.
     carillon.v1.JobNotice.error The attempt's error, or the reason why the execution is waiting.
@@ -1100,6 +1155,14 @@ extension Comments {
     carillon.v1.JobNotice.state The state of the delivery.
     carillon.v1.JobNotice.time When the reported change happened.
     carillon.v1.JobNotice.tries The number of delivery attempts.
+    carillon.v1.JobRevision One version of a job's definition, and the change that led to it.
+    carillon.v1.JobRevision.author The principal that made the change. It is empty if the change predates release 0.4.0.
+    carillon.v1.JobRevision.cause The operation that created the version.
+    carillon.v1.JobRevision.changes The differences from the previous version.
+    carillon.v1.JobRevision.create_time When the version was created.
+    carillon.v1.JobRevision.job The job's definition at this version. Only GetJobVersion sets this field.
+    carillon.v1.JobRevision.restored_version The version that was restored, if the cause is ROLLED_BACK.
+    carillon.v1.JobRevision.version The number of the version.
     carillon.v1.JobService Manages job definitions, and runs jobs on demand.
     carillon.v1.JobService.ApplyJobs Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the differences without applying them.
     carillon.v1.JobService.CreateJob Creates a job.
@@ -1108,8 +1171,11 @@ extension Comments {
     carillon.v1.JobService.EnableJob Enables a job, so that its executions can start.
     carillon.v1.JobService.ExecuteJob Runs a job now, and optionally waits for the result.
     carillon.v1.JobService.GetJob Returns a job.
+    carillon.v1.JobService.GetJobVersion Returns one retained version of a job, with its definition.
     carillon.v1.JobService.ListJobDays Returns daily totals of outcomes and durations. They remain available after retention has deleted the executions.
+    carillon.v1.JobService.ListJobVersions Lists the retained versions of a job, newest first, with who changed what.
     carillon.v1.JobService.ListJobs Lists jobs.
+    carillon.v1.JobService.RollbackJob Restores the definition of an earlier version, as a new version of the job.
     carillon.v1.JobService.SummarizeJobs Returns the health and recent runs of jobs, sorted and counted for an overview.
     carillon.v1.JobService.UpdateJob Updates a job. A job cannot be renamed.
     carillon.v1.JobSummary A job's health and recent history.
@@ -1164,6 +1230,8 @@ extension Comments {
     carillon.v1.Lease.grant The sequence number of this lease within the session. It increases with each lease, possibly with gaps.
     carillon.v1.Lease.handler The handler to run.
     carillon.v1.Lease.handler_path The path of the handler within the bundle. It is empty for a job without a module.
+    carillon.v1.Lease.host The host that the execution runs for, if it is part of a run on several hosts. A step that runs elsewhere on behalf of a host receives the name of that host.
+    carillon.v1.Lease.item The item of the list, as JSON, if the execution belongs to a step with `for_each`.
     carillon.v1.Lease.job The name of the job.
     carillon.v1.Lease.job_version The version of the job.
     carillon.v1.Lease.kill_grace The time between SIGTERM and SIGKILL when the attempt is stopped.
@@ -1299,6 +1367,11 @@ extension Comments {
     carillon.v1.ListJobDaysResponse.Day.start_time The start of the day, which is midnight in UTC.
     carillon.v1.ListJobDaysResponse.days The totals for the last 64 days, oldest first. Days on which no execution ended are omitted.
     carillon.v1.ListJobDaysResponse.note Set if the totals cover only the first 2,000 jobs.
+    carillon.v1.ListJobVersionsRequest.job The name or ID of the job.
+    carillon.v1.ListJobVersionsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListJobVersionsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListJobVersionsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListJobVersionsResponse.versions The versions in this page, newest first.
     carillon.v1.ListJobsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListJobsRequest.module Lists only the jobs of this module, given by name or ID.
     carillon.v1.ListJobsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
@@ -1312,6 +1385,7 @@ extension Comments {
     carillon.v1.ListLogsRequest.execution The ID of the execution.
     carillon.v1.ListLogsRequest.page_size The maximum number of log chunks in the page, at most 1,000. The default is 50. A chunk holds the lines that the worker sent together.
     carillon.v1.ListLogsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListLogsRequest.parts If true, the response is the joint log of the execution and all its steps, hosts and children.
     carillon.v1.ListLogsRequest.stream Returns only the lines of this stream. The default is all streams.
     carillon.v1.ListLogsRequest.tail If true, the first page holds the end of the log, and later pages lead backwards.
     carillon.v1.ListLogsResponse.dropped_bytes The number of bytes that were dropped from the log.
@@ -1425,7 +1499,9 @@ extension Comments {
     carillon.v1.LogLine One line of an attempt's log.
     carillon.v1.LogLine.attempt The number of the attempt.
     carillon.v1.LogLine.dropped_bytes The number of bytes that were dropped immediately before this line.
+    carillon.v1.LogLine.execution The ID of the execution that wrote the line. It is set only in the joint log of a flow.
     carillon.v1.LogLine.offset The offset of the line's first byte within the attempt's log.
+    carillon.v1.LogLine.part The host, step or item that wrote the line, such as `web1/upgrade`. It is set only in the joint log of a flow.
     carillon.v1.LogLine.stream The stream that the line was written to.
     carillon.v1.LogLine.text The text of the line.
     carillon.v1.LogLine.time When the line was written.
@@ -1633,6 +1709,8 @@ extension Comments {
     carillon.v1.PoolClaim The units of a pool that an execution holds while it runs.
     carillon.v1.PoolClaim.pool The name of the pool.
     carillon.v1.PoolClaim.units The number of units. The default is 1.
+    carillon.v1.PreviewRunRequest.command The request to run a one-off command.
+    carillon.v1.PreviewRunRequest.request The request to run a job. Set either this field or `command`.
     carillon.v1.PreviewScheduleRequest.after_time The time after which the preview starts. The default is now.
     carillon.v1.PreviewScheduleRequest.count The number of scheduled times to return, at most 1,000. The default is 10.
     carillon.v1.PreviewScheduleRequest.definition A schedule to preview without storing it.
@@ -1828,6 +1906,10 @@ extension Comments {
     carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	Set 0 for no retries. If the field is absent, the default applies.
     carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`.
     carillon.v1.RevokeTokenRequest.token The ID of the token to revoke.
+    carillon.v1.RollbackJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.RollbackJobRequest.job The name or ID of the job.
+    carillon.v1.RollbackJobRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RollbackJobRequest.version The number of the version to restore.
     carillon.v1.RollbackModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.RollbackModuleRequest.module The name or ID of the module.
     carillon.v1.RollbackModuleRequest.module_version The version to restore. The default is the previous version.
@@ -1841,6 +1923,50 @@ extension Comments {
     carillon.v1.RotateTokenRequest.overlap How long the old secret remains valid, at most 30 days. By default, it expires immediately.
     carillon.v1.RotateTokenRequest.secret_hash The SHA-256 hash of the new secret, as in `CreateTokenRequest`.
     carillon.v1.RotateTokenRequest.token The ID of a token, or the name of a principal that has only one token.
+    carillon.v1.RunCommandRequest A request to run a one-off command.
+    carillon.v1.RunCommandRequest.command The shell command line or script to run. Required.
+    carillon.v1.RunCommandRequest.directory The absolute path of the working directory. The default is the user's home.
+    carillon.v1.RunCommandRequest.environment Environment variables for the command.
+    carillon.v1.RunCommandRequest.labels Labels for finding the execution in lists.
+    carillon.v1.RunCommandRequest.placement The workers that may run the command.
+    carillon.v1.RunCommandRequest.priority The priority, from 1 (highest) to 9 (lowest). The default is 5.
+    carillon.v1.RunCommandRequest.queue The queue in which the execution waits. The default is the queue named `default`.
+    carillon.v1.RunCommandRequest.target On how many hosts the command runs. The default is one host.
+    carillon.v1.RunCommandRequest.timeout The time limit for the command on each host. The default is no limit.
+    carillon.v1.RunCommandRequest.user The user that the command runs as. The default is the worker's user.
+    carillon.v1.RunCommandRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RunPlan What a run will execute and where.
+    carillon.v1.RunPlan.Host A host that the run will use.
+    carillon.v1.RunPlan.Host.away Whether the host has no worker that could run the job now.
+    carillon.v1.RunPlan.Host.canary Whether the host is in the canary wave.
+    carillon.v1.RunPlan.Host.name The name of the host.
+    carillon.v1.RunPlan.Host.wave The number of the host's wave, counting from 1.
+    carillon.v1.RunPlan.Part The run itself, or one of its steps or children.
+    carillon.v1.RunPlan.Part.allow_failure Whether the part is a step that is allowed to fail.
+    carillon.v1.RunPlan.Part.bundle The hash of the bundle that the part runs.
+    carillon.v1.RunPlan.Part.command The command that the part runs, if it runs one.
+    carillon.v1.RunPlan.Part.for_each The pointer to the list that the step fans out over.
+    carillon.v1.RunPlan.Part.handler The handler that the part runs, if it runs one.
+    carillon.v1.RunPlan.Part.host_count The number of hosts that the part runs on, or that could run a part without a target.
+    carillon.v1.RunPlan.Part.hosts The first 1,000 hosts of a part with a target. For a step, these are the hosts that match now.
+    carillon.v1.RunPlan.Part.job The name of the job that defines what the part runs.
+    carillon.v1.RunPlan.Part.job_missing Whether the part's job does not exist, so that the run cannot begin.
+    carillon.v1.RunPlan.Part.job_version The version of that job.
+    carillon.v1.RunPlan.Part.module The name of the job's module, if it has one.
+    carillon.v1.RunPlan.Part.needs The names of the steps that this step needs.
+    carillon.v1.RunPlan.Part.needs_approval Whether the part needs an approval of its own.
+    carillon.v1.RunPlan.Part.path The names of the steps that lead to the part, joined by slashes. It is empty for the run itself.
+    carillon.v1.RunPlan.Part.placement The label selectors that a worker must all match.
+    carillon.v1.RunPlan.Part.runs_always Whether the part is a step that runs whatever the outcome of the steps before it.
+    carillon.v1.RunPlan.Part.runs_on_failure Whether the part is a step that runs only after a failure.
+    carillon.v1.RunPlan.Part.target On how many hosts the part runs. It is absent for an ordinary run on one host.
+    carillon.v1.RunPlan.Part.user The user that the part runs as. It is empty for the worker's own user.
+    carillon.v1.RunPlan.fingerprint A hash of the plan, which you can pass to ApproveExecution.
+    carillon.v1.RunPlan.fixed Whether the run is fixed, so that edits, deploys and deletions no longer affect it.
+    carillon.v1.RunPlan.overrides The settings that the request overrides: `before` is the job's value and `after` is the request's.
+    carillon.v1.RunPlan.parts The run itself, followed by its steps and children, depth first.
+    carillon.v1.RunPlan.truncated Whether parts were omitted because there are too many.
+    carillon.v1.RunPlan.warnings Human-readable warnings about the request.
     carillon.v1.SaveSnapshotRequest.offset The offset in the backup file at which to resume.
     carillon.v1.SaveSnapshotRequest.rate The maximum transfer rate in bytes per second. 0 means no limit.
     carillon.v1.SaveSnapshotRequest.token The token from the header of an earlier call to the same node. The call then resumes that backup at `offset`. If the node no longer has the backup, it starts a new one and sends a new header.
@@ -2082,6 +2208,7 @@ extension Comments {
     carillon.v1.SummarizeJobsResponse.note Set if there were too many jobs to examine. In that case, the counts are lower bounds.
     carillon.v1.SummarizeJobsResponse.total The number of matching jobs in all pages.
     carillon.v1.Target Runs a job on several of the matching hosts. With the modes COUNT and ALL, the execution becomes the parent of one execution for each host.
+    carillon.v1.Target.canary The number of hosts that run first, in a wave of their own. If the job fails on any of them, no further wave starts. Default: 0, which means no canary.
     carillon.v1.Target.count The number of hosts for the mode `count`.
     carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	If a manifest omits the mode, the mode is `count` when `target.count` is set, and `all` otherwise.
     carillon.v1.Target.seen_within Also include offline hosts whose worker was connected within this period. With 0s, only online hosts are included. Default: 24h.
@@ -2089,6 +2216,7 @@ extension Comments {
     carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
     carillon.v1.Target.wave The number of hosts that run the job at the same time. Each such group of hosts is a wave. Default: 0, which means all hosts.
     carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.
+    carillon.v1.Target.wave_percent The size of a wave as a percentage of the hosts, from 1 to 100. It is rounded up to whole hosts, and cannot be combined with a number of hosts.
     carillon.v1.TestNoticeRequest.recipient An email address, or the name of a channel. Required.
     carillon.v1.TestNoticeResponse.message_id The ID of the message that was sent.
     carillon.v1.TimeRange A time range from `start_time` (inclusive) to `end_time` (exclusive).

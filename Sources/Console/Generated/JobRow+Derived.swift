@@ -49,6 +49,8 @@ extension FormRow<Job> {
     case "target.stop_after": number(for: info, \.target.orEmpty.stopAfter)
     case "target.wait_for_host": duration(for: info, \.target.orEmpty.waitForHost)
     case "target.seen_within": duration(for: info, \.target.orEmpty.seenWithin)
+    case "target.wave_percent": number(for: info, \.target.orEmpty.wavePercent)
+    case "target.canary": number(for: info, \.target.orEmpty.canary)
     case "resources.memory_bytes": size(for: info, \.resources.orEmpty.memoryBytes)
     case "resources.cpu_time": duration(for: info, \.resources.orEmpty.cpuTime)
     case "resources.processes": number(for: info, \.resources.orEmpty.processes)

@@ -593,7 +593,7 @@ public struct ListAuditEventsResponse: WireMessage {
 extension Token: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Token
   public static var typeName: String { "carillon.v1.Token" }
-  public static var rules: MessageRules { MessageRules(29) }
+  public static var rules: MessageRules { MessageRules(30) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__token()
   }
@@ -714,7 +714,7 @@ extension Token: @unsafe ProtobufCBacked {
 extension CreateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenRequest
   public static var typeName: String { "carillon.v1.CreateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(30) }
+  public static var rules: MessageRules { MessageRules(31) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_request()
   }
@@ -774,7 +774,7 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
 extension CreateTokenResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenResponse
   public static var typeName: String { "carillon.v1.CreateTokenResponse" }
-  public static var rules: MessageRules { MessageRules(31) }
+  public static var rules: MessageRules { MessageRules(32) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_response()
   }
@@ -827,7 +827,7 @@ extension CreateTokenResponse: @unsafe ProtobufCBacked {
 extension ListTokensRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensRequest
   public static var typeName: String { "carillon.v1.ListTokensRequest" }
-  public static var rules: MessageRules { MessageRules(32) }
+  public static var rules: MessageRules { MessageRules(33) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_request()
   }
@@ -879,7 +879,7 @@ extension ListTokensRequest: @unsafe ProtobufCBacked {
 extension ListTokensResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensResponse
   public static var typeName: String { "carillon.v1.ListTokensResponse" }
-  public static var rules: MessageRules { MessageRules(33) }
+  public static var rules: MessageRules { MessageRules(34) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_response()
   }
@@ -926,7 +926,7 @@ extension ListTokensResponse: @unsafe ProtobufCBacked {
 extension RotateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateTokenRequest
   public static var typeName: String { "carillon.v1.RotateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(34) }
+  public static var rules: MessageRules { MessageRules(35) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_token_request()
   }
@@ -979,7 +979,7 @@ extension RotateTokenRequest: @unsafe ProtobufCBacked {
 extension RevokeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RevokeTokenRequest
   public static var typeName: String { "carillon.v1.RevokeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(35) }
+  public static var rules: MessageRules { MessageRules(36) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__revoke_token_request()
   }
@@ -1023,7 +1023,7 @@ extension RevokeTokenRequest: @unsafe ProtobufCBacked {
 extension Binding: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding
   public static var typeName: String { "carillon.v1.Binding" }
-  public static var rules: MessageRules { MessageRules(36) }
+  public static var rules: MessageRules { MessageRules(37) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding()
   }
@@ -1136,7 +1136,7 @@ extension Binding: @unsafe ProtobufCBacked {
 extension Binding.Quota: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding__Quota
   public static var typeName: String { "carillon.v1.Binding.Quota" }
-  public static var rules: MessageRules { MessageRules(37) }
+  public static var rules: MessageRules { MessageRules(38) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding__quota()
   }
@@ -1179,7 +1179,7 @@ extension Binding.Quota: @unsafe ProtobufCBacked {
 extension CreateBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateBindingRequest
   public static var typeName: String { "carillon.v1.CreateBindingRequest" }
-  public static var rules: MessageRules { MessageRules(38) }
+  public static var rules: MessageRules { MessageRules(39) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_binding_request()
   }
@@ -1223,7 +1223,7 @@ extension CreateBindingRequest: @unsafe ProtobufCBacked {
 extension ListBindingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsRequest
   public static var typeName: String { "carillon.v1.ListBindingsRequest" }
-  public static var rules: MessageRules { MessageRules(39) }
+  public static var rules: MessageRules { MessageRules(40) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_request()
   }
@@ -1275,7 +1275,7 @@ extension ListBindingsRequest: @unsafe ProtobufCBacked {
 extension ListBindingsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsResponse
   public static var typeName: String { "carillon.v1.ListBindingsResponse" }
-  public static var rules: MessageRules { MessageRules(40) }
+  public static var rules: MessageRules { MessageRules(41) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_response()
   }
@@ -1322,7 +1322,7 @@ extension ListBindingsResponse: @unsafe ProtobufCBacked {
 extension DeleteBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteBindingRequest
   public static var typeName: String { "carillon.v1.DeleteBindingRequest" }
-  public static var rules: MessageRules { MessageRules(41) }
+  public static var rules: MessageRules { MessageRules(42) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_binding_request()
   }
@@ -1364,7 +1364,7 @@ extension DeleteBindingRequest: @unsafe ProtobufCBacked {
 extension SignInRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignInRequest
   public static var typeName: String { "carillon.v1.SignInRequest" }
-  public static var rules: MessageRules { MessageRules(42) }
+  public static var rules: MessageRules { MessageRules(43) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_in_request()
   }
@@ -1405,7 +1405,7 @@ extension SignInRequest: @unsafe ProtobufCBacked {
 extension SignOutRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignOutRequest
   public static var typeName: String { "carillon.v1.SignOutRequest" }
-  public static var rules: MessageRules { MessageRules(43) }
+  public static var rules: MessageRules { MessageRules(44) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_out_request()
   }
@@ -1439,7 +1439,7 @@ extension SignOutRequest: @unsafe ProtobufCBacked {
 extension WhoAmIRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(44) }
+  public static var rules: MessageRules { MessageRules(45) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -1473,7 +1473,7 @@ extension WhoAmIRequest: @unsafe ProtobufCBacked {
 extension WhoAmIResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(45) }
+  public static var rules: MessageRules { MessageRules(46) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -1536,7 +1536,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
 extension EnableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(46) }
+  public static var rules: MessageRules { MessageRules(47) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -1584,7 +1584,7 @@ extension EnableAccessRequest: @unsafe ProtobufCBacked {
 extension DisableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(48) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -1618,7 +1618,7 @@ extension DisableAccessRequest: @unsafe ProtobufCBacked {
 extension AccessStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(49) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -1662,7 +1662,7 @@ extension AccessStatus: @unsafe ProtobufCBacked {
 extension CheckAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(50) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -1711,7 +1711,7 @@ extension CheckAccessRequest: @unsafe ProtobufCBacked {
 extension CheckAccessResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(51) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -1761,7 +1761,7 @@ extension CheckAccessResponse: @unsafe ProtobufCBacked {
 extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(52) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -1795,7 +1795,7 @@ extension GetAccessReportRequest: @unsafe ProtobufCBacked {
 extension AccessReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(53) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -1864,7 +1864,7 @@ extension AccessReport: @unsafe ProtobufCBacked {
 extension AccessReport.Caller: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(54) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -1922,7 +1922,7 @@ extension AccessReport.Caller: @unsafe ProtobufCBacked {
 extension AccessReport.Session: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(55) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -1971,7 +1971,7 @@ extension AccessReport.Session: @unsafe ProtobufCBacked {
 extension AuditEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(56) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -2051,7 +2051,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
 extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(57) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -2103,7 +2103,7 @@ extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
 extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(57) }
+  public static var rules: MessageRules { MessageRules(58) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }

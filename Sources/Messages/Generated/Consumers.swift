@@ -682,7 +682,7 @@ public struct DiscardDeadLettersRequest: WireMessage {
 extension Consumer: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Consumer
   public static var typeName: String { "carillon.v1.Consumer" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consumer()
   }
@@ -888,7 +888,7 @@ extension Consumer: @unsafe ProtobufCBacked {
 extension CreateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateConsumerRequest
   public static var typeName: String { "carillon.v1.CreateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_consumer_request()
   }
@@ -932,7 +932,7 @@ extension CreateConsumerRequest: @unsafe ProtobufCBacked {
 extension GetConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetConsumerRequest
   public static var typeName: String { "carillon.v1.GetConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_consumer_request()
   }
@@ -971,7 +971,7 @@ extension GetConsumerRequest: @unsafe ProtobufCBacked {
 extension ListConsumersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersRequest
   public static var typeName: String { "carillon.v1.ListConsumersRequest" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_request()
   }
@@ -1023,7 +1023,7 @@ extension ListConsumersRequest: @unsafe ProtobufCBacked {
 extension ListConsumersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersResponse
   public static var typeName: String { "carillon.v1.ListConsumersResponse" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_response()
   }
@@ -1070,7 +1070,7 @@ extension ListConsumersResponse: @unsafe ProtobufCBacked {
 extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateConsumerRequest
   public static var typeName: String { "carillon.v1.UpdateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(275) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_consumer_request()
   }
@@ -1122,7 +1122,7 @@ extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
 extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteConsumerRequest
   public static var typeName: String { "carillon.v1.DeleteConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(276) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_consumer_request()
   }
@@ -1167,7 +1167,7 @@ extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
 extension PauseConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseConsumerRequest
   public static var typeName: String { "carillon.v1.PauseConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(277) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_consumer_request()
   }
@@ -1216,7 +1216,7 @@ extension PauseConsumerRequest: @unsafe ProtobufCBacked {
 extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeConsumerRequest
   public static var typeName: String { "carillon.v1.ResumeConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(278) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_consumer_request()
   }
@@ -1255,7 +1255,7 @@ extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
 extension SeekConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SeekConsumerRequest
   public static var typeName: String { "carillon.v1.SeekConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(279) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__seek_consumer_request()
   }
@@ -1320,7 +1320,7 @@ extension SeekConsumerRequest: @unsafe ProtobufCBacked {
 extension Delivery: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Delivery
   public static var typeName: String { "carillon.v1.Delivery" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(280) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery()
   }
@@ -1372,7 +1372,7 @@ extension Delivery: @unsafe ProtobufCBacked {
 extension FetchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchRequest
   public static var typeName: String { "carillon.v1.FetchRequest" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(281) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_request()
   }
@@ -1419,7 +1419,7 @@ extension FetchRequest: @unsafe ProtobufCBacked {
 extension FetchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchResponse
   public static var typeName: String { "carillon.v1.FetchResponse" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(282) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_response()
   }
@@ -1468,7 +1468,7 @@ extension FetchResponse: @unsafe ProtobufCBacked {
 extension DeliveryMark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeliveryMark
   public static var typeName: String { "carillon.v1.DeliveryMark" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(283) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery_mark()
   }
@@ -1508,7 +1508,7 @@ extension DeliveryMark: @unsafe ProtobufCBacked {
 extension ConsumeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest
   public static var typeName: String { "carillon.v1.ConsumeRequest" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(284) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request()
   }
@@ -1582,7 +1582,7 @@ extension ConsumeRequest: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Open
   public static var typeName: String { "carillon.v1.ConsumeRequest.Open" }
-  public static var rules: MessageRules { MessageRules(274) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__open()
   }
@@ -1621,7 +1621,7 @@ extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Credit
   public static var typeName: String { "carillon.v1.ConsumeRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(275) }
+  public static var rules: MessageRules { MessageRules(286) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__credit()
   }
@@ -1658,7 +1658,7 @@ extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Marks
   public static var typeName: String { "carillon.v1.ConsumeRequest.Marks" }
-  public static var rules: MessageRules { MessageRules(276) }
+  public static var rules: MessageRules { MessageRules(287) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__marks()
   }
@@ -1700,7 +1700,7 @@ extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Rejection
   public static var typeName: String { "carillon.v1.ConsumeRequest.Rejection" }
-  public static var rules: MessageRules { MessageRules(277) }
+  public static var rules: MessageRules { MessageRules(288) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__rejection()
   }
@@ -1755,7 +1755,7 @@ extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
 extension ConsumeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse
   public static var typeName: String { "carillon.v1.ConsumeResponse" }
-  public static var rules: MessageRules { MessageRules(278) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response()
   }
@@ -1826,7 +1826,7 @@ extension ConsumeResponse: @unsafe ProtobufCBacked {
 extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse__Result
   public static var typeName: String { "carillon.v1.ConsumeResponse.Result" }
-  public static var rules: MessageRules { MessageRules(279) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response__result()
   }
@@ -1878,7 +1878,7 @@ extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
 extension AcknowledgeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeRequest
   public static var typeName: String { "carillon.v1.AcknowledgeRequest" }
-  public static var rules: MessageRules { MessageRules(280) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_request()
   }
@@ -1928,7 +1928,7 @@ extension AcknowledgeRequest: @unsafe ProtobufCBacked {
 extension AcknowledgeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeResponse
   public static var typeName: String { "carillon.v1.AcknowledgeResponse" }
-  public static var rules: MessageRules { MessageRules(281) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_response()
   }
@@ -1973,7 +1973,7 @@ extension AcknowledgeResponse: @unsafe ProtobufCBacked {
 extension RejectRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectRequest
   public static var typeName: String { "carillon.v1.RejectRequest" }
-  public static var rules: MessageRules { MessageRules(282) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_request()
   }
@@ -2033,7 +2033,7 @@ extension RejectRequest: @unsafe ProtobufCBacked {
 extension RejectResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectResponse
   public static var typeName: String { "carillon.v1.RejectResponse" }
-  public static var rules: MessageRules { MessageRules(283) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_response()
   }
@@ -2075,7 +2075,7 @@ extension RejectResponse: @unsafe ProtobufCBacked {
 extension DeadLetter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__dead_letter()
   }
@@ -2129,7 +2129,7 @@ extension DeadLetter: @unsafe ProtobufCBacked {
 extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(285) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_request()
   }
@@ -2186,7 +2186,7 @@ extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
 extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
-  public static var rules: MessageRules { MessageRules(286) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_response()
   }
@@ -2233,7 +2233,7 @@ extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
 extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_dead_letters_request()
   }
@@ -2282,7 +2282,7 @@ extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
 extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_dead_letters_request()
   }

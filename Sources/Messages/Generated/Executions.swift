@@ -364,7 +364,8 @@ public struct Execution: WireMessage {
   public var cancelReason: String = ""
   /// The name of the step, if the execution is a step of its parent.
   public var step: String = ""
-  /// The name of the host, if the execution is the run on one host of its parent's target.
+  /// The name of the host, if the execution is the run on one host of its parent's target, or a step of
+  /// such a run.
   public var host: String = ""
   /// What the job's deduplication rule did with the request. Only ExecuteJob sets this field, and only
   /// if the rule took effect.
@@ -374,8 +375,18 @@ public struct Execution: WireMessage {
   /// When the cluster noticed that the worker had stopped responding. It is set only while the execution
   /// is RUNNING on such a worker.
   public var workerLostTime: Instant?
+  /// The item of the list, as JSON, if the execution belongs to a step with `for_each`.
+  public var item: Bytes = []
+  /// The command that the execution runs or ran. Only GetExecution sets this field.
+  public var command: String = ""
+  /// The step, host or child whose failure made the execution fail. If there are several, it is the first.
+  public var failedPart: FailedPart? {
+    get { failedPartBox?.value }
+    set { failedPartBox = newValue.map { Box($0) } }
+  }
+  private var failedPartBox: Box<FailedPart>?
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil) {
     self.id = id
     self.state = state
     self.job = job
@@ -440,11 +451,41 @@ public struct Execution: WireMessage {
     self.disposition = disposition
     self.workerHost = workerHost
     self.workerLostTime = workerLostTime
+    self.item = item
+    self.command = command
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
     self.retryBox = retry.map { Box($0) }
     self.timeoutsBox = timeouts.map { Box($0) }
+    self.failedPartBox = failedPart.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// The innermost part of a flow that failed.
+public struct FailedPart: WireMessage {
+  /// The names of the hosts and steps that lead to the part, joined by slashes, such as `web1/check`.
+  public var path: String = ""
+  /// The ID of the part's execution. It is empty if the part could not be created.
+  public var execution: String = ""
+  /// The name of the job that the part runs.
+  public var job: String = ""
+  /// The state in which the part ended.
+  public var state: Execution.State = .unspecified
+  /// The machine-readable reason why the part ended, such as `HOST_AWAY` or `NOT_A_LIST`.
+  public var endReason: String = ""
+  /// The beginning of the part's error message.
+  public var error: String = ""
+
+  public init(path: String = "", execution: String = "", job: String = "", state: Execution.State = .unspecified, endReason: String = "", error: String = "") {
+    self.path = path
+    self.execution = execution
+    self.job = job
+    self.state = state
+    self.endReason = endReason
+    self.error = error
   }
 
   public init() {}
@@ -1476,14 +1517,21 @@ public struct LogLine: WireMessage {
   public var attempt: UInt32 = 0
   /// The number of bytes that were dropped immediately before this line.
   public var droppedBytes: UInt64 = 0
+  /// The ID of the execution that wrote the line. It is set only in the joint log of a flow.
+  public var execution: String = ""
+  /// The host, step or item that wrote the line, such as `web1/upgrade`. It is set only in the joint log
+  /// of a flow.
+  public var part: String = ""
 
-  public init(offset: UInt64 = 0, time: Instant? = nil, stream: LogLine.Stream = .unspecified, text: String = "", attempt: UInt32 = 0, droppedBytes: UInt64 = 0) {
+  public init(offset: UInt64 = 0, time: Instant? = nil, stream: LogLine.Stream = .unspecified, text: String = "", attempt: UInt32 = 0, droppedBytes: UInt64 = 0, execution: String = "", part: String = "") {
     self.offset = offset
     self.time = time
     self.stream = stream
     self.text = text
     self.attempt = attempt
     self.droppedBytes = droppedBytes
+    self.execution = execution
+    self.part = part
   }
 
   public init() {}
@@ -1503,14 +1551,17 @@ public struct ListLogsRequest: WireMessage {
   public var pageToken: String = ""
   /// If true, the first page holds the end of the log, and later pages lead backwards.
   public var tail: Bool = false
+  /// If true, the response is the joint log of the execution and all its steps, hosts and children.
+  public var parts: Bool = false
 
-  public init(execution: String = "", attempt: UInt32 = 0, stream: LogLine.Stream = .unspecified, pageSize: UInt32 = 0, pageToken: String = "", tail: Bool = false) {
+  public init(execution: String = "", attempt: UInt32 = 0, stream: LogLine.Stream = .unspecified, pageSize: UInt32 = 0, pageToken: String = "", tail: Bool = false, parts: Bool = false) {
     self.execution = execution
     self.attempt = attempt
     self.stream = stream
     self.pageSize = pageSize
     self.pageToken = pageToken
     self.tail = tail
+    self.parts = parts
   }
 
   public init() {}
@@ -1557,12 +1608,15 @@ public struct FollowExecutionRequest: WireMessage {
   /// If true, the stream also includes the states of the executions below this one. When the stream
   /// resumes from a `position`, each of these states is sent again.
   public var children: Bool = false
+  /// If true, the stream also includes the log lines of the execution's steps, hosts and children.
+  public var partLogs: Bool = false
 
-  public init(execution: String = "", position: String = "", omitLogs: Bool = false, children: Bool = false) {
+  public init(execution: String = "", position: String = "", omitLogs: Bool = false, children: Bool = false, partLogs: Bool = false) {
     self.execution = execution
     self.position = position
     self.omitLogs = omitLogs
     self.children = children
+    self.partLogs = partLogs
   }
 
   public init() {}
@@ -1686,10 +1740,24 @@ public struct FlowNode: WireMessage {
   public var away: Bool = false
   /// Whether the node completed before the flow was requeued, and so does not run again.
   public var kept: Bool = false
-  /// Whether the flow ended without reaching the node. Its execution then has no ID and is CANCELLED.
+  /// Whether the node did not run, because the flow ended or its condition was not met. Its execution
+  /// then has no ID and is CANCELLED.
   public var skipped: Bool = false
+  /// Whether the node is a step that runs only after a failure.
+  public var runsOnFailure: Bool = false
+  /// Whether the node is a step that runs whatever the outcome of the steps before it.
+  public var runsAlways: Bool = false
+  /// Whether the node is a step that is allowed to fail.
+  public var allowFailure: Bool = false
+  /// The position of the item in its list, counting from 1, if the node is an item of a step with
+  /// `for_each`.
+  public var itemNumber: UInt32 = 0
+  /// A short name for the node: the name of its step, host or job, or the beginning of its item.
+  public var label: String = ""
+  /// Whether the node is a host in the canary wave.
+  public var canary: Bool = false
 
-  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false) {
+  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false, runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, itemNumber: UInt32 = 0, label: String = "", canary: Bool = false) {
     self.execution = execution
     self.parent = parent
     self.depth = depth
@@ -1701,6 +1769,12 @@ public struct FlowNode: WireMessage {
     self.away = away
     self.kept = kept
     self.skipped = skipped
+    self.runsOnFailure = runsOnFailure
+    self.runsAlways = runsAlways
+    self.allowFailure = allowFailure
+    self.itemNumber = itemNumber
+    self.label = label
+    self.canary = canary
   }
 
   public init() {}
@@ -1728,11 +1802,15 @@ public struct ApproveExecutionRequest: WireMessage {
   /// The `approval.revision` that the approver saw. The call fails if the execution has a different
   /// revision.
   public var revision: UInt64 = 0
+  /// The `fingerprint` of the plan that the approver saw. If it is set, the call fails unless the execution
+  /// still has that plan.
+  public var fingerprint: String = ""
 
-  public init(execution: String = "", note: String = "", revision: UInt64 = 0) {
+  public init(execution: String = "", note: String = "", revision: UInt64 = 0, fingerprint: String = "") {
     self.execution = execution
     self.note = note
     self.revision = revision
+    self.fingerprint = fingerprint
   }
 
   public init() {}
@@ -1752,11 +1830,307 @@ public struct RefuseExecutionRequest: WireMessage {
   public init() {}
 }
 
+public struct GetRunPlanRequest: WireMessage {
+  /// The ID of a live execution.
+  public var execution: String = ""
+
+  public init(execution: String = "") {
+    self.execution = execution
+  }
+
+  public init() {}
+}
+
+public struct PreviewRunRequest: WireMessage {
+  /// The request to run a job. Set either this field or `command`.
+  public var request: EnqueueRequest?
+  /// The request to run a one-off command.
+  public var command: RunCommandRequest?
+
+  public init(request: EnqueueRequest? = nil, command: RunCommandRequest? = nil) {
+    self.request = request
+    self.command = command
+  }
+
+  public init() {}
+}
+
+/// What a run will execute and where.
+public struct RunPlan: WireMessage {
+  /// A host that the run will use.
+  public struct Host: WireMessage {
+    /// The name of the host.
+    public var name: String = ""
+    /// The number of the host's wave, counting from 1.
+    public var wave: UInt32 = 0
+    /// Whether the host has no worker that could run the job now.
+    public var away: Bool = false
+    /// Whether the host is in the canary wave.
+    public var canary: Bool = false
+
+    public init(name: String = "", wave: UInt32 = 0, away: Bool = false, canary: Bool = false) {
+      self.name = name
+      self.wave = wave
+      self.away = away
+      self.canary = canary
+    }
+
+    public init() {}
+  }
+
+  /// The run itself, or one of its steps or children.
+  public struct Part: WireMessage {
+    /// The names of the steps that lead to the part, joined by slashes. It is empty for the run itself.
+    public var path: String = ""
+    /// The name of the job that defines what the part runs.
+    public var job: String = ""
+    /// The version of that job.
+    public var jobVersion: UInt64 = 0
+    /// The command that the part runs, if it runs one.
+    public var command: String = ""
+    /// The handler that the part runs, if it runs one.
+    public var handler: String = ""
+    /// The name of the job's module, if it has one.
+    public var module: String = ""
+    /// The hash of the bundle that the part runs.
+    public var bundle: String = ""
+    /// The user that the part runs as. It is empty for the worker's own user.
+    public var user: String = ""
+    /// The label selectors that a worker must all match.
+    public var placement: [String] = []
+    /// On how many hosts the part runs. It is absent for an ordinary run on one host.
+    public var target: Target?
+    /// The first 1,000 hosts of a part with a target. For a step, these are the hosts that match now.
+    public var hosts: [RunPlan.Host] = []
+    /// The number of hosts that the part runs on, or that could run a part without a target.
+    public var hostCount: UInt32 = 0
+    /// The names of the steps that this step needs.
+    public var needs: [String] = []
+    /// Whether the part is a step that runs only after a failure.
+    public var runsOnFailure: Bool = false
+    /// Whether the part is a step that runs whatever the outcome of the steps before it.
+    public var runsAlways: Bool = false
+    /// Whether the part is a step that is allowed to fail.
+    public var allowFailure: Bool = false
+    /// The pointer to the list that the step fans out over.
+    public var forEach: String = ""
+    /// Whether the part needs an approval of its own.
+    public var needsApproval: Bool = false
+    /// Whether the part's job does not exist, so that the run cannot begin.
+    public var jobMissing: Bool = false
+
+    public init(path: String = "", job: String = "", jobVersion: UInt64 = 0, command: String = "", handler: String = "", module: String = "", bundle: String = "", user: String = "", placement: [String] = [], target: Target? = nil, hosts: [RunPlan.Host] = [], hostCount: UInt32 = 0, needs: [String] = [], runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, forEach: String = "", needsApproval: Bool = false, jobMissing: Bool = false) {
+      self.path = path
+      self.job = job
+      self.jobVersion = jobVersion
+      self.command = command
+      self.handler = handler
+      self.module = module
+      self.bundle = bundle
+      self.user = user
+      self.placement = placement
+      self.target = target
+      self.hosts = hosts
+      self.hostCount = hostCount
+      self.needs = needs
+      self.runsOnFailure = runsOnFailure
+      self.runsAlways = runsAlways
+      self.allowFailure = allowFailure
+      self.forEach = forEach
+      self.needsApproval = needsApproval
+      self.jobMissing = jobMissing
+    }
+
+    public init() {}
+  }
+
+  /// The run itself, followed by its steps and children, depth first.
+  public var parts: [RunPlan.Part] = []
+  /// Whether parts were omitted because there are too many.
+  public var truncated: Bool = false
+  /// The settings that the request overrides: `before` is the job's value and `after` is the request's.
+  public var overrides: [FieldChange] = []
+  /// A hash of the plan, which you can pass to ApproveExecution.
+  public var fingerprint: String = ""
+  /// Whether the run is fixed, so that edits, deploys and deletions no longer affect it.
+  public var fixed: Bool = false
+  /// Human-readable warnings about the request.
+  public var warnings: [String] = []
+
+  public init(parts: [RunPlan.Part] = [], truncated: Bool = false, overrides: [FieldChange] = [], fingerprint: String = "", fixed: Bool = false, warnings: [String] = []) {
+    self.parts = parts
+    self.truncated = truncated
+    self.overrides = overrides
+    self.fingerprint = fingerprint
+    self.fixed = fixed
+    self.warnings = warnings
+  }
+
+  public init() {}
+}
+
+/// A request to run a one-off command.
+public struct RunCommandRequest: WireMessage {
+  /// The shell command line or script to run. Required.
+  public var command: String = ""
+  /// The workers that may run the command.
+  public var placement: Placement?
+  /// On how many hosts the command runs. The default is one host.
+  public var target: Target?
+  /// The user that the command runs as. The default is the worker's user.
+  public var user: String = ""
+  /// The absolute path of the working directory. The default is the user's home.
+  public var directory: String = ""
+  /// Environment variables for the command.
+  public var environment: [Label] = []
+  /// The time limit for the command on each host. The default is no limit.
+  public var timeout: TimeSpan?
+  /// The queue in which the execution waits. The default is the queue named `default`.
+  public var queue: String = ""
+  /// The priority, from 1 (highest) to 9 (lowest). The default is 5.
+  public var priority: UInt32 = 0
+  /// Labels for finding the execution in lists.
+  public var labels: [Label] = []
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(command: String = "", placement: Placement? = nil, target: Target? = nil, user: String = "", directory: String = "", environment: [Label] = [], timeout: TimeSpan? = nil, queue: String = "", priority: UInt32 = 0, labels: [Label] = [], validateOnly: Bool = false) {
+    self.command = command
+    self.placement = placement
+    self.target = target
+    self.user = user
+    self.directory = directory
+    self.environment = environment
+    self.timeout = timeout
+    self.queue = queue
+    self.priority = priority
+    self.labels = labels
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct GetExecutionChangesRequest: WireMessage {
+  /// The ID of the execution.
+  public var execution: String = ""
+
+  public init(execution: String = "") {
+    self.execution = execution
+  }
+
+  public init() {}
+}
+
+/// What changed between a job's last success and a later execution.
+public struct ExecutionChanges: WireMessage {
+  /// One difference between the two executions.
+  public struct Change: WireMessage {
+    /// The kind of thing that changed.
+    public enum Kind: WireEnum {
+      case unspecified
+      /// A field of a job's definition. The subject is the field's path.
+      case definition
+      /// The files of a module. The subject is the module.
+      case bundle
+      /// The value of a secret. The subject is the secret, and the values are its version numbers.
+      case secret
+      /// The host that ran the execution.
+      case host
+      /// A value that this build does not know. It is preserved when encoding.
+      case unrecognized(Int32)
+
+      public init(rawValue: Int32) {
+        switch rawValue {
+        case 0: self = .unspecified
+        case 1: self = .definition
+        case 2: self = .bundle
+        case 3: self = .secret
+        case 4: self = .host
+        default: self = .unrecognized(rawValue)
+        }
+      }
+
+      public var rawValue: Int32 {
+        switch self {
+        case .unspecified: 0
+        case .definition: 1
+        case .bundle: 2
+        case .secret: 3
+        case .host: 4
+        case .unrecognized(let value): value
+        }
+      }
+
+      public var protoName: String? {
+        switch self {
+        case .unspecified: "KIND_UNSPECIFIED"
+        case .definition: "DEFINITION"
+        case .bundle: "BUNDLE"
+        case .secret: "SECRET"
+        case .host: "HOST"
+        case .unrecognized: nil
+        }
+      }
+
+      public static let allCases: [Self] = [.unspecified, .definition, .bundle, .secret, .host]
+    }
+
+    /// The kind of thing that changed.
+    public var kind: ExecutionChanges.Change.Kind = .unspecified
+    /// The job that the change belongs to. In a flow, this may be the job of a step.
+    public var job: String = ""
+    /// The name of the field, module or secret.
+    public var subject: String = ""
+    /// The value at the last success, as text.
+    public var before: String = ""
+    /// The value in the execution, as text.
+    public var after: String = ""
+    /// The principal that made the change, if it is known.
+    public var author: String = ""
+    /// When the change was made, if that is known.
+    public var time: Instant?
+
+    public init(kind: ExecutionChanges.Change.Kind = .unspecified, job: String = "", subject: String = "", before: String = "", after: String = "", author: String = "", time: Instant? = nil) {
+      self.kind = kind
+      self.job = job
+      self.subject = subject
+      self.before = before
+      self.after = after
+      self.author = author
+      self.time = time
+    }
+
+    public init() {}
+  }
+
+  /// The ID of the job's last successful execution before this one. It is empty if there is none.
+  public var lastSuccess: String = ""
+  /// When that execution ended.
+  public var lastSuccessTime: Instant?
+  /// The host that ran that execution, if it is known.
+  public var lastSuccessHost: String = ""
+  /// The differences.
+  public var changes: [ExecutionChanges.Change] = []
+  /// Whether some differences may be missing, because there are too many or a version is no longer kept.
+  public var incomplete: Bool = false
+
+  public init(lastSuccess: String = "", lastSuccessTime: Instant? = nil, lastSuccessHost: String = "", changes: [ExecutionChanges.Change] = [], incomplete: Bool = false) {
+    self.lastSuccess = lastSuccess
+    self.lastSuccessTime = lastSuccessTime
+    self.lastSuccessHost = lastSuccessHost
+    self.changes = changes
+    self.incomplete = incomplete
+  }
+
+  public init() {}
+}
+
 
 extension Execution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -1871,6 +2245,11 @@ extension Execution: @unsafe ProtobufCBacked {
     self.disposition = EnqueueResponse.Disposition(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.disposition.rawValue))
     if unsafe c.pointee.worker_host.len > 0 { self.workerHost = try unsafe Reading.text(c.pointee.worker_host, "worker_host") }
     if unsafe c.pointee.worker_lost_time != nil { self.workerLostTime = try unsafe Reading.instant(c.pointee.worker_lost_time, "worker_lost_time") }
+    if unsafe c.pointee.item.len > 0 { self.item = unsafe Reading.bytes(c.pointee.item) }
+    if unsafe c.pointee.command.len > 0 { self.command = try unsafe Reading.text(c.pointee.command, "command") }
+    if unsafe c.pointee.failed_part != nil {
+      self.failedPart = try unsafe Reading.message(c.pointee.failed_part, "failed_part")
+    }
   }
 
   @inline(never)
@@ -2056,6 +2435,15 @@ extension Execution: @unsafe ProtobufCBacked {
     if let workerLostTime {
       unsafe c.pointee.worker_lost_time = Writing.instant(workerLostTime)
     }
+    if !item.isEmpty {
+      unsafe c.pointee.item = Writing.bytes(item)
+    }
+    if !command.isEmpty {
+      unsafe c.pointee.command = Writing.bytes(command)
+    }
+    if let failedPart {
+      unsafe c.pointee.failed_part = Writing.message(failedPart)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2129,6 +2517,71 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("disposition", disposition)
     writer.field("workerHost", workerHost)
     writer.field("workerLostTime", workerLostTime)
+    writer.field("item", json: item, contentType: "")
+    writer.field("command", command)
+    writer.field("failedPart", failedPart)
+    writer.endObject()
+  }
+}
+
+extension FailedPart: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__FailedPart
+  public static var typeName: String { "carillon.v1.FailedPart" }
+  public static var rules: MessageRules { MessageRules(66) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__failed_part()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.path.len > 0 { self.path = try unsafe Reading.text(c.pointee.path, "path") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    self.state = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
+    if unsafe c.pointee.end_reason.len > 0 { self.endReason = try unsafe Reading.text(c.pointee.end_reason, "end_reason") }
+    if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__failed_part__init(c)
+    if !path.isEmpty {
+      unsafe c.pointee.path = Writing.bytes(path)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    unsafe c.pointee.state = .init(rawValue: .init(truncatingIfNeeded: state.rawValue))
+    if !endReason.isEmpty {
+      unsafe c.pointee.end_reason = Writing.bytes(endReason)
+    }
+    if !error.isEmpty {
+      unsafe c.pointee.error = Writing.bytes(error)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("path", path)
+    writer.field("execution", execution)
+    writer.field("job", job)
+    writer.field("state", state)
+    writer.field("endReason", endReason)
+    writer.field("error", error)
     writer.endObject()
   }
 }
@@ -2136,7 +2589,7 @@ extension Execution: @unsafe ProtobufCBacked {
 extension Waiting: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -2202,7 +2655,7 @@ extension Waiting: @unsafe ProtobufCBacked {
 extension Attempt: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -2339,7 +2792,7 @@ extension Attempt: @unsafe ProtobufCBacked {
 extension DueTime: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -2424,7 +2877,7 @@ extension DueTime: @unsafe ProtobufCBacked {
 extension ExecutionProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -2471,7 +2924,7 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
 extension ApprovalState: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -2545,7 +2998,7 @@ extension ApprovalState: @unsafe ProtobufCBacked {
 extension EnqueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -2725,7 +3178,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
 extension EnqueueResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -2787,7 +3240,7 @@ extension EnqueueResponse: @unsafe ProtobufCBacked {
 extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -2830,7 +3283,7 @@ extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
 extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -2873,7 +3326,7 @@ extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
 extension GetExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -2918,7 +3371,7 @@ extension GetExecutionRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -2994,7 +3447,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -3056,7 +3509,7 @@ extension ListExecutionsResponse: @unsafe ProtobufCBacked {
 extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -3095,7 +3548,7 @@ extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -3147,7 +3600,7 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
 extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AbandonExecutionRequest
   public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__abandon_execution_request()
   }
@@ -3200,7 +3653,7 @@ extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
 extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -3242,7 +3695,7 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -3302,7 +3755,7 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -3362,7 +3815,7 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -3424,7 +3877,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -3468,7 +3921,7 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -3522,7 +3975,7 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
 extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -3546,6 +3999,8 @@ extension LogLine: @unsafe ProtobufCBacked {
     if unsafe c.pointee.text.len > 0 { self.text = try unsafe Reading.text(c.pointee.text, "text") }
     self.attempt = unsafe c.pointee.attempt
     self.droppedBytes = unsafe c.pointee.dropped_bytes
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.part.len > 0 { self.part = try unsafe Reading.text(c.pointee.part, "part") }
   }
 
   @inline(never)
@@ -3561,6 +4016,12 @@ extension LogLine: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.attempt = attempt
     unsafe c.pointee.dropped_bytes = droppedBytes
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !part.isEmpty {
+      unsafe c.pointee.part = Writing.bytes(part)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3571,6 +4032,8 @@ extension LogLine: @unsafe ProtobufCBacked {
     writer.field("text", text)
     writer.field("attempt", attempt)
     writer.field("droppedBytes", droppedBytes)
+    writer.field("execution", execution)
+    writer.field("part", part)
     writer.endObject()
   }
 }
@@ -3578,7 +4041,7 @@ extension LogLine: @unsafe ProtobufCBacked {
 extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -3602,6 +4065,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
     self.pageSize = unsafe c.pointee.page_size
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
     self.tail = unsafe c.pointee.tail != 0
+    self.parts = unsafe c.pointee.parts != 0
   }
 
   @inline(never)
@@ -3617,6 +4081,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
     unsafe c.pointee.tail = tail ? 1 : 0
+    unsafe c.pointee.parts = parts ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3627,6 +4092,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
     writer.field("pageSize", pageSize)
     writer.field("pageToken", pageToken)
     writer.field("tail", tail)
+    writer.field("parts", parts)
     writer.endObject()
   }
 }
@@ -3634,7 +4100,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
 extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -3700,7 +4166,7 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -3722,6 +4188,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.position.len > 0 { self.position = try unsafe Reading.text(c.pointee.position, "position") }
     self.omitLogs = unsafe c.pointee.omit_logs != 0
     self.children = unsafe c.pointee.children != 0
+    self.partLogs = unsafe c.pointee.part_logs != 0
   }
 
   @inline(never)
@@ -3735,6 +4202,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.omit_logs = omitLogs ? 1 : 0
     unsafe c.pointee.children = children ? 1 : 0
+    unsafe c.pointee.part_logs = partLogs ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3743,6 +4211,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
     writer.field("position", position)
     writer.field("omitLogs", omitLogs)
     writer.field("children", children)
+    writer.field("partLogs", partLogs)
     writer.endObject()
   }
 }
@@ -3750,7 +4219,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -3832,7 +4301,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -3876,7 +4345,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -3918,7 +4387,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -3972,7 +4441,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -4022,7 +4491,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -4055,6 +4524,12 @@ extension FlowNode: @unsafe ProtobufCBacked {
     self.away = unsafe c.pointee.away != 0
     self.kept = unsafe c.pointee.kept != 0
     self.skipped = unsafe c.pointee.skipped != 0
+    self.runsOnFailure = unsafe c.pointee.runs_on_failure != 0
+    self.runsAlways = unsafe c.pointee.runs_always != 0
+    self.allowFailure = unsafe c.pointee.allow_failure != 0
+    self.itemNumber = unsafe c.pointee.item_number
+    if unsafe c.pointee.label.len > 0 { self.label = try unsafe Reading.text(c.pointee.label, "label") }
+    self.canary = unsafe c.pointee.canary != 0
   }
 
   @inline(never)
@@ -4082,6 +4557,14 @@ extension FlowNode: @unsafe ProtobufCBacked {
     unsafe c.pointee.away = away ? 1 : 0
     unsafe c.pointee.kept = kept ? 1 : 0
     unsafe c.pointee.skipped = skipped ? 1 : 0
+    unsafe c.pointee.runs_on_failure = runsOnFailure ? 1 : 0
+    unsafe c.pointee.runs_always = runsAlways ? 1 : 0
+    unsafe c.pointee.allow_failure = allowFailure ? 1 : 0
+    unsafe c.pointee.item_number = itemNumber
+    if !label.isEmpty {
+      unsafe c.pointee.label = Writing.bytes(label)
+    }
+    unsafe c.pointee.canary = canary ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4097,6 +4580,12 @@ extension FlowNode: @unsafe ProtobufCBacked {
     writer.field("away", away)
     writer.field("kept", kept)
     writer.field("skipped", skipped)
+    writer.field("runsOnFailure", runsOnFailure)
+    writer.field("runsAlways", runsAlways)
+    writer.field("allowFailure", allowFailure)
+    writer.field("itemNumber", itemNumber)
+    writer.field("label", label)
+    writer.field("canary", canary)
     writer.endObject()
   }
 }
@@ -4104,7 +4593,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -4151,7 +4640,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -4172,6 +4661,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     self.revision = unsafe c.pointee.revision
+    if unsafe c.pointee.fingerprint.len > 0 { self.fingerprint = try unsafe Reading.text(c.pointee.fingerprint, "fingerprint") }
   }
 
   @inline(never)
@@ -4184,6 +4674,9 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
     unsafe c.pointee.revision = revision
+    if !fingerprint.isEmpty {
+      unsafe c.pointee.fingerprint = Writing.bytes(fingerprint)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4191,6 +4684,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
     writer.field("execution", execution)
     writer.field("note", note)
     writer.field("revision", revision)
+    writer.field("fingerprint", fingerprint)
     writer.endObject()
   }
 }
@@ -4198,7 +4692,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }
@@ -4235,6 +4729,606 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
     writer.beginObject()
     writer.field("execution", execution)
     writer.field("note", note)
+    writer.endObject()
+  }
+}
+
+extension GetRunPlanRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetRunPlanRequest
+  public static var typeName: String { "carillon.v1.GetRunPlanRequest" }
+  public static var rules: MessageRules { MessageRules(101) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_run_plan_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_run_plan_request__init(c)
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("execution", execution)
+    writer.endObject()
+  }
+}
+
+extension PreviewRunRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__PreviewRunRequest
+  public static var typeName: String { "carillon.v1.PreviewRunRequest" }
+  public static var rules: MessageRules { MessageRules(102) }
+  static var mayNest: Bool { true }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__preview_run_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.request != nil {
+      self.request = try unsafe Reading.message(c.pointee.request, "request")
+    }
+    if unsafe c.pointee.command != nil {
+      self.command = try unsafe Reading.message(c.pointee.command, "command")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__preview_run_request__init(c)
+    if let request {
+      unsafe c.pointee.request = Writing.message(request)
+    }
+    if let command {
+      unsafe c.pointee.command = Writing.message(command)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("request", request)
+    writer.field("command", command)
+    writer.endObject()
+  }
+}
+
+extension RunPlan: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RunPlan
+  public static var typeName: String { "carillon.v1.RunPlan" }
+  public static var rules: MessageRules { MessageRules(103) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__run_plan()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_parts > 0 {
+      self.parts = try unsafe Reading.messages(c.pointee.n_parts, c.pointee.parts, "parts")
+    }
+    self.truncated = unsafe c.pointee.truncated != 0
+    if unsafe c.pointee.n_overrides > 0 {
+      self.overrides = try unsafe Reading.messages(c.pointee.n_overrides, c.pointee.overrides, "overrides")
+    }
+    if unsafe c.pointee.fingerprint.len > 0 { self.fingerprint = try unsafe Reading.text(c.pointee.fingerprint, "fingerprint") }
+    self.fixed = unsafe c.pointee.fixed != 0
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__run_plan__init(c)
+    if !parts.isEmpty {
+      unsafe c.pointee.n_parts = parts.count
+      unsafe c.pointee.parts = Writing.messages(parts)
+    }
+    unsafe c.pointee.truncated = truncated ? 1 : 0
+    if !overrides.isEmpty {
+      unsafe c.pointee.n_overrides = overrides.count
+      unsafe c.pointee.overrides = Writing.messages(overrides)
+    }
+    if !fingerprint.isEmpty {
+      unsafe c.pointee.fingerprint = Writing.bytes(fingerprint)
+    }
+    unsafe c.pointee.fixed = fixed ? 1 : 0
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("parts", parts)
+    writer.field("truncated", truncated)
+    writer.field("overrides", overrides)
+    writer.field("fingerprint", fingerprint)
+    writer.field("fixed", fixed)
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
+extension RunPlan.Host: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RunPlan__Host
+  public static var typeName: String { "carillon.v1.RunPlan.Host" }
+  public static var rules: MessageRules { MessageRules(104) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__run_plan__host()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    self.wave = unsafe c.pointee.wave
+    self.away = unsafe c.pointee.away != 0
+    self.canary = unsafe c.pointee.canary != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__run_plan__host__init(c)
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    unsafe c.pointee.wave = wave
+    unsafe c.pointee.away = away ? 1 : 0
+    unsafe c.pointee.canary = canary ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("wave", wave)
+    writer.field("away", away)
+    writer.field("canary", canary)
+    writer.endObject()
+  }
+}
+
+extension RunPlan.Part: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RunPlan__Part
+  public static var typeName: String { "carillon.v1.RunPlan.Part" }
+  public static var rules: MessageRules { MessageRules(105) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__run_plan__part()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.path.len > 0 { self.path = try unsafe Reading.text(c.pointee.path, "path") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    self.jobVersion = unsafe c.pointee.job_version
+    if unsafe c.pointee.command.len > 0 { self.command = try unsafe Reading.text(c.pointee.command, "command") }
+    if unsafe c.pointee.handler.len > 0 { self.handler = try unsafe Reading.text(c.pointee.handler, "handler") }
+    if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+    if unsafe c.pointee.bundle.len > 0 { self.bundle = try unsafe Reading.text(c.pointee.bundle, "bundle") }
+    if unsafe c.pointee.user.len > 0 { self.user = try unsafe Reading.text(c.pointee.user, "user") }
+    if unsafe c.pointee.n_placement > 0 {
+      self.placement = try unsafe Reading.texts(c.pointee.n_placement, c.pointee.placement, "placement")
+    }
+    if unsafe c.pointee.target != nil {
+      self.target = try unsafe Reading.message(c.pointee.target, "target")
+    }
+    if unsafe c.pointee.n_hosts > 0 {
+      self.hosts = try unsafe Reading.messages(c.pointee.n_hosts, c.pointee.hosts, "hosts")
+    }
+    self.hostCount = unsafe c.pointee.host_count
+    if unsafe c.pointee.n_needs > 0 {
+      self.needs = try unsafe Reading.texts(c.pointee.n_needs, c.pointee.needs, "needs")
+    }
+    self.runsOnFailure = unsafe c.pointee.runs_on_failure != 0
+    self.runsAlways = unsafe c.pointee.runs_always != 0
+    self.allowFailure = unsafe c.pointee.allow_failure != 0
+    if unsafe c.pointee.for_each.len > 0 { self.forEach = try unsafe Reading.text(c.pointee.for_each, "for_each") }
+    self.needsApproval = unsafe c.pointee.needs_approval != 0
+    self.jobMissing = unsafe c.pointee.job_missing != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__run_plan__part__init(c)
+    if !path.isEmpty {
+      unsafe c.pointee.path = Writing.bytes(path)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    unsafe c.pointee.job_version = jobVersion
+    if !command.isEmpty {
+      unsafe c.pointee.command = Writing.bytes(command)
+    }
+    if !handler.isEmpty {
+      unsafe c.pointee.handler = Writing.bytes(handler)
+    }
+    if !module.isEmpty {
+      unsafe c.pointee.module = Writing.bytes(module)
+    }
+    if !bundle.isEmpty {
+      unsafe c.pointee.bundle = Writing.bytes(bundle)
+    }
+    if !user.isEmpty {
+      unsafe c.pointee.user = Writing.bytes(user)
+    }
+    if !placement.isEmpty {
+      unsafe c.pointee.n_placement = placement.count
+      unsafe c.pointee.placement = Writing.all(placement)
+    }
+    if let target {
+      unsafe c.pointee.target = Writing.message(target)
+    }
+    if !hosts.isEmpty {
+      unsafe c.pointee.n_hosts = hosts.count
+      unsafe c.pointee.hosts = Writing.messages(hosts)
+    }
+    unsafe c.pointee.host_count = hostCount
+    if !needs.isEmpty {
+      unsafe c.pointee.n_needs = needs.count
+      unsafe c.pointee.needs = Writing.all(needs)
+    }
+    unsafe c.pointee.runs_on_failure = runsOnFailure ? 1 : 0
+    unsafe c.pointee.runs_always = runsAlways ? 1 : 0
+    unsafe c.pointee.allow_failure = allowFailure ? 1 : 0
+    if !forEach.isEmpty {
+      unsafe c.pointee.for_each = Writing.bytes(forEach)
+    }
+    unsafe c.pointee.needs_approval = needsApproval ? 1 : 0
+    unsafe c.pointee.job_missing = jobMissing ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("path", path)
+    writer.field("job", job)
+    writer.field("jobVersion", jobVersion)
+    writer.field("command", command)
+    writer.field("handler", handler)
+    writer.field("module", module)
+    writer.field("bundle", bundle)
+    writer.field("user", user)
+    writer.field("placement", placement)
+    writer.field("target", target)
+    writer.field("hosts", hosts)
+    writer.field("hostCount", hostCount)
+    writer.field("needs", needs)
+    writer.field("runsOnFailure", runsOnFailure)
+    writer.field("runsAlways", runsAlways)
+    writer.field("allowFailure", allowFailure)
+    writer.field("forEach", forEach)
+    writer.field("needsApproval", needsApproval)
+    writer.field("jobMissing", jobMissing)
+    writer.endObject()
+  }
+}
+
+extension RunCommandRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RunCommandRequest
+  public static var typeName: String { "carillon.v1.RunCommandRequest" }
+  public static var rules: MessageRules { MessageRules(106) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__run_command_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.command.len > 0 { self.command = try unsafe Reading.text(c.pointee.command, "command") }
+    if unsafe c.pointee.placement != nil {
+      self.placement = try unsafe Reading.message(c.pointee.placement, "placement")
+    }
+    if unsafe c.pointee.target != nil {
+      self.target = try unsafe Reading.message(c.pointee.target, "target")
+    }
+    if unsafe c.pointee.user.len > 0 { self.user = try unsafe Reading.text(c.pointee.user, "user") }
+    if unsafe c.pointee.directory.len > 0 { self.directory = try unsafe Reading.text(c.pointee.directory, "directory") }
+    if unsafe c.pointee.n_environment > 0 {
+      self.environment = try unsafe Reading.labels(c.pointee.n_environment, "environment") { place in unsafe (c.pointee.environment[place]?.pointee.key, c.pointee.environment[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.timeout != nil { self.timeout = try unsafe Reading.timeout(c.pointee.timeout, "timeout") }
+    if unsafe c.pointee.queue.len > 0 { self.queue = try unsafe Reading.text(c.pointee.queue, "queue") }
+    self.priority = unsafe c.pointee.priority
+    if unsafe c.pointee.n_labels > 0 {
+      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
+    }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__run_command_request__init(c)
+    if !command.isEmpty {
+      unsafe c.pointee.command = Writing.bytes(command)
+    }
+    if let placement {
+      unsafe c.pointee.placement = Writing.message(placement)
+    }
+    if let target {
+      unsafe c.pointee.target = Writing.message(target)
+    }
+    if !user.isEmpty {
+      unsafe c.pointee.user = Writing.bytes(user)
+    }
+    if !directory.isEmpty {
+      unsafe c.pointee.directory = Writing.bytes(directory)
+    }
+    if !environment.isEmpty {
+      unsafe c.pointee.n_environment = environment.count
+      unsafe c.pointee.environment = Writing.labels(environment, Carillon__V1__RunCommandRequest__EnvironmentEntry.self) { entry, key, value in
+        unsafe carillon__v1__run_command_request__environment_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if let timeout {
+      unsafe c.pointee.timeout = Writing.timeout(timeout)
+    }
+    if !queue.isEmpty {
+      unsafe c.pointee.queue = Writing.bytes(queue)
+    }
+    unsafe c.pointee.priority = priority
+    if !labels.isEmpty {
+      unsafe c.pointee.n_labels = labels.count
+      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__RunCommandRequest__LabelsEntry.self) { entry, key, value in
+        unsafe carillon__v1__run_command_request__labels_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("command", command)
+    writer.field("placement", placement)
+    writer.field("target", target)
+    writer.field("user", user)
+    writer.field("directory", directory)
+    writer.field("environment", labels: environment)
+    writer.field("timeout", timeout)
+    writer.field("queue", queue)
+    writer.field("priority", priority)
+    writer.field("labels", labels: labels)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetExecutionChangesRequest
+  public static var typeName: String { "carillon.v1.GetExecutionChangesRequest" }
+  public static var rules: MessageRules { MessageRules(107) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_execution_changes_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_execution_changes_request__init(c)
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("execution", execution)
+    writer.endObject()
+  }
+}
+
+extension ExecutionChanges: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ExecutionChanges
+  public static var typeName: String { "carillon.v1.ExecutionChanges" }
+  public static var rules: MessageRules { MessageRules(108) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__execution_changes()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.last_success.len > 0 { self.lastSuccess = try unsafe Reading.text(c.pointee.last_success, "last_success") }
+    if unsafe c.pointee.last_success_time != nil { self.lastSuccessTime = try unsafe Reading.instant(c.pointee.last_success_time, "last_success_time") }
+    if unsafe c.pointee.last_success_host.len > 0 { self.lastSuccessHost = try unsafe Reading.text(c.pointee.last_success_host, "last_success_host") }
+    if unsafe c.pointee.n_changes > 0 {
+      self.changes = try unsafe Reading.messages(c.pointee.n_changes, c.pointee.changes, "changes")
+    }
+    self.incomplete = unsafe c.pointee.incomplete != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__execution_changes__init(c)
+    if !lastSuccess.isEmpty {
+      unsafe c.pointee.last_success = Writing.bytes(lastSuccess)
+    }
+    if let lastSuccessTime {
+      unsafe c.pointee.last_success_time = Writing.instant(lastSuccessTime)
+    }
+    if !lastSuccessHost.isEmpty {
+      unsafe c.pointee.last_success_host = Writing.bytes(lastSuccessHost)
+    }
+    if !changes.isEmpty {
+      unsafe c.pointee.n_changes = changes.count
+      unsafe c.pointee.changes = Writing.messages(changes)
+    }
+    unsafe c.pointee.incomplete = incomplete ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("lastSuccess", lastSuccess)
+    writer.field("lastSuccessTime", lastSuccessTime)
+    writer.field("lastSuccessHost", lastSuccessHost)
+    writer.field("changes", changes)
+    writer.field("incomplete", incomplete)
+    writer.endObject()
+  }
+}
+
+extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ExecutionChanges__Change
+  public static var typeName: String { "carillon.v1.ExecutionChanges.Change" }
+  public static var rules: MessageRules { MessageRules(109) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__execution_changes__change()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.kind = ExecutionChanges.Change.Kind(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.kind.rawValue))
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    if unsafe c.pointee.before.len > 0 { self.before = try unsafe Reading.text(c.pointee.before, "before") }
+    if unsafe c.pointee.after.len > 0 { self.after = try unsafe Reading.text(c.pointee.after, "after") }
+    if unsafe c.pointee.author.len > 0 { self.author = try unsafe Reading.text(c.pointee.author, "author") }
+    if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__execution_changes__change__init(c)
+    unsafe c.pointee.kind = .init(rawValue: .init(truncatingIfNeeded: kind.rawValue))
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !subject.isEmpty {
+      unsafe c.pointee.subject = Writing.bytes(subject)
+    }
+    if !before.isEmpty {
+      unsafe c.pointee.before = Writing.bytes(before)
+    }
+    if !after.isEmpty {
+      unsafe c.pointee.after = Writing.bytes(after)
+    }
+    if !author.isEmpty {
+      unsafe c.pointee.author = Writing.bytes(author)
+    }
+    if let time {
+      unsafe c.pointee.time = Writing.instant(time)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("kind", kind)
+    writer.field("job", job)
+    writer.field("subject", subject)
+    writer.field("before", before)
+    writer.field("after", after)
+    writer.field("author", author)
+    writer.field("time", time)
     writer.endObject()
   }
 }

@@ -8,7 +8,8 @@ public import Units
 ///
 /// An execution keeps the version of the job that it was created with, with two exceptions: waiting
 /// executions follow a change of the placement, and waiting executions of a module's job follow the
-/// newest version.
+/// newest version. Neither exception applies once a run is fixed, which happens when it is approved or
+/// when its first step, host or child can start.
 public struct Job: WireMessage {
   /// The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
   public var name: String = ""
@@ -148,8 +149,10 @@ public struct Job: WireMessage {
     set { notifyBox = newValue.map { Box($0) } }
   }
   private var notifyBox: Box<NotifyPolicy>?
-  /// Up to 100 steps to run instead of a command or handler. Each step runs another job, and starts after
-  /// the steps that it depends on.
+  /// Up to 100 steps to run instead of a command or handler. Each step runs a command or another job,
+  /// and starts after the steps that it depends on.
+  ///
+  /// If the job also runs on several hosts, all of its steps run on each host.
   public var steps: [FlowStep] = []
   /// Leave background processes running after the command has exited, as cron does.
   ///
@@ -208,8 +211,11 @@ public struct Job: WireMessage {
   /// Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0
   /// omit this field.
   public var warningDetails: [Warning] = []
+  /// Output only. The names of up to 100 jobs that have a step that runs this job. Only GetJob sets this
+  /// field.
+  public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -269,6 +275,7 @@ public struct Job: WireMessage {
     self.nextRunSkipped = nextRunSkipped
     self.owner = owner
     self.warningDetails = warningDetails
+    self.usedBy = usedBy
     self.rateBox = rate.map { Box($0) }
     self.targetBox = target.map { Box($0) }
     self.resourcesBox = resources.map { Box($0) }
@@ -281,22 +288,254 @@ public struct Job: WireMessage {
   public init() {}
 }
 
-/// One step of a flow, which runs another job.
+/// One step of a flow, which runs a command or another job.
 public struct FlowStep: WireMessage {
+  /// The outcomes of the earlier steps under which a step runs.
+  public enum When: WireEnum {
+    case unspecified
+    /// Run if all the steps in `needs` have succeeded. This is the default.
+    case success
+    /// Run only if a step that this one depends on, directly or indirectly, has failed.
+    case failure
+    /// Run whatever the outcome, even if the run is cancelled after it has begun.
+    case always
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .success
+      case 2: self = .failure
+      case 3: self = .always
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .success: 1
+      case .failure: 2
+      case .always: 3
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "WHEN_UNSPECIFIED"
+      case .success: "SUCCESS"
+      case .failure: "FAILURE"
+      case .always: "ALWAYS"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .success, .failure, .always]
+  }
+
   /// The name of the step, which must be unique within the job.
   public var name: String = ""
-  /// The name of the job to run. The default is the name of the step.
+  /// The name of the job to run. The default is the name of the step, unless the step has a `command`.
   public var job: String = ""
   /// The names of the steps that must complete first. This step receives their results in its lease.
   public var needs: [String] = []
   /// The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
   public var payload: Bytes = []
+  /// A shell command line or a script, to run instead of another job. It uses the settings of the job
+  /// that defines the step, such as its user, environment, secrets and placement.
+  public var command: String = ""
+  /// The outcomes under which the step runs. A step that runs on FAILURE or ALWAYS and has no `needs`
+  /// waits for the flow's other steps.
+  public var when: FlowStep.When = .unspecified
+  /// If true, a failure of this step counts as a success for the flow and for the steps that need it.
+  public var allowFailure: Bool = false
+  /// A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for
+  /// a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step.
+  public var forEach: String = ""
+  /// A label selector for the workers that run this step. It replaces the flow's placement. In a flow that
+  /// runs host by host, the step then runs on such a worker on behalf of the current host.
+  public var on: String = ""
+  /// The time limit for each attempt of the step. The default is the limit of the job that the step runs.
+  public var timeout: TimeSpan?
+  public var retries: UInt32?
+  /// The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
+  public var parallel: UInt32 = 0
 
-  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = []) {
+  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0) {
     self.name = name
     self.job = job
     self.needs = needs
     self.payload = payload
+    self.command = command
+    self.when = when
+    self.allowFailure = allowFailure
+    self.forEach = forEach
+    self.on = on
+    self.timeout = timeout
+    self.retries = retries
+    self.parallel = parallel
+  }
+
+  public init() {}
+}
+
+/// One version of a job's definition, and the change that led to it.
+public struct JobRevision: WireMessage {
+  /// The operation that created a version.
+  public enum Cause: WireEnum {
+    case unspecified
+    /// The job was created.
+    case created
+    /// The job was updated, or applied from a file.
+    case updated
+    /// The job's module was deployed.
+    case deployed
+    /// The job was enabled.
+    case enabled
+    /// The job was disabled.
+    case disabled
+    /// The job's default schedule was changed.
+    case scheduleChanged
+    /// An earlier version was restored.
+    case rolledBack
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .created
+      case 2: self = .updated
+      case 3: self = .deployed
+      case 4: self = .enabled
+      case 5: self = .disabled
+      case 6: self = .scheduleChanged
+      case 7: self = .rolledBack
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .created: 1
+      case .updated: 2
+      case .deployed: 3
+      case .enabled: 4
+      case .disabled: 5
+      case .scheduleChanged: 6
+      case .rolledBack: 7
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "CAUSE_UNSPECIFIED"
+      case .created: "CREATED"
+      case .updated: "UPDATED"
+      case .deployed: "DEPLOYED"
+      case .enabled: "ENABLED"
+      case .disabled: "DISABLED"
+      case .scheduleChanged: "SCHEDULE_CHANGED"
+      case .rolledBack: "ROLLED_BACK"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .created, .updated, .deployed, .enabled, .disabled, .scheduleChanged, .rolledBack]
+  }
+
+  /// The number of the version.
+  public var version: UInt64 = 0
+  /// When the version was created.
+  public var createTime: Instant?
+  /// The principal that made the change. It is empty if the change predates release 0.4.0.
+  public var author: String = ""
+  /// The operation that created the version.
+  public var cause: JobRevision.Cause = .unspecified
+  /// The version that was restored, if the cause is ROLLED_BACK.
+  public var restoredVersion: UInt64 = 0
+  /// The differences from the previous version.
+  public var changes: [FieldChange] = []
+  /// The job's definition at this version. Only GetJobVersion sets this field.
+  public var job: Job?
+
+  public init(version: UInt64 = 0, createTime: Instant? = nil, author: String = "", cause: JobRevision.Cause = .unspecified, restoredVersion: UInt64 = 0, changes: [FieldChange] = [], job: Job? = nil) {
+    self.version = version
+    self.createTime = createTime
+    self.author = author
+    self.cause = cause
+    self.restoredVersion = restoredVersion
+    self.changes = changes
+    self.job = job
+  }
+
+  public init() {}
+}
+
+public struct ListJobVersionsRequest: WireMessage {
+  /// The name or ID of the job.
+  public var job: String = ""
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+
+  public init(job: String = "", pageSize: UInt32 = 0, pageToken: String = "") {
+    self.job = job
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+  }
+
+  public init() {}
+}
+
+public struct ListJobVersionsResponse: WireMessage {
+  /// The versions in this page, newest first.
+  public var versions: [JobRevision] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+
+  public init(versions: [JobRevision] = [], nextPageToken: String = "") {
+    self.versions = versions
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct GetJobVersionRequest: WireMessage {
+  /// The name or ID of the job.
+  public var job: String = ""
+  /// The number of the version.
+  public var version: UInt64 = 0
+
+  public init(job: String = "", version: UInt64 = 0) {
+    self.job = job
+    self.version = version
+  }
+
+  public init() {}
+}
+
+public struct RollbackJobRequest: WireMessage {
+  /// The name or ID of the job.
+  public var job: String = ""
+  /// The number of the version to restore.
+  public var version: UInt64 = 0
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+  public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(job: String = "", version: UInt64 = 0, expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
+    self.job = job
+    self.version = version
+    self.expectedVersion = expectedVersion
+    self.validateOnly = validateOnly
   }
 
   public init() {}
@@ -883,7 +1122,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -1024,6 +1263,9 @@ extension Job: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.n_warning_details > 0 {
       self.warningDetails = try unsafe Reading.messages(c.pointee.n_warning_details, c.pointee.warning_details, "warning_details")
+    }
+    if unsafe c.pointee.n_used_by > 0 {
+      self.usedBy = try unsafe Reading.texts(c.pointee.n_used_by, c.pointee.used_by, "used_by")
     }
   }
 
@@ -1228,6 +1470,10 @@ extension Job: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warning_details = warningDetails.count
       unsafe c.pointee.warning_details = Writing.messages(warningDetails)
     }
+    if !usedBy.isEmpty {
+      unsafe c.pointee.n_used_by = usedBy.count
+      unsafe c.pointee.used_by = Writing.all(usedBy)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1298,6 +1544,7 @@ extension Job: @unsafe ProtobufCBacked {
     writer.field("owner", owner)
     writer.field("health", health)
     writer.field("warningDetails", warningDetails)
+    writer.field("usedBy", usedBy)
     writer.endObject()
   }
 }
@@ -1305,7 +1552,7 @@ extension Job: @unsafe ProtobufCBacked {
 extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -1329,6 +1576,16 @@ extension FlowStep: @unsafe ProtobufCBacked {
       self.needs = try unsafe Reading.texts(c.pointee.n_needs, c.pointee.needs, "needs")
     }
     if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
+    if unsafe c.pointee.command.len > 0 { self.command = try unsafe Reading.text(c.pointee.command, "command") }
+    self.when = FlowStep.When(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.when.rawValue))
+    self.allowFailure = unsafe c.pointee.allow_failure != 0
+    if unsafe c.pointee.for_each.len > 0 { self.forEach = try unsafe Reading.text(c.pointee.for_each, "for_each") }
+    if unsafe c.pointee.on.len > 0 { self.on = try unsafe Reading.text(c.pointee.on, "on") }
+    if unsafe c.pointee.timeout != nil { self.timeout = try unsafe Reading.timeout(c.pointee.timeout, "timeout") }
+    if unsafe c.pointee.retries_presence_case.rawValue == 11 {
+      self.retries = unsafe c.pointee.retries
+    }
+    self.parallel = unsafe c.pointee.parallel
   }
 
   @inline(never)
@@ -1347,6 +1604,25 @@ extension FlowStep: @unsafe ProtobufCBacked {
     if !payload.isEmpty {
       unsafe c.pointee.payload = Writing.bytes(payload)
     }
+    if !command.isEmpty {
+      unsafe c.pointee.command = Writing.bytes(command)
+    }
+    unsafe c.pointee.when = .init(rawValue: .init(truncatingIfNeeded: when.rawValue))
+    unsafe c.pointee.allow_failure = allowFailure ? 1 : 0
+    if !forEach.isEmpty {
+      unsafe c.pointee.for_each = Writing.bytes(forEach)
+    }
+    if !on.isEmpty {
+      unsafe c.pointee.on = Writing.bytes(on)
+    }
+    if let timeout {
+      unsafe c.pointee.timeout = Writing.timeout(timeout)
+    }
+    if let retries {
+      unsafe c.pointee.retries_presence_case = .init(rawValue: 11)
+      unsafe c.pointee.retries = retries
+    }
+    unsafe c.pointee.parallel = parallel
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1355,6 +1631,266 @@ extension FlowStep: @unsafe ProtobufCBacked {
     writer.field("job", job)
     writer.field("needs", needs)
     writer.field("payload", json: payload, contentType: "")
+    writer.field("command", command)
+    writer.field("when", when)
+    writer.field("allowFailure", allowFailure)
+    writer.field("forEach", forEach)
+    writer.field("on", on)
+    writer.field("timeout", timeout)
+    if let retries { writer.present("retries", retries) }
+    writer.field("parallel", parallel)
+    writer.endObject()
+  }
+}
+
+extension JobRevision: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__JobRevision
+  public static var typeName: String { "carillon.v1.JobRevision" }
+  public static var rules: MessageRules { MessageRules(308) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__job_revision()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.version = unsafe c.pointee.version
+    if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
+    if unsafe c.pointee.author.len > 0 { self.author = try unsafe Reading.text(c.pointee.author, "author") }
+    self.cause = JobRevision.Cause(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.cause.rawValue))
+    self.restoredVersion = unsafe c.pointee.restored_version
+    if unsafe c.pointee.n_changes > 0 {
+      self.changes = try unsafe Reading.messages(c.pointee.n_changes, c.pointee.changes, "changes")
+    }
+    if unsafe c.pointee.job != nil {
+      self.job = try unsafe Reading.message(c.pointee.job, "job")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__job_revision__init(c)
+    unsafe c.pointee.version = version
+    if let createTime {
+      unsafe c.pointee.create_time = Writing.instant(createTime)
+    }
+    if !author.isEmpty {
+      unsafe c.pointee.author = Writing.bytes(author)
+    }
+    unsafe c.pointee.cause = .init(rawValue: .init(truncatingIfNeeded: cause.rawValue))
+    unsafe c.pointee.restored_version = restoredVersion
+    if !changes.isEmpty {
+      unsafe c.pointee.n_changes = changes.count
+      unsafe c.pointee.changes = Writing.messages(changes)
+    }
+    if let job {
+      unsafe c.pointee.job = Writing.message(job)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("version", version)
+    writer.field("createTime", createTime)
+    writer.field("author", author)
+    writer.field("cause", cause)
+    writer.field("restoredVersion", restoredVersion)
+    writer.field("changes", changes)
+    writer.field("job", job)
+    writer.endObject()
+  }
+}
+
+extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListJobVersionsRequest
+  public static var typeName: String { "carillon.v1.ListJobVersionsRequest" }
+  public static var rules: MessageRules { MessageRules(309) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_job_versions_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_job_versions_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.endObject()
+  }
+}
+
+extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListJobVersionsResponse
+  public static var typeName: String { "carillon.v1.ListJobVersionsResponse" }
+  public static var rules: MessageRules { MessageRules(310) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_job_versions_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_versions > 0 {
+      self.versions = try unsafe Reading.messages(c.pointee.n_versions, c.pointee.versions, "versions")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_job_versions_response__init(c)
+    if !versions.isEmpty {
+      unsafe c.pointee.n_versions = versions.count
+      unsafe c.pointee.versions = Writing.messages(versions)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("versions", versions)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension GetJobVersionRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetJobVersionRequest
+  public static var typeName: String { "carillon.v1.GetJobVersionRequest" }
+  public static var rules: MessageRules { MessageRules(311) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_job_version_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    self.version = unsafe c.pointee.version
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_job_version_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    unsafe c.pointee.version = version
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("version", version)
+    writer.endObject()
+  }
+}
+
+extension RollbackJobRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RollbackJobRequest
+  public static var typeName: String { "carillon.v1.RollbackJobRequest" }
+  public static var rules: MessageRules { MessageRules(312) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__rollback_job_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    self.version = unsafe c.pointee.version
+    self.expectedVersion = unsafe c.pointee.expected_version
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__rollback_job_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    unsafe c.pointee.version = version
+    unsafe c.pointee.expected_version = expectedVersion
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("version", version)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
     writer.endObject()
   }
 }
@@ -1362,7 +1898,7 @@ extension FlowStep: @unsafe ProtobufCBacked {
 extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -1406,7 +1942,7 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
 extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -1450,7 +1986,7 @@ extension EndedExecution: @unsafe ProtobufCBacked {
 extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(315) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -1494,7 +2030,7 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
 extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(316) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -1533,7 +2069,7 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
 extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(317) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -1590,7 +2126,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
 extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(318) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -1652,7 +2188,7 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
 extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(319) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -1717,7 +2253,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(320) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -1777,7 +2313,7 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
 extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(321) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -1927,7 +2463,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
 extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(322) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -1979,7 +2515,7 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(307) }
+  public static var rules: MessageRules { MessageRules(323) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -2023,7 +2559,7 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(308) }
+  public static var rules: MessageRules { MessageRules(324) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -2072,7 +2608,7 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(309) }
+  public static var rules: MessageRules { MessageRules(325) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -2135,7 +2671,7 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(310) }
+  public static var rules: MessageRules { MessageRules(326) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -2187,7 +2723,7 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(311) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -2235,7 +2771,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(312) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -2277,7 +2813,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(313) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -2324,7 +2860,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(314) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -2416,7 +2952,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(315) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -2469,7 +3005,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(316) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -2511,7 +3047,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(317) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -318,8 +318,14 @@ public struct JobNotice: WireMessage {
   /// Whether the log, the error and the command were omitted because the receiver rejected the full
   /// message.
   public var shortened: Bool = false
+  /// What changed since the job's last success. It is set only in the messages about a failure.
+  public var changes: ExecutionChanges? {
+    get { changesBox?.value }
+    set { changesBox = newValue.map { Box($0) } }
+  }
+  private var changesBox: Box<ExecutionChanges>?
 
-  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false) {
+  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false, changes: ExecutionChanges? = nil) {
     self.id = id
     self.kind = kind
     self.job = job
@@ -346,6 +352,7 @@ public struct JobNotice: WireMessage {
     self.jobId = jobId
     self.shortened = shortened
     self.healthBox = health.map { Box($0) }
+    self.changesBox = changes.map { Box($0) }
   }
 
   public init() {}
@@ -555,7 +562,7 @@ public struct TestNoticeResponse: WireMessage {
 extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -678,7 +685,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
 extension NoticeChannel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(372) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -830,7 +837,7 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
 extension JobNotice: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(373) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -876,6 +883,9 @@ extension JobNotice: @unsafe ProtobufCBacked {
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
     if unsafe c.pointee.job_id.len > 0 { self.jobId = try unsafe Reading.text(c.pointee.job_id, "job_id") }
     self.shortened = unsafe c.pointee.shortened != 0
+    if unsafe c.pointee.changes != nil {
+      self.changes = try unsafe Reading.message(c.pointee.changes, "changes")
+    }
   }
 
   @inline(never)
@@ -943,6 +953,9 @@ extension JobNotice: @unsafe ProtobufCBacked {
       unsafe c.pointee.job_id = Writing.bytes(jobId)
     }
     unsafe c.pointee.shortened = shortened ? 1 : 0
+    if let changes {
+      unsafe c.pointee.changes = Writing.message(changes)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -973,6 +986,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
     writer.field("endTime", endTime)
     writer.field("jobId", jobId)
     writer.field("shortened", shortened)
+    writer.field("changes", changes)
     writer.endObject()
   }
 }
@@ -980,7 +994,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(374) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -1014,7 +1028,7 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(375) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -1066,7 +1080,7 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(376) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -1110,7 +1124,7 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(361) }
+  public static var rules: MessageRules { MessageRules(377) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -1149,7 +1163,7 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(362) }
+  public static var rules: MessageRules { MessageRules(378) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1191,7 +1205,7 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(363) }
+  public static var rules: MessageRules { MessageRules(379) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1238,7 +1252,7 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
 extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(380) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1290,7 +1304,7 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(381) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1335,7 +1349,7 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(382) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1390,7 +1404,7 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(383) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1437,7 +1451,7 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(384) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1479,7 +1493,7 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(385) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1516,7 +1530,7 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
 extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(386) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1555,7 +1569,7 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(387) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }

@@ -120,6 +120,8 @@ public struct Warning: WireMessage {
     case workersDraining
     /// The table of idempotency keys is full or nearly full.
     case idempotencyKeysHigh
+    /// A step runs a job that does not exist, so the flow cannot run. The subject is that job.
+    case stepJobMissing
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -163,6 +165,7 @@ public struct Warning: WireMessage {
       case 55: self = .workersOnAbsentHosts
       case 56: self = .workersDraining
       case 57: self = .idempotencyKeysHigh
+      case 58: self = .stepJobMissing
       default: self = .unrecognized(rawValue)
       }
     }
@@ -207,6 +210,7 @@ public struct Warning: WireMessage {
       case .workersOnAbsentHosts: 55
       case .workersDraining: 56
       case .idempotencyKeysHigh: 57
+      case .stepJobMissing: 58
       case .unrecognized(let value): value
       }
     }
@@ -251,11 +255,12 @@ public struct Warning: WireMessage {
       case .workersOnAbsentHosts: "WORKERS_ON_ABSENT_HOSTS"
       case .workersDraining: "WORKERS_DRAINING"
       case .idempotencyKeysHigh: "IDEMPOTENCY_KEYS_HIGH"
+      case .stepJobMissing: "STEP_JOB_MISSING"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing]
   }
 
   /// The kind of warning.
@@ -692,8 +697,14 @@ public struct Target: WireMessage {
   /// Also include offline hosts whose worker was connected within this period. With 0s, only online hosts
   /// are included. Default: 24h.
   public var seenWithin: TimeSpan?
+  /// The size of a wave as a percentage of the hosts, from 1 to 100. It is rounded up to whole hosts, and
+  /// cannot be combined with a number of hosts.
+  public var wavePercent: UInt32 = 0
+  /// The number of hosts that run first, in a wave of their own. If the job fails on any of them, no
+  /// further wave starts. Default: 0, which means no canary.
+  public var canary: UInt32 = 0
 
-  public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: TimeSpan? = nil, stopAfter: UInt32 = 0, waitForHost: TimeSpan? = nil, seenWithin: TimeSpan? = nil) {
+  public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: TimeSpan? = nil, stopAfter: UInt32 = 0, waitForHost: TimeSpan? = nil, seenWithin: TimeSpan? = nil, wavePercent: UInt32 = 0, canary: UInt32 = 0) {
     self.mode = mode
     self.count = count
     self.wave = wave
@@ -701,6 +712,8 @@ public struct Target: WireMessage {
     self.stopAfter = stopAfter
     self.waitForHost = waitForHost
     self.seenWithin = seenWithin
+    self.wavePercent = wavePercent
+    self.canary = canary
   }
 
   public init() {}
@@ -1343,6 +1356,24 @@ public struct ItemError: WireMessage {
   public init() {}
 }
 
+/// A field whose value differs between two versions of a definition.
+public struct FieldChange: WireMessage {
+  /// The path of the field, such as `command` or `retry.retries`.
+  public var field: String = ""
+  /// The earlier value as text. It is empty if the field was not set.
+  public var before: String = ""
+  /// The later value as text. It is empty if the field is no longer set.
+  public var after: String = ""
+
+  public init(field: String = "", before: String = "", after: String = "") {
+    self.field = field
+    self.before = before
+    self.after = after
+  }
+
+  public init() {}
+}
+
 
 extension Selection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Selection
@@ -1925,6 +1956,8 @@ extension Target: @unsafe ProtobufCBacked {
     self.stopAfter = unsafe c.pointee.stop_after
     if unsafe c.pointee.wait_for_host != nil { self.waitForHost = try unsafe Reading.timeout(c.pointee.wait_for_host, "wait_for_host") }
     if unsafe c.pointee.seen_within != nil { self.seenWithin = try unsafe Reading.timeout(c.pointee.seen_within, "seen_within") }
+    self.wavePercent = unsafe c.pointee.wave_percent
+    self.canary = unsafe c.pointee.canary
   }
 
   @inline(never)
@@ -1943,6 +1976,8 @@ extension Target: @unsafe ProtobufCBacked {
     if let seenWithin {
       unsafe c.pointee.seen_within = Writing.timeout(seenWithin)
     }
+    unsafe c.pointee.wave_percent = wavePercent
+    unsafe c.pointee.canary = canary
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1954,6 +1989,8 @@ extension Target: @unsafe ProtobufCBacked {
     writer.field("stopAfter", stopAfter)
     writer.field("waitForHost", waitForHost)
     writer.field("seenWithin", seenWithin)
+    writer.field("wavePercent", wavePercent)
+    writer.field("canary", canary)
     writer.endObject()
   }
 }
@@ -2809,6 +2846,55 @@ extension ItemError: @unsafe ProtobufCBacked {
     writer.field("message", message)
     writer.field("field", field)
     writer.field("retryAfter", retryAfter)
+    writer.endObject()
+  }
+}
+
+extension FieldChange: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__FieldChange
+  public static var typeName: String { "carillon.v1.FieldChange" }
+  public static var rules: MessageRules { MessageRules(29) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__field_change()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.field.len > 0 { self.field = try unsafe Reading.text(c.pointee.field, "field") }
+    if unsafe c.pointee.before.len > 0 { self.before = try unsafe Reading.text(c.pointee.before, "before") }
+    if unsafe c.pointee.after.len > 0 { self.after = try unsafe Reading.text(c.pointee.after, "after") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__field_change__init(c)
+    if !field.isEmpty {
+      unsafe c.pointee.field = Writing.bytes(field)
+    }
+    if !before.isEmpty {
+      unsafe c.pointee.before = Writing.bytes(before)
+    }
+    if !after.isEmpty {
+      unsafe c.pointee.after = Writing.bytes(after)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("field", field)
+    writer.field("before", before)
+    writer.field("after", after)
     writer.endObject()
   }
 }

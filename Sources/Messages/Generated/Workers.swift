@@ -308,8 +308,13 @@ public struct Lease: WireMessage {
   public var childrenPageToken: String = ""
   /// The name of the step, if the execution is a step of a flow.
   public var step: String = ""
+  /// The host that the execution runs for, if it is part of a run on several hosts. A step that runs
+  /// elsewhere on behalf of a host receives the name of that host.
+  public var host: String = ""
+  /// The item of the list, as JSON, if the execution belongs to a step with `for_each`.
+  public var item: Bytes = []
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "") {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = []) {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -348,6 +353,8 @@ public struct Lease: WireMessage {
     self.masking = masking
     self.childrenPageToken = childrenPageToken
     self.step = step
+    self.host = host
+    self.item = item
     self.resourcesBox = resources.map { Box($0) }
     self.launchBox = launch.map { Box($0) }
   }
@@ -376,8 +383,11 @@ public struct ChildResult: WireMessage {
   public var step: String = ""
   /// The name of the host, if the entry is the run on one host.
   public var host: String = ""
+  /// The position of the item in its list, counting from 1, if the entry belongs to a step with
+  /// `for_each`.
+  public var itemNumber: UInt32 = 0
 
-  public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "", result: Bytes = [], contentType: String = "", step: String = "", host: String = "") {
+  public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "", result: Bytes = [], contentType: String = "", step: String = "", host: String = "", itemNumber: UInt32 = 0) {
     self.execution = execution
     self.job = job
     self.state = state
@@ -387,6 +397,7 @@ public struct ChildResult: WireMessage {
     self.contentType = contentType
     self.step = step
     self.host = host
+    self.itemNumber = itemNumber
   }
 
   public init() {}
@@ -1514,7 +1525,7 @@ public struct DrainWorkerRequest: WireMessage {
 extension HeldLease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
-  public static var rules: MessageRules { MessageRules(130) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__held_lease()
   }
@@ -1559,7 +1570,7 @@ extension HeldLease: @unsafe ProtobufCBacked {
 extension HandlerName: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
-  public static var rules: MessageRules { MessageRules(131) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__handler_name()
   }
@@ -1613,7 +1624,7 @@ extension HandlerName: @unsafe ProtobufCBacked {
 extension Hello: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
-  public static var rules: MessageRules { MessageRules(132) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hello()
   }
@@ -1743,7 +1754,7 @@ extension Hello: @unsafe ProtobufCBacked {
 extension Capabilities: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Capabilities
   public static var typeName: String { "carillon.v1.Capabilities" }
-  public static var rules: MessageRules { MessageRules(133) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__capabilities()
   }
@@ -1811,7 +1822,7 @@ extension Capabilities: @unsafe ProtobufCBacked {
 extension Launch: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Launch
   public static var typeName: String { "carillon.v1.Launch" }
-  public static var rules: MessageRules { MessageRules(134) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__launch()
   }
@@ -1907,7 +1918,7 @@ extension Launch: @unsafe ProtobufCBacked {
 extension Welcome: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -2001,7 +2012,7 @@ extension Welcome: @unsafe ProtobufCBacked {
 extension Lease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -2077,6 +2088,8 @@ extension Lease: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.children_page_token.len > 0 { self.childrenPageToken = try unsafe Reading.text(c.pointee.children_page_token, "children_page_token") }
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    if unsafe c.pointee.item.len > 0 { self.item = unsafe Reading.bytes(c.pointee.item) }
   }
 
   @inline(never)
@@ -2195,6 +2208,12 @@ extension Lease: @unsafe ProtobufCBacked {
     if !step.isEmpty {
       unsafe c.pointee.step = Writing.bytes(step)
     }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    if !item.isEmpty {
+      unsafe c.pointee.item = Writing.bytes(item)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2239,6 +2258,8 @@ extension Lease: @unsafe ProtobufCBacked {
     writer.field("masking", masking)
     writer.field("childrenPageToken", childrenPageToken)
     writer.field("step", step)
+    writer.field("host", host)
+    writer.field("item", json: item, contentType: "")
     writer.endObject()
   }
 }
@@ -2246,7 +2267,7 @@ extension Lease: @unsafe ProtobufCBacked {
 extension ChildResult: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -2273,6 +2294,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
     if unsafe c.pointee.content_type.len > 0 { self.contentType = try unsafe Reading.text(c.pointee.content_type, "content_type") }
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    self.itemNumber = unsafe c.pointee.item_number
   }
 
   @inline(never)
@@ -2301,6 +2323,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
+    unsafe c.pointee.item_number = itemNumber
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2314,6 +2337,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
     writer.field("contentType", contentType)
     writer.field("step", step)
     writer.field("host", host)
+    writer.field("itemNumber", itemNumber)
     writer.endObject()
   }
 }
@@ -2321,7 +2345,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
 extension ListChildResultsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsRequest
   public static var typeName: String { "carillon.v1.ListChildResultsRequest" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_request()
   }
@@ -2373,7 +2397,7 @@ extension ListChildResultsRequest: @unsafe ProtobufCBacked {
 extension ListChildResultsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsResponse
   public static var typeName: String { "carillon.v1.ListChildResultsResponse" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_response()
   }
@@ -2420,7 +2444,7 @@ extension ListChildResultsResponse: @unsafe ProtobufCBacked {
 extension Complete: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -2499,7 +2523,7 @@ extension Complete: @unsafe ProtobufCBacked {
 extension Fail: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -2627,7 +2651,7 @@ extension Fail: @unsafe ProtobufCBacked {
 extension Hold: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -2674,7 +2698,7 @@ extension Hold: @unsafe ProtobufCBacked {
 extension AttemptReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -2738,7 +2762,7 @@ extension AttemptReport: @unsafe ProtobufCBacked {
 extension LogChunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -2803,7 +2827,7 @@ extension LogChunk: @unsafe ProtobufCBacked {
 extension LogLines: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -2845,7 +2869,7 @@ extension LogLines: @unsafe ProtobufCBacked {
 extension Extend: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -2892,7 +2916,7 @@ extension Extend: @unsafe ProtobufCBacked {
 extension ProgressReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -2942,7 +2966,7 @@ extension ProgressReport: @unsafe ProtobufCBacked {
 extension WorkRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -3062,7 +3086,7 @@ extension WorkRequest: @unsafe ProtobufCBacked {
 extension WorkRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -3099,7 +3123,7 @@ extension WorkRequest.Credit: @unsafe ProtobufCBacked {
 extension WorkRequest.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -3141,7 +3165,7 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
 extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -3188,7 +3212,7 @@ extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
 extension WorkResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -3280,7 +3304,7 @@ extension WorkResponse: @unsafe ProtobufCBacked {
 extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -3335,7 +3359,7 @@ extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
 extension WorkResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -3390,7 +3414,7 @@ extension WorkResponse.Result: @unsafe ProtobufCBacked {
 extension WorkResponse.Results: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -3432,7 +3456,7 @@ extension WorkResponse.Results: @unsafe ProtobufCBacked {
 extension WorkResponse.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -3476,7 +3500,7 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
 extension WorkResponse.Drain: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -3520,7 +3544,7 @@ extension WorkResponse.Drain: @unsafe ProtobufCBacked {
 extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -3569,7 +3593,7 @@ extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
 extension OpenSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -3610,7 +3634,7 @@ extension OpenSessionRequest: @unsafe ProtobufCBacked {
 extension OpenSessionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -3651,7 +3675,7 @@ extension OpenSessionResponse: @unsafe ProtobufCBacked {
 extension KeepAliveRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -3701,7 +3725,7 @@ extension KeepAliveRequest: @unsafe ProtobufCBacked {
 extension KeepAliveResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -3755,7 +3779,7 @@ extension KeepAliveResponse: @unsafe ProtobufCBacked {
 extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -3813,7 +3837,7 @@ extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
 extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -3870,7 +3894,7 @@ extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
 extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -3919,7 +3943,7 @@ extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
 extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -3958,7 +3982,7 @@ extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
 extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(178) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -4008,7 +4032,7 @@ extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
 extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(179) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -4053,7 +4077,7 @@ extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
 extension FailExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(169) }
+  public static var rules: MessageRules { MessageRules(180) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -4102,7 +4126,7 @@ extension FailExecutionRequest: @unsafe ProtobufCBacked {
 extension FailExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(170) }
+  public static var rules: MessageRules { MessageRules(181) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -4144,7 +4168,7 @@ extension FailExecutionResponse: @unsafe ProtobufCBacked {
 extension AppendLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(171) }
+  public static var rules: MessageRules { MessageRules(182) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -4193,7 +4217,7 @@ extension AppendLogsRequest: @unsafe ProtobufCBacked {
 extension AppendLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(172) }
+  public static var rules: MessageRules { MessageRules(183) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -4233,7 +4257,7 @@ extension AppendLogsResponse: @unsafe ProtobufCBacked {
 extension ReportProgressRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(173) }
+  public static var rules: MessageRules { MessageRules(184) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -4282,7 +4306,7 @@ extension ReportProgressRequest: @unsafe ProtobufCBacked {
 extension ReportProgressResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(174) }
+  public static var rules: MessageRules { MessageRules(185) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -4319,7 +4343,7 @@ extension ReportProgressResponse: @unsafe ProtobufCBacked {
 extension CloseSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(186) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -4381,7 +4405,7 @@ extension CloseSessionRequest: @unsafe ProtobufCBacked {
 extension CrashReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CrashReport
   public static var typeName: String { "carillon.v1.CrashReport" }
-  public static var rules: MessageRules { MessageRules(176) }
+  public static var rules: MessageRules { MessageRules(187) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__crash_report()
   }
@@ -4431,7 +4455,7 @@ extension CrashReport: @unsafe ProtobufCBacked {
 extension Worker: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(177) }
+  public static var rules: MessageRules { MessageRules(188) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4594,7 +4618,7 @@ extension Worker: @unsafe ProtobufCBacked {
 extension ListWorkersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(178) }
+  public static var rules: MessageRules { MessageRules(189) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -4646,7 +4670,7 @@ extension ListWorkersRequest: @unsafe ProtobufCBacked {
 extension ListWorkersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(179) }
+  public static var rules: MessageRules { MessageRules(190) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -4708,7 +4732,7 @@ extension ListWorkersResponse: @unsafe ProtobufCBacked {
 extension GetWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(180) }
+  public static var rules: MessageRules { MessageRules(191) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -4747,7 +4771,7 @@ extension GetWorkerRequest: @unsafe ProtobufCBacked {
 extension DrainWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(181) }
+  public static var rules: MessageRules { MessageRules(192) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

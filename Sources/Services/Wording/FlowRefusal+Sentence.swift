@@ -15,8 +15,9 @@ extension FlowRefusal {
       """
     case .takesNoChildren:
       """
-      job '\(first)' has steps or runs on several hosts, so a request cannot add children or a \
-      target to it: make the job a step or a child of another job instead
+      job '\(first)' has steps or runs on several hosts, so a request cannot add \
+      \(field.hasSuffix("target") ? "a target" : "children") to it: make the job a step or a child \
+      of another job instead
       """
     case .childRequeued:
       """
@@ -32,6 +33,21 @@ extension FlowRefusal {
       """
     case .notForChild:
       "this field is not allowed on a child: set it on the flow's top-level execution"
+    case .badListPointer:
+      """
+      invalid pointer '\(first)': use /payload/KEY for a list in the payload, or /results/STEP/KEY \
+      for a list in the result of an earlier step
+      """
+    case .notAList:
+      """
+      step '\(first)' runs once for each item of \(names.last ?? ""), but the payload has no list \
+      there: pass a JSON array
+      """
+    case .listTooLong:
+      """
+      the list \(names.last ?? "") is too long for step '\(first)': pass at most \(limit) items, with \
+      at most 16 KiB each and 2 MiB in total
+      """
     }
   }
 }

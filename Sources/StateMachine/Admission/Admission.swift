@@ -55,7 +55,7 @@ enum Admission {
     }
     guard table.jobs[Int(job)].deletion.allowsStarts else { return .jobOutOfService }
     if table.jobs[Int(job)].isFrozen { return .frozen }
-    let limit = Int(table.versions[Int(current)].definition.concurrency)
+    let limit = table.versions[Int(current)].runLimit
     return limit == 0 || table.jobs[Int(job)].running + planned < limit ? nil : .jobLimit
   }
 
@@ -98,7 +98,8 @@ enum Admission {
     {
       return false
     }
-    let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
+    let version = machine.jobs.startingVersion(
+      of: machine.executions[slot].version, machine.executions[slot].placement)
     if machine.jobs[version: version].requirements != nil
       || machine.executions[slot].placement != nil
     {
@@ -135,7 +136,8 @@ enum Admission {
 
   /// Whether a worker with these rights may run an execution.
   static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine) -> Bool {
-    let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
+    let version = machine.jobs.startingVersion(
+      of: machine.executions[slot].version, machine.executions[slot].placement)
     return rights.serves(
       queue: machine.queues[machine.executions[slot].queue].name,
       module: machine.jobs[version: version].definition.module,

@@ -142,7 +142,8 @@ extension Rendering {
       return "no worker is connected: start one with 'clusterd worker', "
         + "or start a node with 'clusterd --workers 4'"
     }
-    let version = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
+    let version = machine.jobs[
+      version: machine.jobs.startingVersion(of: live.version, live.placement)]
     let definition = version.definition
     if let runtime = version.runtime, !workers.unable.isEmpty {
       let names = workers.unable.map {

@@ -41,7 +41,8 @@ extension StateMachine {
     _ request: ApproveExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let (slot, state) = try decide(.approved, request.execution, request.note, command)
-    if state.notSelf, state.requesters.contains(state.by) {
+    if state.notSelf, state.requesters.contains(state.by), !mutations.contains(.approvesOwnRequests)
+    {
       let isAnonymous = state.by == BuiltInPrincipal.anonymous
       throw .approval(ApprovalRefusal(isAnonymous ? .anonymous : .own, principal: state.by))
     }
@@ -49,7 +50,7 @@ extension StateMachine {
       throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
     }
     executions[slot].options.approval = state
-    fixPlacement(ofApproved: slot)
+    fixRun(slot, &output)
     unblock(slot, from: .approval, &output)
     touch(executions[slot].job)
     let live = executions[slot]

@@ -52,7 +52,7 @@ extension StateMachine {
       if live.blocks.contains(.predecessor) {
         let holder = dedup[live.dedup] ?? live.id
         let exists =
-          executions.slot(of: holder) != nil || batches.contains { $0.isUncreated(holder) }
+          parentExecution(of: holder) != nil || batches.contains { $0.isUncreated(holder) }
         if holder >= live.id || !exists || successors[live.dedup]?.contains(live.id) != true {
           found.append("\(live.id) waits for a predecessor that it does not have")
         }

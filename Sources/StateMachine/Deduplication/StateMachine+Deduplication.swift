@@ -58,6 +58,10 @@ extension StateMachine {
     guard let newest = successors[key]?.last ?? dedup[key] else {
       return DedupDecision(window: throttle)
     }
+    // The holder has ended and only waits for its parts to stop, so it cannot stand in for the request.
+    if flows[newest]?.source.endedParent != nil {
+      return DedupDecision(disposition: .after, other: newest)
+    }
     return DedupDecision(
       disposition: DedupDecision.disposition(of: new, rule.conflict, meeting: stage(of: newest)),
       other: newest, isRefused: rule.conflict == .refuse)

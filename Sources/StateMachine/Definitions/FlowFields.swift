@@ -24,7 +24,15 @@ extension FieldTable<Job> {
 
   private static var steps: JobField {
     var field = row("steps", \.steps, "steps", .steps)
-    field.check = FlowCheck.steps(of:_:)
+    field.check = { job, path throws(Refusal) in
+      try FlowCheck.steps(of: job, path, at: StateMachine.newestVersion)
+    }
+    field.earlierCheck = (
+      .v10,
+      { job, path throws(Refusal) in
+        try FlowCheck.steps(of: job, path, at: MachineVersion.v9.rawValue)
+      }
+    )
     return field
   }
 
@@ -63,12 +71,14 @@ extension ManifestPart {
 
 extension Manifest {
   /// Fills in the default mode of the job's target, and validates the target and the steps.
-  static func completeFlow(of job: inout Job, _ item: ManifestObject) throws(Refusal) {
+  static func completeFlow(of job: inout Job, _ item: ManifestObject, at version: UInt32)
+    throws(Refusal)
+  {
     if item.gives("target"), job.target.orEmpty.mode == .unspecified {
       job.target.orEmpty.mode = job.target.orEmpty.count > 0 ? .count : .all
     }
     try FlowCheck.target(job.target, item.field("target"))
-    try FlowCheck.steps(of: job, item.field("steps"))
+    try FlowCheck.steps(of: job, item.field("steps"), at: version)
     guard item.gives("steps"), job.handler.isEmpty, !job.isCommand else { return }
     if job.steps.isEmpty { throw .required(item.field("steps")) }
     if job.name.isEmpty { throw .required(item.field("name")) }

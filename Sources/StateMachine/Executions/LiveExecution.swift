@@ -96,6 +96,8 @@ struct LiveExecution: Sendable, Hashable {
   var footprint: Footprint?
   /// The execution's own placement, which applies in addition to its job's.
   var placement: PlacementRule?
+  /// Whether the execution keeps its job version and placement, whatever happens to its job.
+  var isFixed: Bool { placement?.fixed != nil }
   var options = ExecutionOptions()
   private var rare: Boxed<RareFields>?
 
@@ -203,20 +205,20 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
     // The fields of machine version 9 follow a second mask, which is omitted if it is 0.
-    let approvedMark: UInt8 = placement?.approved == nil ? 0 : 16
+    let fixedMark: UInt8 = isFixed ? 16 : 0
     let more: UInt8 =
       (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
-      | (blocks.isEmpty ? 0 : 8) | approvedMark
+      | (blocks.isEmpty ? 0 : 8) | fixedMark
     if more != 0 { record.byte(more) }
     footprint?.write(to: &record)
     placement?.write(to: &record)
     if more & 4 != 0 { options.write(to: &record) }
     if more & 8 != 0 { record.byte(blocks.rawValue) }
-    placement?.approved?.write(to: &record)
+    placement?.fixed?.write(to: &record)
   }
 
   /// A decoded record. The caller has to look up the slots.
-  struct Decoded {
+  struct Decoded: Sendable, Hashable {
     var execution: LiveExecution
     var job: RecordID
     var version: UInt64
@@ -274,7 +276,7 @@ struct LiveExecution: Sendable, Hashable {
     if more & 4 != 0 { live.options = ExecutionOptions(from: &record) }
     if more & 8 != 0 { live.blocks = Blocks(rawValue: record.byte()) }
     if more & 16 != 0 {
-      live.placement = PlacementRule(live.placement, approvedFor: Placement(from: &record))
+      live.placement = PlacementRule(live.placement, fixedTo: Placement(from: &record))
     }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)

@@ -4,6 +4,8 @@ import Units
 /// The values from which an execution is created.
 struct NewExecution {
   var job: Int32
+  /// The slot of the job version to run. If nil, the newest version is used.
+  var version: Int32?
   /// If nil, the entry's next id is used.
   var id: RecordID?
   /// If nil, the entry's timestamp is used.
@@ -74,9 +76,9 @@ extension StateMachine {
   private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
     let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
-    if hasOptions || hasFlow(job: jobSlot) { enterFlows(&new, id, &output) }
+    if hasOptions || hasFlow(job: jobSlot) || new.version != nil { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id
-    let current = jobs[job: new.job].current
+    let current = new.version ?? jobs[job: new.job].current
     var live = LiveExecution()
     live.id = id
     live.phase = .waiting
@@ -90,7 +92,9 @@ extension StateMachine {
     live.notBefore = max(new.notBefore ?? time, time)
     live.startBy = new.startBy
     let startWithin = jobs[version: current].definition.startWithin
-    if new.startBy == .epoch && startWithin > .zero { live.startBy = live.due + startWithin }
+    if new.startBy == .epoch, startWithin > .zero, !(version >= .v10 && new.options.isOwnPart) {
+      live.startBy = live.due + startWithin
+    }
     live.schedule = new.schedule
     live.role = new.role
     live.cause = new.cause
@@ -108,7 +112,9 @@ extension StateMachine {
     }
     live.options = new.options
     live.blocks = new.blocks
-    if hasRequestRules(jobSlot) { applyRequestRules(to: &live, &new, &output) }
+    if case .some = jobs[version: current].definition.policy.requests {
+      applyRequestRules(to: &live, &new, &output)
+    }
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)
       if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }

@@ -26,7 +26,8 @@ extension StateMachine {
       if before.root != before.id { roots[before.root]?.live -= 1 }
       touch(root: before.root)
     }
-    if before.dedup != .zero { release(key: before.dedup, of: before.id, &output) }
+    let keepsClaims = !flows.isEmpty && keepEndedParent(before, state, &output)
+    if before.dedup != .zero, !keepsClaims { release(key: before.dedup, of: before.id, &output) }
 
     var ended = FinishedExecution()
     ended.job = job
@@ -66,7 +67,7 @@ extension StateMachine {
       }
       searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
-      if !before.options.isHostRun {
+      if !before.options.isOwnPart {
         jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
       }
     }
@@ -86,7 +87,7 @@ extension StateMachine {
     releaseVersion(before.version, &output)
     output.leaderEffects.append(.changed(execution: before.id))
     output.leaderEffects.append(.finished(execution: before.id))
-    if before.dedup != .zero { startCoalesced(after: before, &output) }
+    if before.dedup != .zero, !keepsClaims { startCoalesced(after: before, &output) }
     let offset = events.next
     let event = announce(before, job: name, state, isNamedByRoot: namesEvent, &output)
     if namesEvent {
@@ -95,11 +96,19 @@ extension StateMachine {
     }
     noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
-    // `isRemovable` copies the job, so the cheaper check of `deletion` comes first.
-    if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {
-      removeJob(before.job, &output)
+    if jobs[job: before.job].deletion != .none { settleDeletion(of: before.job, &output) }
+    if before.schedule != .none, !keepsClaims { finishRun(before, state, &output) }
+  }
+
+  /// Removes a deleted job once nothing uses it. If fixed runs still need it after its own executions
+  /// have been cancelled, it stays for those runs.
+  private mutating func settleDeletion(of job: Int32, _ output: inout ApplyOutput) {
+    if jobs[job: job].isRemovable {
+      removeJob(job, &output)
+    } else if jobs[job: job].deletion == .cancelling, jobs[job: job].live == 0 {
+      jobs[job: job].deletion = .orphaning
+      put(job: job, &output)
     }
-    if before.schedule != .none { finishRun(before, state, &output) }
   }
 
   /// Releases a live execution's reference to a job version. An old version is deleted when its
@@ -136,6 +145,7 @@ extension StateMachine {
       executions[slot].cancelNote = note
       if before.cancelling != nil { putLive(slot, &output) }
     }
+    passCancellation(to: before.id, note: note, grace: grace, &output)
     if let grace { setCancelGrace(grace, of: slot, &output) }
     cancel(slot, .requested, &output)
   }

@@ -12,9 +12,9 @@ extension StateMachine {
     let given = new.options.attempts
     var own = AttemptOptions()
     (own.retry, own.timeouts) = (given?.retry, given?.timeouts)
-    // A run on a single host has no deadlines of its own, because its parent has them for all
-    // hosts.
-    if !new.options.isHostRun {
+    // A part of a run of the same job has no deadlines of its own, because its parent has them for
+    // all parts.
+    if !new.options.isOwnPart {
       let policy = AttemptRules(jobs[version: live.version].definition, own).policy
       if policy.total > .zero { own.endBy = live.notBefore + policy.total }
       if policy.finishWithin > .zero { own.finishBy = live.notBefore + policy.finishWithin }

@@ -10,6 +10,8 @@ struct Flow: Sendable {
     case children
     case steps
     case hosts
+    /// The parent is a step with `for_each`, and has one member for each item of its list.
+    case items
   }
 
   enum Stage: UInt8, Sendable, CaseIterable {
@@ -39,6 +41,15 @@ struct Flow: Sendable {
     var hostCheck = Instant.epoch
     /// The total size of the flow and all flows below it. Only the top-level flow tracks it.
     var size = FlowSize()
+    /// The line in which a queued flow waits.
+    var line = FlowLine()
+    /// The disabled or frozen job that keeps the flow's next members from starting.
+    var pausedBy = RecordID.none
+    /// The reason and the grace period of a request to cancel the parent, which its members inherit.
+    var cancelNote = ""
+    var cancelGrace: TimeSpan?
+    /// The step that made the flow fail before any member started.
+    var obstacle: FailedPart?
   }
 
   /// The values that are fixed when the parent is created, including those that its members
@@ -58,10 +69,26 @@ struct Flow: Sendable {
     /// Whether the payload and the plan exceeded the memory limit for flows, which makes the flow
     /// fail.
     var isTooLarge = false
+    /// Whether the flow runs all of its job's steps on each host.
+    var runsStepsByHost = false
+    /// The job versions that a fixed flow holds: first its own, and then those of its parts.
+    var pins: [VersionPin] = []
+    /// Whether an enclosing flow holds the versions that this flow needs.
+    var usesOuterPins = false
+    /// The parent, if it has ended while members were still running or had yet to clean up. It keeps
+    /// its deduplication key and its place in its schedule until the flow closes.
+    var endedParent: Boxed<LiveExecution.Decoded>?
 
     var policy: Execution.ChildPolicy {
-      options.policy != .unspecified ? options.policy : kind == .hosts ? .continue : .failParent
+      if options.policy != .unspecified { return options.policy }
+      return kind == .hosts || kind == .items ? .continue : .failParent
     }
+
+    var hasSteps: Bool { kind == .steps || runsStepsByHost }
+    /// Whether the flow runs the steps of one host.
+    var isHostRun: Bool { kind == .steps && !options.host.isEmpty }
+    /// Whether the flow counts against its job's concurrency limit.
+    var countsAsRun: Bool { hasSteps && !isHostRun }
   }
 
   var source: Source
@@ -84,6 +111,18 @@ extension Flow.Progress {
     record.time(hostCheck)
     record.number(size.members)
     record.number(size.bytes)
+    guard
+      line != FlowLine() || pausedBy != .none || !cancelNote.isEmpty || cancelGrace != nil
+        || obstacle != nil
+    else { return record.bytes }
+    record.byte(line.priority)
+    record.text(line.queue)
+    record.id(pausedBy)
+    record.text(cancelNote)
+    record.flag(cancelGrace != nil)
+    if let cancelGrace { record.duration(cancelGrace) }
+    record.flag(obstacle != nil)
+    if let obstacle { record.blob(obstacle.encoded()) }
     return record.bytes
   }
 
@@ -93,6 +132,11 @@ extension Flow.Progress {
       parentState: record.value(), isDeleted: record.flag(), wave: record.count(),
       waveStart: record.time(), hostCheck: record.time(),
       size: FlowSize(members: record.count(), bytes: record.count()))
+    if record.isAtEnd { return }
+    line = FlowLine(priority: record.byte(), queue: record.text())
+    (pausedBy, cancelNote) = (record.id(), record.text())
+    if record.flag() { cancelGrace = record.duration() }
+    if record.flag() { obstacle = try? FailedPart(decoding: record.blob()) }
   }
 }
 
@@ -111,6 +155,21 @@ extension Flow.Source {
     record.text(trace)
     cause.write(to: &record)
     record.flag(isTooLarge)
+    guard runsStepsByHost || !pins.isEmpty || usesOuterPins || endedParent != nil else {
+      return record.bytes
+    }
+    record.flag(runsStepsByHost)
+    record.flag(usesOuterPins)
+    record.number(pins.count)
+    for pin in pins {
+      record.id(pin.job)
+      record.number(pin.version)
+    }
+    if let parent = endedParent?.value {
+      record.id(parent.execution.id)
+      record.blob(
+        parent.execution.encoded(job: parent.job, version: parent.version, queue: parent.queue))
+    }
     return record.bytes
   }
 
@@ -120,64 +179,15 @@ extension Flow.Source {
       payload: record.blob(), contentType: record.text(), labels: Self.labels(from: &record),
       principal: record.text(), trace: record.text(), cause: ExecutionCause(from: &record),
       isTooLarge: record.flag())
+    if record.isAtEnd { return }
+    (runsStepsByHost, usesOuterPins) = (record.flag(), record.flag())
+    pins = (0..<record.items()).map { _ in VersionPin(job: record.id(), version: record.number()) }
+    if record.isAtEnd { return }
+    endedParent = LiveExecution.decode(record.id(), record.blob()).map(Boxed.init)
+    if endedParent == nil { record.fail() }
   }
 
   static func labels(from record: inout RecordReader) -> [Label] {
     (0..<record.items()).map { _ in Label(record.text(), record.text()) }
   }
-}
-
-/// The summary of a flow in the record of its ended parent.
-struct FlowEnd: Sendable, Hashable {
-  static let maxNames = 10
-
-  var kind = Flow.Kind.children
-  var began = Instant.epoch
-  var members = 0
-  var failures = 0
-  /// The names of the first members that failed, and of the first hosts that stayed away.
-  var failed: [String] = []
-  var away: [String] = []
-  /// The approximate size of the flow's archive.
-  var bytes = 0
-
-  func write(to record: inout RecordWriter) {
-    record.byte(kind.rawValue)
-    record.time(began)
-    for number in [members, failures, bytes] { record.number(number) }
-    record.texts(failed)
-    record.texts(away)
-  }
-
-  init(from record: inout RecordReader) {
-    (kind, began) = (record.value(), record.time())
-    (members, failures, bytes) = (record.count(), record.count(), record.count())
-    (failed, away) = (record.texts(), record.texts())
-  }
-
-  init(_ flow: Flow) {
-    (kind, began, members) = (flow.source.kind, flow.progress.began, flow.members.count)
-    // Members that were cancelled because another one failed do not explain the failure.
-    let causes = flow.members.filter { $0.hasFailed && $0.state != .cancelled }
-    let all = causes.isEmpty ? flow.members.filter(\.hasFailed) : causes
-    failures = all.count
-    failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
-    away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
-    let size = flow.members.size
-    bytes = size.bytes + 48 * size.members
-  }
-}
-
-/// The values of `end_reason` that flows use.
-enum FlowReason {
-  static let childFailed = "CHILD_FAILED"
-  static let stopped = "STOPPED"
-  static let noHosts = "NO_HOSTS"
-  static let tooLarge = "FLOW_TOO_LARGE"
-  static let hostAway = "HOST_AWAY"
-  /// A member's job has been deleted, is out of service, or has changed so that the member cannot
-  /// run.
-  static let jobUnavailable = "JOB_UNAVAILABLE"
-  /// A child that had not started was cancelled with its parent, or after a sibling failed.
-  static let flowEnded = "FLOW_ENDED"
 }

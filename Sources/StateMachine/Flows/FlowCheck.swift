@@ -5,6 +5,8 @@ import Units
 enum FlowCheck {
   static let maxSteps = 100
   static let maxStepPayloadBytes = 16 << 10
+  /// The maximum size of the commands of all of a job's steps together.
+  static let maxCommandBytes = 256 << 10
   /// The maximum number of children at all levels of one request. The response names an execution
   /// for each of them.
   static let maxChildren = 1_000
@@ -23,9 +25,20 @@ enum FlowCheck {
       throw .outOfRange(
         "\(prefix)count", value: Int64(target.count), minimum: 1, maximum: Int64(maxWidth))
     }
+    if target.wave > 0, target.wavePercent > 0 {
+      throw .exclusive("\(prefix)wave_percent", other: "wave")
+    }
+    try check(target.wavePercent, "\(prefix)wave_percent", maximum: 100)
+    try check(target.canary, "\(prefix)canary", maximum: maxWidth)
     _ = try Bounds.check(span: target.wavePause, "\(prefix)wave_pause", maxDuration)
     _ = try Bounds.check(span: target.waitForHost, "\(prefix)wait_for_host", maxDuration)
     _ = try Bounds.check(span: target.seenWithin, "\(prefix)seen_within", maxDuration)
+  }
+
+  private static func check(_ value: UInt32, _ field: String, maximum: Int) throws(Refusal) {
+    guard value <= maximum else {
+      throw .outOfRange(field, value: Int64(value), minimum: 0, maximum: Int64(maximum))
+    }
   }
 
   private static func separator(in field: String) -> String {
@@ -37,12 +50,12 @@ enum FlowCheck {
     separator(in: steps) == "/" ? "\(steps)/\(index)/\(key)" : "\(steps)[\(index)].\(key)"
   }
 
-  static func steps(of job: Job, _ path: String) throws(Refusal) {
+  static func steps(of job: Job, _ path: String, at version: UInt32) throws(Refusal) {
     let steps = job.steps
     guard !steps.isEmpty else { return }
     if !job.handler.isEmpty { throw .exclusive(path, other: "handler") }
     if job.isCommand { throw .exclusive(path, other: "command") }
-    if job.target?.isSpread == true { throw .exclusive(path, other: "target") }
+    if version < .v10, job.target?.isSpread == true { throw .exclusive(path, other: "target") }
     if job.atBoot { throw .exclusive(path, other: "at_boot") }
     guard steps.count <= maxSteps else {
       throw .tooMany(path, count: steps.count, maximum: maxSteps)
@@ -51,6 +64,7 @@ enum FlowCheck {
     for (index, step) in steps.enumerated() {
       if let refusal = Names.refuse(step.name, field(path, index, "name")) { throw refusal }
       if let refusal = Names.refuse(step.jobName, field(path, index, "job")) { throw refusal }
+      try check(step) { field(path, index, $0) }
       guard names.insert(Bytes(step.name.utf8)).inserted else {
         throw .givenTwice(field(path, index, "name"), name: step.name)
       }
@@ -60,7 +74,16 @@ enum FlowCheck {
           maximum: UInt64(maxStepPayloadBytes))
       }
     }
+    let commandBytes = steps.reduce(0) { $0 + $1.command.utf8.count }
+    guard commandBytes <= maxCommandBytes else {
+      throw .tooLarge(path, bytes: UInt64(commandBytes), maximum: UInt64(maxCommandBytes))
+    }
     for (index, step) in steps.enumerated() {
+      if case .result(let source, _) = step.listSource, !names.contains(Bytes(source.utf8)) {
+        let names = [source.prefix(bytes: 255)] + steps.map(\.name)
+        let key = separator(in: path) == "/" ? "forEach" : "for_each"
+        throw .flow(FlowRefusal(.unknownStep, field(path, index, key), names: names))
+      }
       var seen: Set<String> = []
       for need in step.needs {
         guard names.contains(Bytes(need.utf8)) else {
@@ -72,7 +95,27 @@ enum FlowCheck {
         }
       }
     }
-    _ = try ordered(steps, path)
+    _ = try ordered(steps.withImpliedNeeds, path)
+  }
+
+  /// Validates the fields of a step that machine version 10 added.
+  private static func check(_ step: FlowStep, field: (String) -> String) throws(Refusal) {
+    if !step.runsJob, !step.job.isEmpty { throw .exclusive(field("command"), other: "job") }
+    try LaunchCheck.command(step.command, field("command"))
+    if case .unrecognized(let value) = step.when {
+      throw .unknownValue(field("when"), value: value)
+    }
+    _ = try LabelSelector(step.on, field("on"))
+    _ = try Bounds.check(span: step.timeout, field("timeout"), maxDuration)
+    try check(step.retries ?? 0, field("retries"), maximum: 1_000)
+    try check(step.parallel, field("parallel"), maximum: maxWidth)
+    let forEach = field(separator(in: field("")) == "/" ? "forEach" : "for_each")
+    try Bounds.check(text: step.forEach, forEach, 1_024)
+    if step.forEach.isEmpty {
+      if step.parallel > 0 { throw .required(forEach) }
+    } else if step.listSource == nil {
+      throw .flow(FlowRefusal(.badListPointer, forEach, names: [step.forEach]))
+    }
   }
 
   /// Sorts the steps so that each follows the steps that it needs, and otherwise keeps their order.
@@ -133,8 +176,4 @@ enum FlowCheck {
     (request.children, request.parent) = ([], "")
     return request.encoded()
   }
-}
-
-extension FlowStep {
-  var jobName: String { job.isEmpty ? name : job }
 }

@@ -5,6 +5,9 @@ import Units
 struct FlowDefinition: Sendable, Hashable {
   /// The steps, sorted so that each follows the steps that it needs.
   let steps: [FlowStep]
+  /// The names of the cleanup steps that name no `needs`, and therefore wait for all other steps.
+  let waitsForAll: [String]
+  let hasCommands: Bool
   let target: Target?
   let policy: Execution.ChildPolicy
 
@@ -12,9 +15,9 @@ struct FlowDefinition: Sendable, Hashable {
     guard !job.steps.isEmpty || job.target != nil || job.childPolicy != .unspecified else {
       return nil
     }
-    (steps, target, policy) = (
-      (try? FlowCheck.ordered(job.steps)) ?? [], job.target, job.childPolicy
-    )
+    steps = (try? FlowCheck.ordered(job.steps.withImpliedNeeds)) ?? []
+    waitsForAll = job.steps.filter { $0.isCleanup && $0.needs.isEmpty }.map(\.name)
+    (hasCommands, target, policy) = (job.hasStepCommands, job.target, job.childPolicy)
   }
 }
 
@@ -32,6 +35,7 @@ extension Target {
     ("target.wave_pause", { $0.wavePause != nil }), ("target.stop_after", { $0.stopAfter != 0 }),
     ("target.wait_for_host", { $0.waitForHost != nil }),
     ("target.seen_within", { $0.seenWithin != nil }),
+    ("target.wave_percent", { $0.wavePercent != 0 }), ("target.canary", { $0.canary != 0 }),
   ]
   package static let runsOnce =
     "unless the target's mode is ALL or COUNT, an execution runs once, on a single worker"
@@ -40,6 +44,19 @@ extension Target {
     Self.spreadFields.filter { !isSpread && $0.isSet(self) }.map {
       "\($0.path) has no effect: \(Self.runsOnce)"
     }
+  }
+
+  /// Returns the number of the wave, counting from 1, of the host at `index` among those that run.
+  /// - Parameter total: the number of hosts of the whole run, including those that a requeue keeps.
+  func wave(ofHost index: Int, among total: Int) -> Int {
+    let (size, canaries) = (waveSize(among: total), Int(canary))
+    if index < canaries { return 1 }
+    return (canaries > 0 ? 2 : 1) + (size == 0 ? 0 : (index - canaries) / size)
+  }
+
+  /// Returns the number of hosts in a wave other than the canary's, or 0 if there is no limit.
+  func waveSize(among total: Int) -> Int {
+    wave > 0 ? Int(wave) : (total * Int(wavePercent) + 99) / 100
   }
 
   var pause: TimeSpan { Self.bounded(wavePause ?? .zero) }
@@ -55,7 +72,8 @@ extension Target {
   func over(_ job: Target?) -> Target {
     guard mode == .unspecified, var target = job else { return self }
     if count > 0, target.isSpread { (target.mode, target.count) = (.count, count) }
-    if wave > 0 { target.wave = wave }
+    if wave > 0 || wavePercent > 0 { (target.wave, target.wavePercent) = (wave, wavePercent) }
+    if canary > 0 { target.canary = canary }
     if stopAfter > 0 { target.stopAfter = stopAfter }
     target.wavePause = wavePause ?? target.wavePause
     target.waitForHost = waitForHost ?? target.waitForHost

@@ -17,7 +17,7 @@ private struct FlowListing: Sendable {
     _ members: [FlowMember], of parent: RecordID, depth: UInt32, isKept: Bool,
     _ machine: StateMachine?
   ) {
-    for member in members {
+    for (index, member) in members.enumerated() {
       hasMore = position >= page.after &+ UInt64(page.size)
       if hasMore { return }
       let below =
@@ -29,6 +29,7 @@ private struct FlowListing: Sendable {
         node.moreChildren = depth == maxDepth && !below.isEmpty
         node.needs = member.needs.filter(members.indices.contains).map { members[$0].name }
         node.kept = isKept || member.isKept
+        node.itemNumber = member.kind == .items ? UInt32(clamping: index + 1) : 0
         describe(member, in: &node, isShown: isShown, machine)
         nodes.append(node)
       }
@@ -44,6 +45,11 @@ private struct FlowListing: Sendable {
     _ member: FlowMember, in node: inout FlowNode, isShown: Bool, _ machine: StateMachine?
   ) {
     if member.kind == .steps { node.step = member.name } else { node.host = member.name }
+    node.label = isShown || !member.name.isEmpty ? member.label : ""
+    (node.runsOnFailure, node.runsAlways) = (
+      member.rule.when == .failure, member.rule.when == .always
+    )
+    node.allowFailure = member.rule.allowsFailure
     (node.wave, node.skipped) = (UInt32(clamping: member.wave), member.status == .skipped)
     node.away = member.awaySince != .epoch || member.reason == FlowReason.hostAway
     var execution = Execution(id: Rendering.text(member.execution), job: member.job)
@@ -72,6 +78,12 @@ private struct FlowListing: Sendable {
         Rendering.fill(&execution, record)
         (execution.result, execution.error) = ([], execution.error.prefix(bytes: 1_024))
         response.nodes[item.index].execution = execution
+      }
+      let all = response.nodes.compactMap(\.execution) + [top]
+      let withCanary = Set(all.filter { $0.target?.canary ?? 0 > 0 }.map(\.id))
+      for (index, node) in nodes.enumerated()
+      where node.wave == 1 && withCanary.contains(node.parent) {
+        response.nodes[index].canary = true
       }
       if page.after == 0 {
         var node = FlowNode(execution: top, parent: top.parent, step: top.step, host: top.host)

@@ -1,7 +1,28 @@
 import Messages
 import Units
 
-/// A child, a step or a host of a flow. The member exists both before and after its execution.
+/// The parts of a step's definition that decide whether it runs and how its outcome counts.
+struct StepRule: Sendable, Hashable {
+  var when = FlowStep.When.success
+  var allowsFailure = false
+  /// Whether the step runs a command of its own, as an execution of the flow's job.
+  var isCommand = false
+  /// False for a cleanup step that waits for all other steps because it names none.
+  var namesNeeds = true
+  var forEach = ""
+
+  var isCleanup: Bool { when != .success }
+}
+
+extension StepRule {
+  init(_ step: FlowStep, namesNeeds: Bool) {
+    self.init(
+      when: step.isCleanup ? step.when : .success, allowsFailure: step.allowFailure,
+      isCommand: !step.runsJob, namesNeeds: namesNeeds, forEach: step.forEach)
+  }
+}
+
+/// A child, a step, a host or an item of a flow. The member exists both before and after its execution.
 struct FlowMember: Sendable, Hashable {
   enum Status: UInt8, Sendable, CaseIterable {
     case planned
@@ -19,7 +40,7 @@ struct FlowMember: Sendable, Hashable {
   var job = ""
   /// The indexes of the earlier steps that this step needs.
   var needs: [Int] = []
-  /// A step's own payload, or a child's `EnqueueRequest` without its children.
+  /// A step's own payload, an item, or a child's `EnqueueRequest` without its children.
   var input: Bytes = []
   var wave = 0
   /// Whether the parent added this member while it ran, and would therefore add it again in a new
@@ -41,14 +62,29 @@ struct FlowMember: Sendable, Hashable {
   /// The members of this member's own flow, before that flow is created and after it has closed.
   var inner: [FlowMember] = []
 
+  // The remaining fields are set from machine version 10 on.
+
+  var rule = StepRule()
+  /// Whether the items of a step with `for_each` are known. They are in `inner`.
+  var hasList = false
+  /// Whether the member, or a part of it, ended without the approval that it needed.
+  var isRejected = false
+  /// The beginning of the execution's error message.
+  var error = ""
+
+  fileprivate var isExtended: Bool { rule != StepRule() || hasList || isRejected || !error.isEmpty }
+
   var isOver: Bool { status == .ended || status == .skipped }
   var hasCompleted: Bool { status == .ended && state == .completed }
   var hasFailed: Bool { status == .ended && state != .completed }
-  var label: String { name.isEmpty ? job : name }
+  /// Whether the member has failed and was not allowed to.
+  var isFailure: Bool { hasFailed && (!rule.allowsFailure || isRejected) }
+  var hasSucceeded: Bool { status == .ended && !isFailure }
+  var label: String { kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name }
 
   /// The member as it is carried over into a requeued flow.
   var repeated: FlowMember {
-    guard !hasCompleted else {
+    guard !hasSucceeded else {
       var kept = self
       (kept.isKept, kept.wave) = (true, 0)
       return kept
@@ -60,6 +96,7 @@ struct FlowMember: Sendable, Hashable {
 
   fileprivate var unstarted: FlowMember {
     var member = FlowMember(kind: kind, name: name, job: job, input: input, isAdded: isAdded)
+    (member.rule, member.hasList) = (rule, hasList)
     if kind == .children, status != .planned, var request = try? EnqueueRequest(decoding: input) {
       // As in any requeue, the delay and the deadlines of the original request no longer apply.
       (request.notBeforeTime, request.startByTime, request.finishByTime) = (nil, nil, nil)
@@ -79,6 +116,19 @@ extension [FlowMember] {
       member.inner = $0.inner.restarted
       return member
     }
+  }
+
+  var hasCleanup: Bool { contains(where: \.rule.isCleanup) }
+
+  /// Returns the indexes of the steps that a step needs, directly or indirectly.
+  func ancestors(of index: Int) -> [Int] {
+    var isNeeded = [Bool](repeating: false, count: index + 1)
+    isNeeded[index] = true
+    // Every step follows the steps that it needs.
+    for step in (0...index).reversed() where isNeeded[step] {
+      for need in self[step].needs where need < step { isNeeded[need] = true }
+    }
+    return (0..<index).filter { isNeeded[$0] }
   }
 
   var size: FlowSize {
@@ -106,8 +156,13 @@ struct FlowSize: Sendable, Hashable {
 }
 
 extension RecordWriter {
+  /// Writes a kind. Its highest bit announces the fields of machine version 10.
+  mutating func kind(_ kind: Flow.Kind, isExtended: Bool) {
+    byte(kind.rawValue | (isExtended ? 0x80 : 0))
+  }
+
   mutating func member(_ member: FlowMember) {
-    byte(member.kind.rawValue)
+    kind(member.kind, isExtended: member.isExtended)
     text(member.name)
     text(member.job)
     numbers(member.needs.map { UInt64($0) })
@@ -123,6 +178,14 @@ extension RecordWriter {
     number(member.result)
     number(member.resultBytes)
     members(member.inner)
+    guard member.isExtended else { return }
+    let rule = member.rule
+    signed(Int64(rule.when.rawValue))
+    for value in [rule.allowsFailure, rule.isCommand, rule.namesNeeds] { flag(value) }
+    text(rule.forEach)
+    flag(member.hasList)
+    flag(member.isRejected)
+    text(member.error)
   }
 
   mutating func members(_ members: [FlowMember]) {
@@ -132,12 +195,26 @@ extension RecordWriter {
 }
 
 extension RecordReader {
+  mutating func kind() -> (Flow.Kind, isExtended: Bool) {
+    let byte = byte()
+    let kind = Flow.Kind(rawValue: byte & 0x7F)
+    if kind == nil { fail() }
+    return (kind ?? .children, byte & 0x80 != 0)
+  }
+
   mutating func member(depth: Int = 0) -> FlowMember {
-    FlowMember(
-      kind: value(), name: text(), job: text(), needs: numbers().map { Int(clamping: $0) },
+    let (kind, isExtended) = kind()
+    var member = FlowMember(
+      kind: kind, name: text(), job: text(), needs: numbers().map { Int(clamping: $0) },
       input: blob(), wave: count(), isAdded: flag(), status: value(), execution: id(),
       state: value(), reason: text(), isKept: flag(), awaySince: time(), result: number(),
       resultBytes: count(), inner: members(depth: depth + 1))
+    guard isExtended else { return member }
+    member.rule = StepRule(
+      when: FlowStep.When(rawValue: Int32(truncatingIfNeeded: signed())), allowsFailure: flag(),
+      isCommand: flag(), namesNeeds: flag(), forEach: text())
+    (member.hasList, member.isRejected, member.error) = (flag(), flag(), text())
+    return member
   }
 
   mutating func members(depth: Int = 0) -> [FlowMember] {

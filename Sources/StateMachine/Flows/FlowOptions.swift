@@ -13,6 +13,45 @@ struct FlowOptions: Sendable, Hashable {
   var policy = Execution.ChildPolicy.unspecified
   var target: Target?
 
+  // These fields are set from machine version 10 on.
+
+  /// The request's own policy and target, if `policy` and `target` include values from the job.
+  var requested: Requested?
+  /// The host of the outermost fleet run above the execution's parent.
+  var forHost = ""
+  /// Whether the execution is placed on the host of an enclosing fleet run.
+  var staysOnHost = false
+  /// Whether the execution runs the command of the step `step` of its own job.
+  var isCommandStep = false
+  /// Set if the execution is a step with `for_each`: the maximum number of items that run at the same
+  /// time, or 0 for no limit.
+  var fanOut: Int?
+  /// The item of the nearest enclosing step with `for_each`.
+  var item: Bytes = []
+  /// The position of the execution in that step's list, counting from 1. It is 0 for the parts of an item.
+  var itemNumber = 0
+
+  struct Requested: Sendable, Hashable {
+    var policy: Execution.ChildPolicy
+    var target: Target?
+  }
+
+  /// The host on whose behalf the execution runs, or empty if it is not part of a fleet run.
+  var targetHost: String { forHost.isEmpty ? host : forHost }
+
+  /// The options without the values that came from the job.
+  var asRequested: FlowOptions {
+    guard let requested else { return self }
+    var options = self
+    (options.policy, options.target, options.requested) = (requested.policy, requested.target, nil)
+    return options
+  }
+
+  private var isExtended: Bool {
+    requested != nil || !forHost.isEmpty || staysOnHost || isCommandStep || fanOut != nil
+      || !item.isEmpty
+  }
+
   // The remaining fields are moved into the flow table when the execution is created.
 
   /// The children in the execution's request, or the members of the flow that it repeats.
@@ -41,15 +80,23 @@ struct FlowOptions: Sendable, Hashable {
 
   init(from record: inout RecordReader) {
     parent = record.id()
-    memberIndex = record.flag() ? record.count() : nil
+    let mask = record.byte()
+    memberIndex = mask & 1 != 0 ? record.count() : nil
     (depth, step, host) = (record.count(), record.text(), record.text())
     (policy, target) = (record.childPolicy(), record.target())
     (plan, store, request) = (record.members(), record.id(), record.blob())
+    guard mask & 2 != 0 else { return }
+    if record.flag() {
+      requested = Requested(policy: record.childPolicy(), target: record.target())
+    }
+    (forHost, staysOnHost, isCommandStep) = (record.text(), record.flag(), record.flag())
+    fanOut = record.flag() ? record.count() : nil
+    (item, itemNumber) = (record.blob(), record.count())
   }
 
   func write(to record: inout RecordWriter) {
     record.id(parent)
-    record.flag(memberIndex != nil)
+    record.byte((memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0))
     if let memberIndex { record.number(memberIndex) }
     record.number(depth)
     record.text(step)
@@ -59,11 +106,23 @@ struct FlowOptions: Sendable, Hashable {
     record.members(plan)
     record.id(store)
     record.blob(request)
+    guard isExtended else { return }
+    record.flag(requested != nil)
+    if let requested {
+      record.childPolicy(requested.policy)
+      record.target(requested.target)
+    }
+    record.text(forHost)
+    for flag in [staysOnHost, isCommandStep, fanOut != nil] { record.flag(flag) }
+    if let fanOut { record.number(fanOut) }
+    record.blob(item)
+    record.number(itemNumber)
   }
 
   func fill(_ execution: inout Execution) {
     execution.parent = Rendering.text(parent)
-    (execution.flowDepth, execution.step, execution.host) = (UInt32(clamping: depth), step, host)
+    (execution.flowDepth, execution.step) = (UInt32(clamping: depth), step)
+    (execution.host, execution.item) = (host.isEmpty ? forHost : host, item)
     (execution.childPolicy, execution.target) = (policy, target)
   }
 }
@@ -71,9 +130,12 @@ struct FlowOptions: Sendable, Hashable {
 extension ExecutionOptions {
   var isChild: Bool { !isEmpty && flow?.parent ?? .none != .none }
 
-  /// Whether the execution is the run on one host of a fleet run. Its parent represents it in
-  /// approvals and notifications.
-  var isHostRun: Bool { !isEmpty && flow?.host.isEmpty == false }
+  /// Whether the execution is a part of a run of the same job: a host, an item, or a step with its own
+  /// command. Its parent represents it in approvals, notifications and statistics.
+  var isOwnPart: Bool {
+    guard !isEmpty, let flow else { return false }
+    return !flow.host.isEmpty || flow.isCommandStep || flow.itemNumber > 0
+  }
 }
 
 extension EnqueueRequest {

@@ -16,6 +16,12 @@ public struct FlowRefusal: Hashable, Sendable {
     case stillEnding = 6
     case memoryFull = 7
     case notForChild = 8
+    /// `names` holds the step's `for_each`.
+    case badListPointer = 9
+    /// `names` holds the step and its `for_each`.
+    case notAList = 10
+    /// `names` holds the step and its `for_each`.
+    case listTooLong = 11
   }
 
   public let rule: Rule
@@ -41,7 +47,9 @@ public struct FlowRefusal: Hashable, Sendable {
   var status: (StatusCode, Reason) {
     switch rule {
     case .cycle: (.invalidArgument, .flowCycle)
-    case .unknownStep, .tooDeep, .takesNoChildren, .notForChild: (.invalidArgument, .fieldInvalid)
+    case .unknownStep, .tooDeep, .takesNoChildren, .notForChild, .badListPointer, .notAList,
+      .listTooLong:
+      (.invalidArgument, .fieldInvalid)
     case .childRequeued: (.failedPrecondition, .fieldInvalid)
     case .stillEnding: (.failedPrecondition, .executionLive)
     case .memoryFull: (.resourceExhausted, .quotaExceeded)

@@ -1,5 +1,12 @@
 import Units
 
+/// Separates the waiting flows of one job, so that a paused queue holds back only its own flows and
+/// urgent flows begin first. Before machine version 10, a job has only one line.
+struct FlowLine: Sendable, Hashable {
+  var priority: UInt8 = 0
+  var queue = ""
+}
+
 /// The live flows, keyed by the id of the parent. Every change goes through a method that also
 /// writes the changed record.
 struct FlowTable: Sendable {
@@ -9,7 +16,7 @@ struct FlowTable: Sendable {
   private static let bytesPerFlow = 512
   private static let bytesPerMember = 192
 
-  /// The flows of one job that wait to begin, oldest first.
+  /// The flows of one line that wait to begin, oldest first.
   private struct Line: Sendable {
     var flows = TimerHeap()
     var count = 0
@@ -18,7 +25,9 @@ struct FlowTable: Sendable {
   private(set) var all: [RecordID: Flow] = [:]
   private(set) var bytes = 0
   private var agenda = TimerHeap()
-  private var lines: [RecordID: Line] = [:]
+  private var lines: [RecordID: [FlowLine: Line]] = [:]
+  /// Maps a disabled or frozen job to the flows that it holds back.
+  private(set) var paused: [RecordID: Set<RecordID>] = [:]
   /// Maps a job to the number of its flows of steps that have begun.
   private(set) var running: [RecordID: Int] = [:]
   var results = ResultStores()
@@ -112,16 +121,23 @@ struct FlowTable: Sendable {
     if progress.wake != before.wake, progress.wake != .distantFuture {
       agenda.insert(progress.wake, id, 0)
     }
-    guard progress.stage != before.stage else { return }
-    let job = source.job
-    if progress.stage == .queued {
-      lines[job, default: Line()].flows.insert(.epoch, id, 0)
-      lines[job]?.count += 1
-    } else if before.stage == .queued {
-      lines[job]?.count -= 1
-      if lines[job]?.count == 0 { lines[job] = nil }
+    if progress.pausedBy != before.pausedBy {
+      paused[before.pausedBy]?.remove(id)
+      if paused[before.pausedBy]?.isEmpty == true { paused[before.pausedBy] = nil }
+      if progress.pausedBy != .none { paused[progress.pausedBy, default: []].insert(id) }
     }
-    guard source.kind == .steps else { return }
+    guard progress.stage != before.stage || progress.line != before.line else { return }
+    let job = source.job
+    if before.stage == .queued {
+      lines[job]?[before.line]?.count -= 1
+      if lines[job]?[before.line]?.count == 0 { lines[job]?[before.line] = nil }
+      if lines[job]?.isEmpty == true { lines[job] = nil }
+    }
+    if progress.stage == .queued {
+      lines[job, default: [:]][progress.line, default: Line()].flows.insert(.epoch, id, 0)
+      lines[job]?[progress.line]?.count += 1
+    }
+    guard source.countsAsRun, progress.stage != before.stage else { return }
     let change = progress.stage == .running ? 1 : before.stage == .running ? -1 : 0
     let count = running[job, default: 0] + change
     running[job] = count == 0 ? nil : count
@@ -143,12 +159,19 @@ struct FlowTable: Sendable {
     return nil
   }
 
-  mutating func first(inLineOf job: RecordID) -> RecordID? {
-    while let id = lines[job]?.flows.first?.id {
-      if all[id]?.progress.stage == .queued { return id }
-      lines[job]?.flows.removeFirst()
+  /// Returns the first flow of each of the job's lines, by priority and then by age.
+  mutating func firstInLines(of job: RecordID) -> [RecordID] {
+    var found: [(priority: UInt8, id: RecordID)] = []
+    for line in lines[job].map({ Array($0.keys) }) ?? [] {
+      while let id = lines[job]?[line]?.flows.first?.id {
+        if all[id]?.progress.stage == .queued, all[id]?.progress.line == line {
+          found.append((line.priority, id))
+          break
+        }
+        lines[job]?[line]?.flows.removeFirst()
+      }
     }
-    return nil
+    return found.sorted { $0 < $1 }.map(\.id)
   }
 
   // MARK: Loading
@@ -178,7 +201,7 @@ struct FlowTable: Sendable {
       record.members(flow.members)
       let job = flow.source.job
       return "flow \(id) \(Hash128(of: flow.source.encoded() + record.bytes)) \(flow.progress) "
-        + "\(lines[job]?.count ?? 0) \(running[job] ?? 0)"
+        + "\(lines[job]?[flow.progress.line]?.count ?? 0) \(running[job] ?? 0)"
     } + (bytes == 0 ? [] : ["flow bytes \(bytes)"]) + results.memoryLines + departed.memoryLines
   }
 }

@@ -16,6 +16,29 @@ extension Rendering {
       (execution.startTime, execution.duration) = (end.began, ended.ended - end.began)
     }
     execution.error = error(of: end, reason: ended.reason)
+    execution.failedPart = end.failedPart
+    if let part = end.failedPart, part.error.isEmpty {
+      execution.failedPart?.error = explanation(of: part)
+    }
+  }
+
+  /// Explains the failure of a part that has no error message of its own.
+  static func explanation(of part: FailedPart) -> String {
+    switch part.endReason {
+    case FlowReason.jobUnavailable: "job '\(part.job)' does not exist"
+    case FlowReason.notAList: "the value that it fans out over is not a JSON list"
+    case FlowReason.listTooLong:
+      """
+      the list that it fans out over exceeds flow_width, \(FanOutList.maxItemBytes >> 10) KiB for one \
+      item, or the size limit of a flow
+      """
+    case FlowReason.hostAway: "the host stayed offline"
+    case FlowReason.noHosts, FlowReason.tooLarge:
+      error(of: FlowEnd(Flow(source: .init())), reason: part.endReason)
+    case "REFUSED": "its approval was rejected"
+    case "APPROVAL_EXPIRED": "nobody approved it in time"
+    default: ""
+    }
   }
 
   static func error(of end: FlowEnd, reason: String) -> String {
@@ -27,10 +50,16 @@ extension Rendering {
         + "memory for flows"
     case FlowReason.childFailed, FlowReason.stopped:
       let names = list(end.failed + end.away.map { "\($0) (away)" }, of: end.failures)
+      // A step without an execution has no other place for its error.
+      let cause = end.failedPart.flatMap { $0.execution.isEmpty ? "; \(stopped($0))" : nil }
       return "\(end.failures) of \(end.members) \(end.kind) did not complete: \(names)"
-        + (reason == FlowReason.stopped ? "; no further wave began" : "")
-    default: return ""
+        + (reason == FlowReason.stopped ? "; no further wave began" : "") + (cause ?? "")
+    default: return end.failedPart.map(stopped) ?? ""
     }
+  }
+
+  private static func stopped(_ part: FailedPart) -> String {
+    "step '\(part.path)' cannot run, because \(explanation(of: part))"
   }
 
   private static func list(_ names: [String], of count: Int) -> String {
@@ -39,6 +68,23 @@ extension Rendering {
 
   private static func list(_ members: [FlowMember]) -> String {
     list(members.prefix(5).map(\.label), of: members.count)
+  }
+
+  private static func waiting(pausedBy job: Int32, _ machine: StateMachine) -> Waiting {
+    let name = machine.jobs[job: job].name
+    func paused(_ reason: Waiting.Reason, _ cause: String, _ on: String, _ subject: Waiting.Subject)
+      -> Waiting
+    {
+      Waiting(
+        reason: reason, detail: "the run is paused while \(cause)", on: [on], subject: subject)
+    }
+    if machine.jobs[job: job].deletion == .moduleDisabled {
+      let module = machine.moduleName(of: job)
+      return paused(.jobDisabled, "module '\(module)' is disabled", module, .module)
+    }
+    return Admission.waitReason(ofJob: job, in: machine.jobs) == .frozen
+      ? paused(.frozen, "job '\(name)' is frozen", name, .unspecified)
+      : paused(.jobDisabled, "job '\(name)' is disabled", name, .job)
   }
 
   /// Returns why an execution in a flow is waiting, or nil if it is a parent that waits for a
@@ -52,6 +98,13 @@ extension Rendering {
       )
     }
     if live.notBefore > machine.time { return waiting(until: live.notBefore) }
+    if flow.progress.pausedBy != .none, let paused = machine.pausedParent(of: live.id) {
+      return waiting(pausedBy: machine.executions[paused].job, machine)
+    }
+    if flow.source.isHostRun, machine.isHostAway(of: live.id) {
+      let detail = "host '\(flow.source.options.host)' has no worker that can run the steps"
+      return Waiting(reason: .noWorker, detail: detail)
+    }
     if !machine.hasBegunFlow(live.id), flow.source.kind != .children,
       let reason = machine.waitReason(ofFlow: slot)
     {

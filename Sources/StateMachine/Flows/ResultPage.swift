@@ -23,7 +23,7 @@ struct ResultPage: Sendable, Hashable {
     (self.store, self.first, isLease) = (store, first ?? 0, first == nil)
   }
 
-  fileprivate mutating func add(_ member: FlowMember, under outer: String = "") {
+  fileprivate mutating func add(_ member: FlowMember, under outer: String = "", number: Int = 0) {
     guard nextToken.isEmpty, member.status == .ended else { return }
     let step =
       member.kind != .steps ? outer : outer.isEmpty ? member.name : "\(outer)/\(member.name)"
@@ -37,15 +37,16 @@ struct ResultPage: Sendable, Hashable {
         ChildResult(
           execution: Rendering.text(member.execution), job: member.job,
           state: Rendering.state(member.state), error: member.reason, step: step,
-          host: member.kind == .hosts ? member.name : ""))
+          host: member.kind == .hosts ? member.name : "",
+          itemNumber: member.kind == .items ? UInt32(clamping: number) : 0))
       keys.append(ResultStores.key(store, member.result))
     }
     position += 1
     // Nested children are skipped, because their parent has a handler that has built its own result
     // from theirs.
-    for inner in member.inner {
+    for (index, inner) in member.inner.enumerated() {
       guard nextToken.isEmpty, inner.kind != .children else { return }
-      add(inner, under: step)
+      add(inner, under: step, number: index + 1)
     }
   }
 

@@ -10,15 +10,35 @@ extension StateMachine {
   /// Returns the execution's flow options merged with its job's, and the kind of flow that they
   /// define.
   func resolveFlow(of new: NewExecution) -> (options: FlowOptions, kind: Flow.Kind) {
-    var options = new.options.flow ?? FlowOptions()
-    let definition = flowDefinition(of: new.job)
+    let own = new.options.flow?.asRequested ?? FlowOptions()
+    var options = own
+    let kind = merge(flowDefinition(of: new), into: &options, isBoot: new.origin == .boot)
+    if version >= .v10, options.policy != own.policy || options.target != own.target {
+      options.requested = FlowOptions.Requested(policy: own.policy, target: own.target)
+    }
+    return (options, kind)
+  }
+
+  func flowDefinition(of new: NewExecution) -> FlowDefinition? {
+    jobs[version: new.version ?? jobs[job: new.job].current].definition.policy.flow?.value
+  }
+
+  private func merge(_ definition: FlowDefinition?, into options: inout FlowOptions, isBoot: Bool)
+    -> Flow.Kind
+  {
+    if options.fanOut != nil { return .items }
+    if options.isCommandStep { return .children }
+    let hasSteps = definition?.steps.isEmpty == false
+    // In a run host by host, the job's policy applies to the hosts. A failed step ends its host's run.
+    if hasSteps, !options.host.isEmpty { return .steps }
     if options.policy == .unspecified { options.policy = definition?.policy ?? .unspecified }
-    if definition?.steps.isEmpty == false { return (options, .steps) }
-    guard options.host.isEmpty else { return (options, .children) }
+    if !options.host.isEmpty || options.staysOnHost || hasSteps && version < .v10 {
+      return hasSteps ? .steps : .children
+    }
     options.target = options.target?.over(definition?.target) ?? definition?.target
     // Each host boots separately, so a run at boot never fans out.
-    if new.origin == .boot, options.target != nil { options.target = Target(mode: .one) }
-    return (options, options.target?.isSpread == true ? .hosts : .children)
+    if isBoot, options.target != nil { options.target = Target(mode: .one) }
+    return options.target?.isSpread == true ? .hosts : hasSteps ? .steps : .children
   }
 
   @inline(__always)
@@ -58,8 +78,11 @@ extension StateMachine {
   /// Returns the names of the jobs that these steps run, at any depth.
   func jobsOfSteps(_ steps: [FlowStep]) -> [String] {
     var (names, seen, open) = ([String](), Set<String>(), steps)
-    while let name = open.popLast()?.jobName {
-      guard seen.insert(name).inserted, let slot = jobs.slot(named: name) else { continue }
+    while let step = open.popLast() {
+      let name = step.jobName
+      guard step.runsJob, seen.insert(name).inserted, let slot = jobs.slot(named: name) else {
+        continue
+      }
       names.append(name)
       open += flowDefinition(of: slot)?.steps ?? []
     }
@@ -132,7 +155,11 @@ extension StateMachine {
   ) throws(Refusal) {
     let (options, kind) = resolveFlow(of: new)
     let name = jobs[job: new.job].name
-    let height = kind == .steps ? try demand.walk.check(name) : kind == .hosts ? 1 : 0
+    let steps = flowDefinition(of: new)?.steps ?? []
+    var height = steps.isEmpty ? 0 : try demand.walk.check(name)
+    if kind == .hosts, steps.isEmpty || flowDefinition(of: new)?.target?.isSpread != true {
+      height += 1
+    }
     guard depth + height <= settings.flowDepth else {
       throw .flow(
         FlowRefusal(.tooDeep, "\(path)job", names: [name], limit: Int(settings.flowDepth)))
@@ -140,6 +167,7 @@ extension StateMachine {
     if kind == .steps, options.target?.isSpread == true {
       throw .flow(FlowRefusal(.takesNoChildren, "\(path)target", names: [name]))
     }
+    try checkLists(of: steps, in: new.payload, "\(path)payload")
     if kind == .hosts { try FlowCheck.target(options.target, "\(path)target") }
     if kind != .children {
       demand.memory = demand.memory + FlowSize(members: 1, bytes: new.payload.count)
@@ -156,6 +184,22 @@ extension StateMachine {
       try checkFlow(of: child, depth: depth + 1, path, &demand)
       demand.children.append(child)
       if !queue.isEmpty { demand.queues.append(queue) }
+    }
+  }
+
+  /// Checks the lists in the payload that steps fan out over.
+  private func checkLists(of steps: [FlowStep], in payload: Bytes, _ field: String) throws(Refusal)
+  {
+    let maxCount = Int(settings.flowWidth)
+    for step in steps {
+      guard case .payload(let path) = step.listSource else { continue }
+      do {
+        _ = try FanOutList.members(
+          at: path, in: step.payload.isEmpty ? payload : step.payload, job: "", maxCount: maxCount)
+      } catch {
+        let rule: FlowRefusal.Rule = error == .notAList ? .notAList : .listTooLong
+        throw .flow(FlowRefusal(rule, field, names: [step.name, step.forEach], limit: maxCount))
+      }
     }
   }
 
@@ -179,11 +223,17 @@ extension StateMachine {
 
   /// Returns the execution that a child's request describes, and the name of the queue that it
   /// requests.
-  func plan(child member: FlowMember, _ path: String) throws(Refusal) -> (NewExecution, String) {
+  /// - Parameter version: the job version that the child runs, if its run is fixed.
+  func plan(child member: FlowMember, _ path: String, version: Int32? = nil) throws(Refusal) -> (
+    NewExecution, String
+  ) {
     guard let request = try? EnqueueRequest(decoding: member.input) else {
       throw .unreadable("children")
     }
-    var new = NewExecution(job: try job(request.job, "\(path)job"))
+    let job =
+      if let version { jobs[version: version].job } else { try job(request.job, "\(path)job") }
+    var new = NewExecution(job: job)
+    new.version = version
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(
         "\(path)payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)
@@ -235,11 +285,13 @@ private struct StepWalk {
     guard steps.count <= maxWidth else {
       throw .tooMany("steps", count: steps.count, maximum: maxWidth)
     }
-    var found = (height: definition.policy.flow?.value.target?.isSpread == true ? 1 : 0, members: 0)
+    var found = (height: 0, members: 0)
     for step in steps {
-      let below = try visit(step.jobName, trail + [job])
-      found = (max(found.height, below.height + 1), found.members + below.members + 1)
+      let below = step.runsJob ? try visit(step.jobName, trail + [job]) : (height: 0, members: 0)
+      let height = below.height + (step.forEach.isEmpty ? 1 : 2)
+      found = (max(found.height, height), found.members + below.members + 1)
     }
+    if definition.policy.flow?.value.target?.isSpread == true { found.height += 1 }
     guard found.height <= maxDepth else { throw tooDeep }
     guard found.members <= FlowSize.max.members else {
       throw .tooMany("steps", count: found.members, maximum: FlowSize.max.members)

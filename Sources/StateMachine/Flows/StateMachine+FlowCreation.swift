@@ -18,6 +18,8 @@ extension StateMachine {
     if kind != .children || !options.plan.isEmpty {
       var source = Flow.Source(kind: kind, job: jobs[job: new.job].id, options: options)
       source.inherit(from: new, at: time)
+      source.runsStepsByHost = kind == .hosts && flowDefinition(of: new)?.steps.isEmpty == false
+      source.usesOuterPins = new.version != nil && options.parent != .none
       if !flows.hasRoom(for: FlowSize(bytes: source.payload.count)) {
         (source.payload, source.isTooLarge) = ([], true)
       }
@@ -79,8 +81,11 @@ extension StateMachine {
     inherit(&new, from: live)
   }
 
-  private func inherit(_ new: inout NewExecution, from parent: LiveExecution) {
-    new.priority = new.priority ?? parent.priority
+  func inherit(_ new: inout NewExecution, from parent: LiveExecution) {
+    // A run with the default priority leaves its parts the priorities of their own jobs.
+    if version < .v10 || parent.priority != JobDefinition.defaultPriority || new.options.isOwnPart {
+      new.priority = new.priority ?? parent.priority
+    }
     if new.cause == .none { new.cause = parent.id }
     if new.root == .none { new.root = parent.root }
     new.chain = parent.chain
@@ -155,74 +160,6 @@ extension StateMachine {
       responses.append(response)
     }
     return responses
-  }
-
-  /// Creates the execution of a planned member, or marks the member as failed if that is
-  /// impossible.
-  /// - Returns: the size of the payload in bytes, or nil if the member has to wait for capacity.
-  mutating func createMember(
-    _ index: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput
-  ) -> Int? {
-    guard let source = flows[id]?.source, let member = flows[id]?.members[index],
-      let slot = executions.slot(of: id)
-    else { return nil }
-    let parent = executions[slot]
-    guard case (var new, let queue)? = try? plan(member, source, parent) else {
-      flows.update(member: index, of: id, &output) {
-        ($0.status, $0.state, $0.reason) = (.ended, .failed, FlowReason.jobUnavailable)
-      }
-      return 0
-    }
-    var options = new.options.flow ?? FlowOptions()
-    (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
-    options.plan = member.inner
-    new.options.flow = options
-    (new.origin, new.inherited) = (.child, source.cause)
-    (new.principal, new.trace) = (source.principal, source.trace)
-    inherit(&new, from: parent)
-    if needsRoom, !hasRoom(for: new) { return nil }
-    let isHeld = !hasBegunFlow(id)
-    if isHeld { new.blocks.insert(.needs) }
-    let (bytes, job) = (new.payload.count, jobs[job: new.job].name)
-    let child = createExecution(resolveQueue(of: new, named: queue, &output), &output)
-    let isAway = member.kind == .hosts && isHostAway(of: child)
-    flows.update(member: index, of: id, &output) { [time] in
-      ($0.status, $0.execution, $0.job, $0.inner) = (isHeld ? .held : .open, child, job, [])
-      $0.awaySince = isAway ? time : .epoch
-    }
-    return bytes
-  }
-
-  private func hasRoom(for new: NewExecution) -> Bool {
-    checkCapacity(new.job, queue: new.queue) == nil && (try? checkLimits(of: [new])) != nil
-      && (try? executions.placements.checkRoom(for: new.placement.map { [$0] } ?? [])) != nil
-  }
-
-  private func plan(
-    _ member: FlowMember, _ source: Flow.Source, _ parent: LiveExecution
-  ) throws(Refusal) -> (NewExecution, String)? {
-    if member.kind == .children {
-      let planned = try plan(child: member, "")
-      let hasChildren = member.inner.first?.kind == .children
-      return hasChildren && resolveFlow(of: planned.0).kind != .children ? nil : planned
-    }
-    var new = NewExecution(job: try job(member.job, "job"))
-    var options = FlowOptions()
-    (new.payload, new.contentType) =
-      member.input.isEmpty ? (source.payload, source.contentType) : (member.input, "")
-    (new.labels, new.placement) = (source.labels, parent.placement?.requested)
-    if member.kind == .steps {
-      options.step = member.name
-    } else {
-      guard flowDefinition(of: new.job)?.steps.isEmpty != false,
-        let rule = PlacementRule.on(host: member.name, within: parent.placement)
-      else { return nil }
-      (options.host, new.placement) = (member.name, rule)
-      (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
-      new.options.attempts = parent.options.attempts
-    }
-    new.options.flow = options
-    return (new, "")
   }
 }
 

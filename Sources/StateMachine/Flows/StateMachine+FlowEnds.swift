@@ -10,7 +10,13 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     let (state, reason) = (ended.state, ended.reason)
-    if let end = flows[live.id].map({ FlowEnd($0) }) {
+    let error = state == .completed ? "" : Rendering.error(of: ended.last)
+    if var end = flows[live.id].map({ FlowEnd($0) }) {
+      if version >= .v10 {
+        end.failedPart =
+          flows[live.id]?.progress.obstacle
+          ?? (FlowReason.isCausedByPart(reason) ? flows[live.id]?.members.firstFailedPart : nil)
+      }
       ended.flow = Boxed(end)
       if ended.last.number == 0 {
         // An attempt without a number is not stored, but the job's statistics and notifications
@@ -20,7 +26,7 @@ extension StateMachine {
       }
       flows.update(live.id, &output) { [time] in
         ($0.parentState, $0.wake) = (state, min($0.wake, time))
-        if $0.stage == .queued { $0.stage = .waiting }
+        if $0.stage == .queued { ($0.stage, $0.line) = (.waiting, FlowLine()) }
       }
     }
     guard let options = live.options.flow, let index = options.memberIndex,
@@ -33,12 +39,58 @@ extension StateMachine {
     // A top-level fleet run needs no copies of its results, because nothing runs after its hosts.
     let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
     let number = isRead ? flows.results.add(copy, for: source.top, &output) : 0
-    let isParent = ended.flow != nil
+    let (isParent, isNew) = (ended.flow != nil, version >= .v10)
+    let isRejected =
+      live.options.approval.map { $0.decision != .approved } == true
+      && reason != FlowReason.flowEnded
+      && !mutations.contains(.passesRejections)
     flows.update(member: index, of: options.parent, &output) {
       ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
       ($0.result, $0.resultBytes, $0.awaySince) = (number, copy.count, .epoch)
+      if isNew { ($0.isRejected, $0.error) = (isRejected, error.prefix(bytes: 200)) }
+    }
+    if isNew, source.kind == .steps, state == .completed {
+      takeLists(from: result, ofStep: options.step, in: options.parent, &output)
     }
     flows.wake(options.parent, at: time, &output)
+  }
+
+  /// Keeps the record of a parent that ends while parts of its flow still run or have yet to clean up.
+  /// - Returns: true if the parent's key and its place in its schedule are kept until the flow closes.
+  mutating func keepEndedParent(
+    _ live: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
+  ) -> Bool {
+    guard version >= .v10, let flow = flows[live.id],
+      flow.members.contains(where: { $0.status == .open })
+        || !remainingCleanup(of: flow, after: state).isEmpty && !flow.members.allSatisfy(\.isOver)
+    else { return false }
+    var (source, parent) = (flow.source, live)
+    let pin = VersionPin(job: source.job, version: jobs[version: live.version].number)
+    if source.pins.isEmpty, !source.usesOuterPins {
+      source.pins = [pin]
+      _ = retain(source.pins)
+    }
+    // A deleted job gets no further runs, so nothing can be waiting for this one.
+    let keepsClaims =
+      jobs[job: live.job].deletion.allowsRetries && !mutations.contains(.releasesKeysEarly)
+    if !keepsClaims { (parent.dedup, parent.schedule) = (.zero, .none) }
+    source.endedParent = Boxed(
+      LiveExecution.Decoded(
+        execution: parent, job: pin.job, version: pin.version, queue: queues[live.queue].name))
+    flows.put(source, of: live.id, &output)
+    return keepsClaims
+  }
+
+  /// Restores what a flow holds outside the flow table. Returns false if the store is damaged.
+  mutating func trackLoadedFlow(_ id: RecordID) -> Bool {
+    guard retain(flows[id]?.source.pins ?? []) else { return false }
+    guard let parent = flows[id]?.source.endedParent?.value.execution else { return true }
+    if parent.dedup != .zero { claim(key: parent.dedup, for: id) }
+    if let index = schedules.index(of: parent.schedule) {
+      let position = schedules[index].live.lowerBound { $0 < id }
+      schedules[index].live.insert(id, at: position)
+    }
+    return true
   }
 
   /// Ends a completed attempt that has added children. The execution runs again after they have
@@ -80,7 +132,16 @@ extension StateMachine {
     guard let flow = flows[id] else { return }
     var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
     for index in members.indices where !members[index].isOver { members[index].status = .skipped }
+    let endedParent = parentExecution(of: id)
     flows.remove(id, &output)
+    if let endedParent {
+      if endedParent.dedup != .zero {
+        release(key: endedParent.dedup, of: id, &output)
+        startCoalesced(after: endedParent, &output)
+      }
+      finishRun(endedParent, flow.progress.parentState, &output)
+    }
+    release(flow.source.pins, &output)
     if !flow.progress.isDeleted {
       output.put(Keys.key(.flowArchive, id), FlowArchive.encode(members))
     }
@@ -88,10 +149,11 @@ extension StateMachine {
     if let index = options.memberIndex {
       flows.update(member: index, of: options.parent, &output) {
         ($0.status, $0.inner) = (.ended, members)
+        if $0.state != .completed, members.contains(where: \.isRejected) { $0.isRejected = true }
       }
       flows.wake(options.parent, at: time, &output)
     } else if flow.progress.isDeleted
-      || flow.progress.parentState == .completed && members.allSatisfy(\.hasCompleted)
+      || flow.progress.parentState == .completed && !members.contains(where: \.isFailure)
     {
       flows.results.release(by: id, &output)
     }
@@ -121,7 +183,10 @@ extension StateMachine {
     guard let members = FlowArchive.decode(source.archive) else { throw .unreadable("selection") }
     // The results were deleted after the leader read the archive. Completed members must not run
     // again unless the user asks for that.
-    if store == nil, !members.allSatisfy(\.hasCompleted) { throw .executionGone }
+    let isPartial = members.contains {
+      $0.isFailure || $0.status == .skipped && !members.hasCleanup
+    }
+    if store == nil, isPartial { throw .executionGone }
     if let store, !source.restartsFlow {
       (options.plan, options.store) = (members, store)
     } else {

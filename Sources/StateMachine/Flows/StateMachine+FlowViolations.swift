@@ -37,18 +37,21 @@ extension StateMachine {
         found.append("the flow is waiting for \(member.label), which has ended")
       }
       let needs = member.needs.map { flow.members[$0] }
-      if !needs.allSatisfy({ flow.source.policy == .ignore ? $0.isOver : $0.hasCompleted }) {
+      let ignoresFailures = flow.source.policy == .ignore || member.rule.isCleanup
+      if !needs.allSatisfy({ ignoresFailures ? $0.isOver : $0.hasSucceeded }) {
         found.append("\(member.label) is running before the steps that it needs")
       }
       if !hasBegunFlow(id), !member.state.isTerminal {
         found.append("\(member.label) is running before the flow has begun")
       }
     }
-    if flow.source.kind == .hosts, let wave = flow.source.options.target?.wave, wave > 0,
-      open.count > wave || open.contains(where: { $0.wave != flow.progress.wave })
-    {
-      found.append(
-        "\(open.count) hosts are running outside the current wave or beyond its size (\(wave))")
+    if flow.source.kind == .hosts, let target = flow.source.options.target {
+      let isCanary = target.canary > 0 && flow.progress.wave == 1
+      let size = isCanary ? Int(target.canary) : target.waveSize(among: flow.members.count)
+      if size > 0 && open.count > size || open.contains(where: { $0.wave != flow.progress.wave }) {
+        found.append(
+          "\(open.count) hosts are running outside the current wave or beyond its size (\(size))")
+      }
     }
     let parent = executions.slot(of: id).map { executions[$0] }
     if let parent, parent.phase == .waiting, !parent.blocks.contains(.children),
@@ -58,7 +61,9 @@ extension StateMachine {
     }
     let waitsForParent =
       parent.map { $0.blocks != .children || flow.progress.stage == .queued } ?? false
-    if flow.progress.wake == .distantFuture, open.isEmpty, !waitsForParent {
+    let waitsForOthers =
+      flow.progress.pausedBy != .none || flow.source.isHostRun && !hasBegunFlow(id)
+    if flow.progress.wake == .distantFuture, open.isEmpty, !waitsForParent, !waitsForOthers {
       found.append("nothing will wake the flow")
     }
     return found

@@ -7,7 +7,6 @@ extension StateMachine {
   static let flowWorkPerEntry = 500
   /// The number of record ids that flows leave free for the rest of an entry.
   static let flowMargin = 1_024 + margin
-  private static let maxBeginsPerEntry = 100
 
   var soonestFlowWork: Instant? {
     flows.results.hasUnused ? time + StateMachine.pauseBetweenSteps : flows.soonest
@@ -23,6 +22,7 @@ extension StateMachine {
         budget -= 1 + (flows[id]?.members.count ?? 0) / 100
       }
       beginQueuedFlows(&output)
+      if !flows.paused.isEmpty { resumePausedFlows(&output) }
     }
     if flows.results.hasUnused { flows.results.deleteUnused(&output) }
   }
@@ -31,31 +31,38 @@ extension StateMachine {
 
   private mutating func advance(flow id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput)
   {
-    guard let source = flows[id]?.source else { return }
+    guard let before = flows[id]?.source else { return }
     guard let slot = executions.slot(of: id) else {
-      guard cancelMembers(of: id, &budget, &output) else { return }
+      guard windDown(id, &budget, &output) else { return }
       budget -= (flows[id]?.members.count ?? 0) / 10
       return closeFlow(id, &output)
     }
-    if !hasBegunFlow(id) { beginIfAllowed(slot, source, &output) }
-    guard flows[id]?.progress.stage == .running else { return }
-    if flows[id]?.progress.hasMembers == false {
-      if let reason = planMembers(slot, source, &budget, &output) {
-        return finish(slot, .failed, reason: reason, &output)
-      }
+    // A flow that an earlier release began is fixed when it is first advanced after the upgrade.
+    if hasBegunFlow(id) { fixRun(slot, &output) } else { beginIfAllowed(slot, before, &output) }
+    guard let source = flows[id]?.source else { return }
+    let isRunning = flows[id]?.progress.stage == .running
+    // An approval covers the hosts that matched at that moment, even if the run begins later.
+    let choosesHosts =
+      source.kind == .hosts && executions[slot].isFixed
+      && executions[slot].options.approval?.decision == .approved
+    if flows[id]?.progress.hasMembers == false, isRunning || choosesHosts,
+      let reason = planMembers(slot, source, &budget, &output)
+    {
+      return finish(slot, .failed, reason: reason, &output)
     }
+    guard isRunning else { return }
     noteChange(below: id, &output)
-    let failures = flows[id]?.members.count(where: \.hasFailed) ?? 0
+    let failures = flows[id]?.members.count(where: \.isFailure) ?? 0
     if failures > 0, source.policy == .failParent {
-      if cancelMembers(of: id, &budget, &output), executions[slot].phase == .waiting {
+      if windDown(id, &budget, &output), executions[slot].phase == .waiting {
         finish(slot, .failed, reason: FlowReason.childFailed, &output)
       }
     } else if flows[id]?.members.allSatisfy(\.isOver) == true {
-      conclude(slot, source, hasFailed: failures > 0, &output)
+      conclude(slot, source, &output)
     } else if source.kind == .hosts {
       advanceWaves(slot, source.options.target ?? Target(), failures: failures, &budget, &output)
     } else {
-      start(readyMembers(of: id, source.policy, &output), of: id, &budget, &output)
+      start(readyMembers(of: id, &output), of: id, &budget, &output)
     }
   }
 
@@ -67,7 +74,7 @@ extension StateMachine {
   }
 
   private mutating func conclude(
-    _ slot: Int32, _ source: Flow.Source, hasFailed: Bool, _ output: inout ApplyOutput
+    _ slot: Int32, _ source: Flow.Source, _ output: inout ApplyOutput
   ) {
     // A handler that is still running has not seen the results. The end of its attempt wakes the
     // flow again.
@@ -75,169 +82,84 @@ extension StateMachine {
     if source.kind == .children {
       flows.update(executions[slot].id, &output) { $0.stage = .released }
       unblock(slot, from: .children, &output)
-    } else if hasFailed, source.policy != .ignore {
+    } else if flows[executions[slot].id].map(hasFailed) == true {
       finish(slot, .failed, reason: FlowReason.childFailed, &output)
     } else {
       finish(slot, .completed, &output)
     }
   }
 
-  // MARK: Beginning
-
-  private mutating func beginIfAllowed(
-    _ slot: Int32, _ source: Flow.Source, _ output: inout ApplyOutput
-  ) {
-    let live = executions[slot]
-    if live.blocks != .children || live.notBefore > time {
-      flows.update(live.id, &output) { $0.stage = .waiting }
-      if live.blocks == .children { flows.wake(live.id, at: live.notBefore, &output) }
-    } else if source.kind == .steps, isAddedBelowLimit(live.id) {
-      flows.update(live.id, &output) { $0.stage = .waiting }
-      guard waitReason(ofFlow: slot) ?? .jobLimit != .jobLimit else {
-        return beginFlow(live.id, &output)
-      }
-      flows.wake(live.id, at: time + .seconds(5), &output)
-    } else if source.kind != .children, flows.hasLine(source.job) || waitReason(ofFlow: slot) != nil
-    {
-      flows.update(live.id, &output) { $0.stage = .queued }
-    } else {
-      beginFlow(live.id, &output)
-    }
+  /// Returns whether a flow whose members have all ended fails.
+  private func hasFailed(_ flow: Flow) -> Bool {
+    guard flow.members.contains(where: \.isFailure) else { return false }
+    guard flow.source.policy == .ignore else { return true }
+    // No policy can ignore a missing approval, or a run that has succeeded on no host at all.
+    return flow.members.contains(where: \.isRejected)
+      || version >= .v10 && flow.source.kind == .hosts
+        && !flow.members.contains(where: \.hasCompleted)
   }
 
-  /// Returns whether the flow was added as a child somewhere inside a flow of steps that has a
-  /// concurrency limit. Such a flow bypasses its own job's limit and queue, because the flows that
-  /// fill the limit may be waiting for it. Steps alone cannot form such a cycle.
-  private func isAddedBelowLimit(_ id: RecordID) -> Bool {
-    var (parent, isAdded) = (flows[id]?.source.options.parent ?? .none, false)
-    while let source = flows[parent]?.source {
-      if source.kind == .steps, isAdded, let job = jobs.slot(of: source.job),
-        jobs[version: jobs[job: job].current].definition.concurrency > 0
-      {
-        return true
-      }
-      (parent, isAdded) = (source.options.parent, isAdded || source.kind == .children)
-    }
-    return false
-  }
-
-  /// Returns why a parent of steps or hosts cannot begin. The parent occupies no worker, so limits
-  /// on running executions do not apply to it. For a job with steps, the concurrency limit counts
-  /// flows instead.
-  func waitReason(ofFlow slot: Int32) -> Admission.WaitReason? {
-    let job = executions[slot].job
-    switch Admission.waitReason(of: slot, in: self) {
-    case let reason? where reason.stopsFlows: return reason
-    default:
-      let limit = Int(jobs[version: jobs[job: job].current].definition.concurrency)
-      return limit > 0 && flows.running[jobs[job: job].id] ?? 0 >= limit ? .jobLimit : nil
-    }
-  }
-
-  /// Begins queued flows, checking only the first flow of each job. A flow that begins becomes due,
-  /// which guarantees another entry for the remaining ones.
-  private mutating func beginQueuedFlows(_ output: inout ApplyOutput) {
-    guard Admission.waitReason(ofAllIn: self) == nil else { return }
-    var left = StateMachine.maxBeginsPerEntry
-    for job in flows.jobsWithLines {
-      while left > 0, let id = flows.first(inLineOf: job), let slot = executions.slot(of: id),
-        executions[slot].blocks == .children, waitReason(ofFlow: slot) == nil
-      {
-        beginFlow(id, &output)
-        left -= 1
-      }
-    }
-  }
-
-  mutating func beginFlow(_ id: RecordID, _ output: inout ApplyOutput) {
-    flows.update(id, &output) { [time] in
-      ($0.stage, $0.wake) = (.running, min($0.wake, time))
-      if $0.began == .epoch { $0.began = time }
-    }
-    guard let kind = flows[id]?.source.kind, kind != .children, let slot = executions.slot(of: id)
-    else { return }
-    // Such a parent never runs on a worker, so the beginning of its flow counts as its start.
-    if executions[slot].startBy != .epoch { changeWaiting(slot, &output) { $0.startBy = .epoch } }
-    guard kind == .steps else { return }
-    jobs[job: executions[slot].job].counts.lastStarted = time
-    touch(executions[slot].job)
-  }
+  // MARK: Planning
 
   /// Turns the plan into members.
   /// - Returns: the end reason if that is impossible, and otherwise nil.
   private mutating func planMembers(
     _ slot: Int32, _ source: Flow.Source, _ budget: inout Int, _ output: inout ApplyOutput
   ) -> String? {
-    let plan = source.options.plan
+    let id = executions[slot].id
     let members = plannedMembers(of: slot, source)
+    var stepsOfHosts = FlowSize()
+    if version >= .v10, source.hasSteps, !source.isTooLarge {
+      var fresh = source
+      fresh.options.plan = []
+      let steps = source.kind == .steps ? members : stepMembers(of: slot, fresh)
+      if let part = obstacle(to: steps, of: slot) {
+        flows.update(id, &output) { $0.obstacle = part }
+        return part.endReason
+      }
+      // A rollout that would outgrow its limit must fail before its first host, not in the middle.
+      let (size, count) = (steps.size, members.count { $0.kind == .hosts && $0.inner.isEmpty })
+      stepsOfHosts = FlowSize(members: size.members * count, bytes: size.bytes * count)
+    }
     if source.kind == .hosts {
       budget -= sessions.sessions.count / 20
       if members.isEmpty { return FlowReason.noHosts }
     }
     budget -= members.count / 10
-    let growth = members.size - plan.size
+    let growth = members.size - source.options.plan.size
     guard !source.isTooLarge, members.count <= settings.flowWidth,
       source.options.depth < settings.flowDepth, flows.hasRoom(for: growth),
-      (growth + (flows[source.top]?.progress.size ?? FlowSize())).fits
+      (growth + stepsOfHosts + (flows[source.top]?.progress.size ?? FlowSize())).fits
     else { return FlowReason.tooLarge }
-    setMembers(members, of: executions[slot].id, &output)
+    setMembers(members, of: id, &output)
     return nil
   }
 
-  func plannedMembers(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
-    let plan = source.options.plan
-    return switch source.kind {
-    case .children: plan.map(\.repeated)
-    case .steps: stepMembers(of: slot, after: plan)
-    case .hosts: hostMembers(of: slot, source.options.target ?? Target(), after: plan)
+  /// Returns a step that is certain to fail, so that the flow can fail before it has done any work.
+  private func obstacle(to steps: [FlowMember], of slot: Int32) -> FailedPart? {
+    let live = executions[slot]
+    if !(flows[live.id]?.source.usesOuterPins ?? false),
+      let part = unavailableStep(among: jobs[version: live.version].definition.steps, in: live.id)
+    {
+      return part
+    }
+    return steps.first { $0.status == .planned && !$0.reason.isEmpty }.map {
+      FailedPart(path: $0.name, job: $0.job, state: .failed, endReason: $0.reason)
     }
   }
 
-  /// Returns the members for the job's steps. A step keeps its result from the earlier flow if its
-  /// definition is unchanged and all the steps that it needs are kept too.
-  private func stepMembers(of slot: Int32, after earlier: [FlowMember]) -> [FlowMember] {
-    var steps = jobs[version: executions[slot].version].definition.steps
-    let job = executions[slot].job
-    if jobs[job: job].module != .none, let newest = flowDefinition(of: job)?.steps, !newest.isEmpty
-    {
-      steps = newest
+  func plannedMembers(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
+    switch source.kind {
+    case .children, .items: return source.options.plan.map(\.repeated)
+    case .steps: return stepMembers(of: slot, source)
+    case .hosts:
+      let target =
+        version >= .v10 ? fixedDefinition(of: slot).options?.target : source.options.target
+      return hostMembers(for: hostSearch(of: slot), target ?? Target(), after: source.options.plan)
     }
-    var (members, indexes) = ([FlowMember](), [String: Int]())
-    for step in steps {
-      var member = FlowMember(kind: .steps, name: step.name, job: step.jobName, input: step.payload)
-      let needs = step.needs.compactMap { indexes[$0] }
-      if let old = earlier.first(where: { $0.name == step.name }), old.job == member.job,
-        old.input == member.input, needs.allSatisfy({ members[$0].isKept })
-      {
-        member = old.repeated
-      }
-      member.needs = needs
-      indexes[step.name] = members.count
-      members.append(member)
-    }
-    return members
   }
 
   // MARK: Members
-
-  /// Returns the children and steps that can start now, and marks the steps that can never start as
-  /// skipped.
-  private mutating func readyMembers(
-    of id: RecordID, _ policy: Execution.ChildPolicy, _ output: inout ApplyOutput
-  ) -> [Int] {
-    var ready: [Int] = []
-    for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
-      let needs = flows[id].map { flow in flow.members[index].needs.map { flow.members[$0] } } ?? []
-      if policy != .ignore, needs.contains(where: { $0.isOver && !$0.hasCompleted }) {
-        flows.update(member: index, of: id, &output) { $0.status = .skipped }
-        flows.wake(id, at: time, &output)
-      } else if needs.allSatisfy(\.isOver) {
-        ready.append(index)
-        if ready.count > StateMachine.flowWorkPerEntry { break }
-      }
-    }
-    return ready
-  }
 
   func memberIndexes(in id: RecordID, where matches: (FlowMember) -> Bool) -> [Int] {
     let members = flows[id]?.members ?? []
@@ -247,6 +169,10 @@ extension StateMachine {
   mutating func start(
     _ indexes: [Int], of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
+    if !indexes.isEmpty, let paused = pausedParent(of: id) {
+      let job = jobs[job: executions[paused].job].id
+      return flows.update(id, &output) { $0.pausedBy = job }
+    }
     // A flow may always have one open member, even if the queue is full, because the queue may be
     // full of parents that are waiting for their own members.
     var needsRoom = flows[id]?.members.contains { $0.status == .open } == true
@@ -269,34 +195,41 @@ extension StateMachine {
     }
   }
 
-  /// Cancels the flow's members.
-  /// - Returns: true if no descendant of the flow is live any more.
-  private mutating func cancelMembers(
-    of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
-  ) -> Bool {
-    let open = memberIndexes(in: id) { $0.status == .open || $0.status == .held }
+  /// Ends a flow early: cancels its members, and runs its cleanup steps.
+  /// - Returns: true if no descendant of the flow is live or still has to run.
+  private mutating func windDown(_ id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput)
+    -> Bool
+  {
+    let cleanup = flows[id].map { remainingCleanup(of: $0, after: $0.progress.parentState) } ?? []
+    let open = memberIndexes(in: id) {
+      ($0.status == .open || $0.status == .held) && !cleanup.contains($0.rule.when)
+    }
+    let (note, grace) = (flows[id]?.progress.cancelNote ?? "", flows[id]?.progress.cancelGrace)
     for index in open where mayWork(budget) {
       guard let child = flows[id]?.members[index].execution, let slot = executions.slot(of: child)
       else { continue }
       let live = executions[slot]
       if live.phase == .waiting {
+        if !note.isEmpty { executions[slot].cancelNote = note }
+        passCancellation(to: child, note: note, grace: grace, &output)
         finish(slot, .cancelled, reason: FlowReason.flowEnded, &output)
       } else if live.cancelling == nil || live.cancelling == .timeout && live.cancelNote == nil {
-        cancel(slot, because: "", &output)
+        cancel(slot, because: note, grace: grace, &output)
       } else {
         continue
       }
       budget -= 1
     }
-    return open.isEmpty
+    if cleanup.isEmpty { return open.isEmpty }
+    start(readyMembers(of: id, remaining: cleanup, &output), of: id, &budget, &output)
+    return flows[id]?.members.allSatisfy(\.isOver) ?? true
   }
-}
 
-extension Admission.WaitReason {
-  fileprivate var stopsFlows: Bool {
-    switch self {
-    case .notBefore, .held, .frozen, .window, .queuePaused, .jobDisabled, .jobOutOfService: true
-    default: false
-    }
+  /// Keeps the reason and the grace period of a parent's cancellation for its members.
+  mutating func passCancellation(
+    to id: RecordID, note: String, grace: TimeSpan?, _ output: inout ApplyOutput
+  ) {
+    guard version >= .v10, !flows.isEmpty else { return }
+    flows.update(id, &output) { ($0.cancelNote, $0.cancelGrace) = (note, grace) }
   }
 }

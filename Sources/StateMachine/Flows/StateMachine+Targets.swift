@@ -14,12 +14,33 @@ extension StateMachine {
     var leases = 0
   }
 
+  /// The work that the hosts of a fleet run must be able to do.
+  struct HostSearch {
+    var version: Int32
+    var queue: Int32
+    var placement: PlacementRule?
+  }
+
+  func hostSearch(of slot: Int32) -> HostSearch {
+    let live = executions[slot]
+    guard version >= .v10 else {
+      return HostSearch(
+        version: jobs[job: live.job].current, queue: live.queue, placement: live.placement)
+    }
+    let fixed = fixedDefinition(of: slot)
+    return HostSearch(
+      version: fixed.version, queue: live.queue,
+      placement: PlacementRule(live.placement, fixedTo: fixed.placement))
+  }
+
   /// Returns one member per host, or none if there are too few hosts. Hosts that are away come
   /// last, so that they do not delay the others.
-  func hostMembers(of slot: Int32, _ target: Target, after earlier: [FlowMember]) -> [FlowMember] {
+  func hostMembers(for search: HostSearch, _ target: Target, after earlier: [FlowMember])
+    -> [FlowMember]
+  {
     let before = Dictionary(earlier.map { (Bytes($0.name.utf8), $0) }) { first, _ in first }
     let kept = earlier.filter(\.hasCompleted).map(\.repeated)
-    let known = matchingHosts(of: slot, target)
+    let known = matchingHosts(search, target)
     var hosts = known.values.filter { before[$0.name]?.hasCompleted != true }
     if target.mode == .count {
       let wanted = max(0, Int(target.count) - kept.count)
@@ -42,28 +63,39 @@ extension StateMachine {
       }
     }
     hosts.sort { $0.isAway == $1.isAway ? $0.name.lexicographicallyPrecedes($1.name) : $1.isAway }
-    let job = jobs[job: executions[slot].job].name
+    let job = jobs[job: jobs[version: search.version].job].name
     return kept
       + hosts.enumerated().map { index, host in
         FlowMember(
           kind: .hosts, name: String(decoding: host.name, as: UTF8.self), job: job,
-          wave: target.wave == 0 ? 1 : index / Int(target.wave) + 1,
+          wave: target.wave(ofHost: index, among: kept.count + hosts.count),
           awaySince: host.isAway ? time : .epoch, inner: before[host.name]?.inner ?? [])
       }
   }
 
-  private func matchingHosts(of slot: Int32, _ target: Target) -> [Bytes: TargetHost] {
-    let live = executions[slot]
-    let kind = jobs.kindName(jobs[job: live.job].current, live.queue, live.placement)
-    let queue = queues[live.queue].name
+  /// Returns whether a worker makes its host eligible. If all of a job's steps run other jobs, only
+  /// the placement counts, because those jobs may need different workers of the host.
+  private func isEligible(_ session: SessionState, _ kind: ReadyIndex.KindName, version: Int32)
+    -> Bool
+  {
+    if let flow = jobs[version: version].definition.policy.flow?.value, !flow.steps.isEmpty,
+      !flow.hasCommands, self.version >= .v10
+    {
+      return kind.requirements?.selectors.allSatisfy { $0.matches(session) } ?? true
+    }
+    let queue = queues[kind.queue].name
+    return session.canRun(kind, from: queue, at: self.version)
+      && (!access.isOn
+        || access.rights(of: session.principal).serves(
+          queue: queue, module: kind.module, handler: kind.handler))
+  }
+
+  private func matchingHosts(_ search: HostSearch, _ target: Target) -> [Bytes: TargetHost] {
+    let kind = jobs.kindName(search.version, search.queue, search.placement)
     var hosts: [Bytes: TargetHost] = [:]
     func add(_ session: SessionState, isAway: Bool) {
       let name = Bytes(session.hostLabel.utf8)
-      guard !name.isEmpty, session.canRun(kind, from: queue, at: version),
-        !access.isOn
-          || access.rights(of: session.principal).serves(
-            queue: queue, module: kind.module, handler: kind.handler)
-      else { return }
+      guard !name.isEmpty, isEligible(session, kind, version: search.version) else { return }
       var host = hosts[name] ?? TargetHost(name: name)
       host.isAway = host.isAway && isAway
       host.isPreferred = host.isPreferred || kind.requirements?.preferred?.matches(session) == true
@@ -85,7 +117,8 @@ extension StateMachine {
     let id = executions[slot].id
     guard let wave = flows[id]?.members.first(where: { !$0.isOver })?.wave else { return }
     if flows[id]?.progress.wave != wave {
-      if target.stopAfter > 0, failures >= target.stopAfter {
+      let hasCanaryFailed = target.canary > 0 && flows[id]?.progress.wave == 1 && failures > 0
+      if hasCanaryFailed || target.stopAfter > 0 && failures >= target.stopAfter {
         return finish(slot, .failed, reason: FlowReason.stopped, &output)
       }
       let start = wave == 1 ? time : time + target.pause
@@ -110,20 +143,48 @@ extension StateMachine {
     guard heldSince == nil, let slot = executions.slot(of: child),
       executions[slot].phase == .waiting
     else { return false }
+    if let kind = flows[child]?.source.kind, kind != .children {
+      // Once the steps of a host have begun, each of them waits for the host separately.
+      guard flows[child]?.source.isHostRun == true, !hasBegunFlow(child) else { return false }
+      let kind = Admission.kind(of: slot, in: self)
+      return !sessions.candidates(for: kind.requirements).contains {
+        sessions[$0].takesWork && isEligible(sessions[$0], kind, version: executions[slot].version)
+      }
+    }
     var work = 0
     return !Admission.hasWorker(for: slot, in: self, work: &work)
   }
 
+  /// Returns whether an execution could not start even if its host were present. The wait for the
+  /// host does not count during that time.
+  private func isHeldBack(_ slot: Int32) -> Bool {
+    guard version >= .v10 else { return false }
+    let reason = Admission.waitReason(of: slot, in: self)
+    return reason?.stopsFlows == true && reason != .notBefore
+      || executions[slot].blocks.contains(.approval)
+  }
+
+  /// Ends the members, at any depth, that have waited too long for their host.
   private mutating func checkHosts(
     of id: RecordID, wait: TimeSpan, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
     for index in memberIndexes(in: id, where: { $0.status == .open }) where mayWork(budget) {
       guard let member = flows[id]?.members[index], let slot = executions.slot(of: member.execution)
       else { continue }
-      let since =
-        !isHostAway(of: member.execution)
-        ? .epoch : member.awaySince == .epoch ? time : member.awaySince
-      if since != .epoch, since + wait <= time {
+      guard member.kind == .hosts || executions[slot].options.flow?.staysOnHost == true else {
+        continue
+      }
+      if flows[member.execution]?.source.kind ?? .children != .children {
+        checkHosts(of: member.execution, wait: wait, &budget, &output)
+      }
+      let isAway = isHostAway(of: member.execution)
+      if !isAway, flows[member.execution]?.source.isHostRun == true, !hasBegunFlow(member.execution)
+      {
+        flows.wake(member.execution, at: time, &output)
+      }
+      var since = !isAway ? .epoch : member.awaySince == .epoch ? time : member.awaySince
+      if isAway, isHeldBack(slot) { since = time }
+      if since != .epoch, since + wait <= time, !isHeldBack(slot) {
         finish(slot, .expired, reason: FlowReason.hostAway, &output)
         budget -= 1
       } else if since != member.awaySince {

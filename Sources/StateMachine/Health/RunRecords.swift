@@ -55,7 +55,7 @@ struct LastFailure: Hashable, Sendable {
 }
 
 /// The first failure among the descendants of a parent that has not ended yet.
-struct FailedPart: Hashable, Sendable {
+struct PartFailure: Hashable, Sendable {
   var parent: RecordID
   var failure: LastFailure
 }

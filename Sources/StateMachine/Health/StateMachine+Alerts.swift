@@ -141,7 +141,7 @@ extension StateMachine {
     else { return }
     let failure = ended.state.isFailure ? failure(of: execution, ended, watch.failedPart) : nil
     if watch.failedPart?.parent == execution.id { watch.failedPart = nil }
-    if !execution.options.isHostRun {
+    if !execution.options.isOwnPart {
       if ended.state != .cancelled { watch.failure = failure }
       if ended.state != .cancelled, ended.state != .expired {
         forgetMissedRuns(after: execution, in: &watch)
@@ -151,7 +151,7 @@ extension StateMachine {
     if let failure { noteFailedPart(execution, failure, &output) }
     guard let policy else { return }
     let notified = watch.notified
-    if !execution.options.isHostRun {
+    if !execution.options.isOwnPart {
       if !watch.alerts.isEmpty || !watch.lapsed.isEmpty {
         endAlerts(after: execution, ended, policy, &output)
       }
@@ -169,7 +169,9 @@ extension StateMachine {
 
   /// Describes a failed run. A parent has no log or error of its own, so it uses those of its first
   /// member that failed.
-  private func failure(of execution: LiveExecution, _ ended: FinishedExecution, _ part: FailedPart?)
+  private func failure(
+    of execution: LiveExecution, _ ended: FinishedExecution, _ part: PartFailure?
+  )
     -> LastFailure
   {
     if let part, part.parent == execution.id, ended.state == .failed, ended.last.number == 0 {
@@ -191,7 +193,7 @@ extension StateMachine {
     guard watch.failedPart?.parent != options.parent else { return }
     if failure.part == .none { failure.part = execution.id }
     if !options.step.isEmpty { failure.step = options.step }
-    watch.failedPart = FailedPart(parent: options.parent, failure: failure)
+    watch.failedPart = PartFailure(parent: options.parent, failure: failure)
     noticeState.watches.set(watch, of: job, &output)
   }
 

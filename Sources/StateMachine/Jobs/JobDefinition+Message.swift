@@ -14,7 +14,7 @@ extension JobDefinition {
     if !job.queue.isEmpty { queue = job.queue }
     if job.priority != 0 { priority = UInt8(job.priority) }
     config = job.config
-    if job.isCommand { (attempts, timeout) = (1, JobDefinition.noTimeout) }
+    if job.runsCommands { (attempts, timeout) = (1, JobDefinition.noTimeout) }
     if let retry = job.retry {
       if let retries = retry.retries { attempts = retries + 1 }
       // A policy that sets only the number of retries keeps the default backoff.

@@ -52,6 +52,7 @@ public struct JobDefinition: Hashable, Sendable {
   /// The timeout of a command job that sets none. Every lease needs a deadline, and this one is
   /// small enough not to overflow any clock.
   static let noTimeout = TimeSpan.hours(24 * 3_650)
+  static let defaultPriority: UInt8 = 5
 
   public var name = ""
   /// The module that declares the handler, or empty for a handler that is built into workers.
@@ -61,7 +62,7 @@ public struct JobDefinition: Hashable, Sendable {
   public var isEnabled = true
   public var queue = "default"
   /// The priority, from 1 (highest) to 9.
-  public var priority: UInt8 = 5
+  public var priority = JobDefinition.defaultPriority
   /// The timeout of each attempt.
   public var timeout = TimeSpan.milliseconds(300_000)
   /// An execution expires if it has not started this long after it was due. Zero means that it

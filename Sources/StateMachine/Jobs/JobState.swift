@@ -32,6 +32,8 @@ struct JobState: Sendable {
   var versions: [Int32] = []
   var live = 0
   var running = 0
+  /// The number of references from fixed flows, which keep a deleted job. It is not stored.
+  var pins = 0
   /// The ids of the job's schedules, sorted. The list is rebuilt from the schedules on loading.
   var schedules: [RecordID] = []
   var counts = JobCounts()
@@ -86,12 +88,15 @@ struct JobState: Sendable {
   /// Whether the job is out of service until its module restores it.
   var isSuspended: Bool { deletion == .moduleDisabled || deletion == .omitted }
 
-  /// Whether the job is deleted and its last execution has ended.
-  var isRemovable: Bool { isDeleting && !isSuspended && live == 0 }
+  /// Whether a live execution or a fixed flow needs the job.
+  var isInUse: Bool { live > 0 || pins > 0 }
 
-  /// Whether the job is suspended and has no live executions. Only its module then knows about it,
+  /// Whether the job is deleted and no longer in use.
+  var isRemovable: Bool { isDeleting && !isSuspended && !isInUse }
+
+  /// Whether the job is suspended and not in use. Only its module then knows about it,
   /// and its name is free.
-  var isHidden: Bool { isSuspended && live == 0 && !isAttached }
+  var isHidden: Bool { isSuspended && !isInUse && !isAttached }
 
   /// Whether the job is in service, or attached to a disabled module.
   var isEditable: Bool { deletion == .none || isAttached && deletion == .moduleDisabled }

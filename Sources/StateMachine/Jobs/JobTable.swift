@@ -14,7 +14,8 @@ struct JobVersion: Sendable {
       (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
       (placement, movedTo, definedRequirements) = (job.placement.orEmpty, nil, requirements)
       limits = JobLimits(job)
-      describesProcess = runtime != nil || job.describesProcess
+      describesProcess = runtime != nil || job.describesProcess || job.hasStepCommands
+      runLimit = job.hasStepCommands ? 0 : Int(definition.concurrency)
     }
   }
   /// Caches `definition.runtime`, which every grant reads.
@@ -30,6 +31,9 @@ struct JobVersion: Sendable {
   /// Whether the definition has process settings, so that it must be decoded for each lease.
   private(set) var describesProcess = false
   private(set) var limits: JobLimits?
+  /// The maximum number of running executions, or 0 for no limit. The concurrency limit of a job with
+  /// steps counts whole runs, so it does not apply to the steps that run as executions of that job.
+  private(set) var runLimit = 0
   /// The indexed labels, decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
@@ -39,7 +43,7 @@ struct JobVersion: Sendable {
   fileprivate(set) var groups: [Int32] = []
   /// The groups for executions that have their own placement, pool claims or keys.
   fileprivate(set) var placedGroups: [Destination: Int32] = [:]
-  /// The number of live executions that use this version.
+  /// The number of live executions and fixed flows that use this version.
   var live = 0
 
   var allGroups: [Int32] { placedGroups.isEmpty ? groups : groups + placedGroups.values.sorted() }
@@ -52,7 +56,7 @@ struct JobVersion: Sendable {
   /// Returns the requirements of an execution of this version that has the placement `rule`.
   fileprivate func requirements(with rule: PlacementRule?) -> Requirements? {
     guard let rule else { return requirements }
-    if let approved = rule.approved { return .of(requirements(under: approved), rule.requested) }
+    if let fixed = rule.fixed { return .of(requirements(under: fixed), rule.requested) }
     return .of(rule.required == nil ? requirements : definedRequirements, rule)
   }
 
@@ -277,6 +281,13 @@ struct JobTable: Sendable {
     return current < 0 || versions[Int(current)].definition.steps.isEmpty ? current : version
   }
 
+  /// Like `startingVersion(of:)`, but an execution whose placement rule is fixed keeps its version.
+  @inline(__always)
+  func startingVersion(of version: Int32, _ rule: @autoclosure () -> PlacementRule?) -> Int32 {
+    let starting = startingVersion(of: version)
+    return starting == version || rule()?.fixed == nil ? starting : version
+  }
+
   mutating func makeReady(
     _ version: Int32, in queue: Int32, to own: JobVersion.Destination? = nil,
     _ item: ReadyQueue.Item,
@@ -363,7 +374,7 @@ struct JobTable: Sendable {
   }
 
   func kindName(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> ReadyIndex.KindName {
-    let starting = Int(startingVersion(of: version))
+    let starting = Int(startingVersion(of: version, rule))
     return ReadyIndex.KindName(
       queue: queue, module: versions[starting].definition.module,
       handler: versions[starting].definition.handler, runtime: versions[starting].runtime,

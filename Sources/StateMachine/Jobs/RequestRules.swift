@@ -20,7 +20,7 @@ extension StateMachine {
   mutating func applyRequestRules(
     to live: inout LiveExecution, _ new: inout NewExecution, _ output: inout ApplyOutput
   ) {
-    guard let rules = requestRules(of: new.job) else { return }
+    guard let rules = jobs[version: live.version].definition.policy.requests?.value else { return }
     // An operator explicitly requested these executions, so they wait for their key and are never
     // dropped. A listener's execution only arrives here without a key during a replay.
     if let rule = rules.deduplication, new.dedupKey.isEmpty,
@@ -28,7 +28,7 @@ extension StateMachine {
     {
       new.dedupKey = new.key(under: rule, isShared: true)
     }
-    if let rule = rules.approval, !new.options.isHostRun {
+    if let rule = rules.approval, !new.options.isOwnPart {
       askForApproval(of: &live, under: rule, by: new.principal, &output)
     }
   }

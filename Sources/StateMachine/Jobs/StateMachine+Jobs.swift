@@ -206,10 +206,13 @@ extension StateMachine {
     let isFirstDeletion =
       jobs[job: slot].deletion == .none || jobs[job: slot].deletion == .moduleDisabled
     if isFirstDeletion { announceJob("job.deleted", slot, principal, &output) }
-    guard jobs[job: slot].live > 0 else {
+    guard jobs[job: slot].isInUse else {
       removeJob(slot, &output)
       return
     }
+    // A job that only fixed runs still need stays until they end.
+    let isPinned = jobs[job: slot].live == 0 && deletion != .deletedWithModule
+    let deletion = isPinned ? .orphaning : deletion
     jobs[job: slot].deletion = deletion
     put(job: slot, &output)
     removeJobCancellation(of: jobs[job: slot].id)

@@ -53,7 +53,7 @@ extension StateMachine {
   mutating func deleteOldestOmitted(of module: RecordID, _ output: inout ApplyOutput) {
     let kept = jobs.order.filter {
       jobs[job: $0].module == module && jobs[job: $0].deletion == .omitted
-        && jobs[job: $0].live == 0
+        && !jobs[job: $0].isInUse
     }
     guard kept.count > StateMachine.maxOmitted else { return }
     let oldest = kept.sorted {

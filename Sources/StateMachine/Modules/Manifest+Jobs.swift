@@ -53,7 +53,7 @@ extension Manifest {
     // A listener is normally named after its handler's file, but a command has no file.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobValidation.normalized(job, at: version)
-    try Manifest.completeFlow(of: &job, item)
+    try Manifest.completeFlow(of: &job, item, at: version)
     try Manifest.completeRequestRules(of: &job, item)
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
       + FieldTable.requestRules

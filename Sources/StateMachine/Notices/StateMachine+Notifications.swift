@@ -22,7 +22,7 @@ extension StateMachine {
   ) {
     guard version < .v10 else { return updateHealth(after: execution, ended, &output) }
     let job = execution.job
-    guard !execution.options.isHostRun, let policy = notifyPolicy(of: job),
+    guard !execution.options.isOwnPart, let policy = notifyPolicy(of: job),
       ended.state != .cancelled
     else { return }
     if ended.state == .expired {

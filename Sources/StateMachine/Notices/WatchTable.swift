@@ -28,7 +28,7 @@ struct JobWatch: Hashable, Sendable {
   var lastNotified = Instant.epoch
   var failure: LastFailure?
   var misses: [MissedRuns] = []
-  var failedPart: FailedPart?
+  var failedPart: PartFailure?
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
@@ -73,7 +73,7 @@ struct JobWatch: Hashable, Sendable {
     watch.misses = (0..<record.items()).map { _ in MissedRuns(from: &record) }
     let parent = record.id()
     if parent != .none {
-      watch.failedPart = FailedPart(parent: parent, failure: LastFailure(from: &record))
+      watch.failedPart = PartFailure(parent: parent, failure: LastFailure(from: &record))
     }
     return watch
   }

@@ -6,8 +6,10 @@ import Units
 final class PlacementRule: Sendable, Hashable {
   let required: LabelSelector?
   let preferred: LabelSelector?
-  /// The placement that the job had when the execution was approved. It replaces the job's.
-  let approved: Placement?
+  /// The placement that the job had when the execution's run was fixed. It replaces the job's.
+  let fixed: Placement?
+  /// The rule without `fixed`, if that is set.
+  private let own: PlacementRule?
   /// The encoded selectors. Rules are compared by these bytes, because strings that are equivalent
   /// in Unicode can still select different workers.
   private let bytes: Bytes
@@ -15,7 +17,7 @@ final class PlacementRule: Sendable, Hashable {
   /// Returns nil if the placement neither requires nor prefers any workers.
   init?(_ placement: Placement?, _ field: String = "placement") throws(Refusal) {
     guard let placement else { return nil }
-    approved = nil
+    (fixed, own) = (nil, nil)
     required = try LabelSelector(placement.required, "\(field).required")
     preferred = try LabelSelector(placement.preferred, "\(field).preferred")
     var record = RecordWriter()
@@ -25,14 +27,15 @@ final class PlacementRule: Sendable, Hashable {
     if required == nil && preferred == nil { return nil }
   }
 
-  init(_ own: PlacementRule?, approvedFor placement: Placement) {
-    (required, preferred, approved) = (own?.required, own?.preferred, placement)
+  init(_ own: PlacementRule?, fixedTo placement: Placement) {
+    (required, preferred, fixed) = (own?.required, own?.preferred, placement)
+    self.own = own?.requested
     bytes = own?.bytes ?? [0, 0]
   }
 
-  /// The rule as the execution requested it, without the approved placement. Users see this rule,
+  /// The rule as the execution requested it, without the fixed placement. Users see this rule,
   /// and children inherit it.
-  var requested: PlacementRule? { approved == nil ? self : try? PlacementRule(message) }
+  var requested: PlacementRule? { fixed == nil ? self : own }
 
   static func on(host: String) -> PlacementRule? {
     let escaped = host.utf8.flatMap { "\\\"".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0] }
@@ -44,7 +47,7 @@ final class PlacementRule: Sendable, Hashable {
     Placement(required: required?.text ?? "", preferred: preferred?.text ?? "")
   }
 
-  /// Writes only the requested placement, not the approved one.
+  /// Writes only the requested placement, not the fixed one.
   func write(to record: inout RecordWriter) { record.append(bytes) }
 
   /// Writes an empty rule, for a record that has further fields after the rule.
@@ -59,15 +62,15 @@ final class PlacementRule: Sendable, Hashable {
 
   static func == (left: PlacementRule, right: PlacementRule) -> Bool {
     guard left.bytes == right.bytes else { return false }
-    guard let one = left.approved, let other = right.approved else {
-      return left.approved == nil && right.approved == nil
+    guard let one = left.fixed, let other = right.fixed else {
+      return left.fixed == nil && right.fixed == nil
     }
     return one.hasSameBytes(as: other)
   }
 
   func hash(into hasher: inout Hasher) {
     hasher.combine(bytes)
-    hasher.combine(approved?.required)
+    hasher.combine(fixed?.required)
   }
 }
 

@@ -33,7 +33,7 @@ final class Requirements: Sendable, Hashable {
   /// Returns the job's requirements, or nil if any worker that has the handler can run it.
   static func of(_ job: Job) -> Requirements? {
     var parts = Parts(user: job.user)
-    if !job.command.isEmpty { parts.features.append(.commands) }
+    if job.runsCommands { parts.features.append(.commands) }
     if !job.environment.isEmpty || !job.directory.isEmpty || !job.user.isEmpty
       || job.waitForBackground
     {
@@ -46,7 +46,7 @@ final class Requirements: Sendable, Hashable {
     if job.masking?.rules.isEmpty == false { parts.features.append(.masking) }
     if let limits = job.resources, limits.strict {
       if limits.memoryBytes > 0 { parts.limits.append(.memory) }
-      if limits.processes > 0 || job.command.isEmpty { parts.limits.append(.processes) }
+      if limits.processes > 0 || !job.runsCommands { parts.limits.append(.processes) }
       if limits.cpuPermille > 0 { parts.limits.append(.cpu) }
       if limits.scratchBytes > 0 { parts.limits.append(.scratch) }
     }

@@ -8,9 +8,8 @@ import Units
 /// grow with the number of waiting executions, and it also applies to running ones that return to
 /// the queue. Two kinds of execution do not follow:
 /// - An execution with its own required placement, which was meant to narrow the old placement and
-///   might contradict the new one. The host runs of a fleet run and `at_boot` runs are of this
-///   kind.
-/// - An approved execution. Its approval pins the placement that the job had at that moment.
+///   might contradict the new one. `at_boot` runs are of this kind.
+/// - A fixed execution, which has been approved or is part of a flow that has begun.
 extension StateMachine {
   /// Gives the job's older versions the placement of `definition`, and returns the versions that
   /// changed. Call it before `definition` becomes the newest one.
@@ -26,19 +25,6 @@ extension StateMachine {
     }
     for version in moved { jobs[version: version].move(to: placement) }
     return moved.sorted { jobs[version: $0].number < jobs[version: $1].number }
-  }
-
-  /// Pins the placement of an approved execution. Call it while the execution is still blocked, so
-  /// that it is in no index.
-  mutating func fixPlacement(ofApproved slot: Int32) {
-    guard version >= .v10 else { return }
-    let live = executions[slot]
-    let isFleetRun = flows[live.id]?.source.kind == .hosts
-    let source =
-      live.placement?.required == nil || isFleetRun
-      ? jobs[job: live.job].current : jobs.startingVersion(of: live.version)
-    let rule = PlacementRule(live.placement, approvedFor: jobs[version: source].placement)
-    executions.setPlacement(rule, of: slot)
   }
 }
 
@@ -64,12 +50,14 @@ extension Rendering {
     if live > maxExaminedForMove {
       lines.append(
         runs(live - running, "moves", "move")
-          + " to \(target), except those that have been approved "
+          + " to \(target), except those that have been approved, have begun "
           + "or have a placement of their own")
     } else {
-      let (moved, approved, placed) = waitingRuns(of: job, in: machine)
+      let (moved, approved, begun, placed) = waitingRuns(of: job, in: machine)
       if moved > 0 { lines.append(runs(moved, "moves", "move") + " to \(target)") }
-      for (ids, why) in [(approved, "has been approved"), (placed, "has its own placement")]
+      for (ids, why) in [
+        (approved, "has been approved"), (begun, "has begun"), (placed, "has its own placement"),
+      ]
       where !ids.isEmpty {
         let shown = ids.prefix(3).map(\.text) + (ids.count > 3 ? ["…"] : [])
         lines.append(
@@ -90,30 +78,28 @@ extension Rendering {
   }
 
   private static func waitingRuns(of job: Int32, in machine: StateMachine)
-    -> (moved: Int, approved: [RecordID], placed: [RecordID])
+    -> (moved: Int, approved: [RecordID], begun: [RecordID], placed: [RecordID])
   {
-    var (moved, approved, placed) = (0, [RecordID](), [RecordID]())
+    var (moved, approved, begun, placed) = (0, [RecordID](), [RecordID](), [RecordID]())
     // The waiting executions of a module's job use its newest definition in full.
     let isInModule = machine.jobs[job: job].module != .none
     var next = machine.executions.first(ofJob: job)
     while let slot = next {
       next = machine.executions.next(after: slot)
       let live = machine.executions[slot]
-      // The parent of a fleet run that has already chosen its hosts is not waiting for a worker.
-      let flow = machine.flows[live.id]
-      let isFleetRun = flow?.source.kind == .hosts
-      guard live.phase == .waiting, !isFleetRun || flow?.progress.hasMembers == false else {
-        continue
-      }
+      guard live.phase == .waiting, !live.options.isOwnPart else { continue }
+      let isParent = machine.flows[live.id]?.source.kind ?? .children != .children
       if live.options.approval?.decision == .approved {
         approved.append(live.id)
-      } else if live.placement?.required != nil, !isInModule, !isFleetRun {
+      } else if live.isFixed {
+        begun.append(live.id)
+      } else if live.placement?.required != nil, !isInModule, !isParent {
         placed.append(live.id)
       } else {
         moved += 1
       }
     }
-    return (moved, approved, placed)
+    return (moved, approved, begun, placed)
   }
 }
 

@@ -151,7 +151,10 @@ extension StateMachine {
         guard let hash = key.number() else { return false }
         return machine.hosts.load(hash, value)
       case .bucket: return machine.gates.buckets.load(key, value, at: machine.time)
-      case .departedHost, .resultHolder, .resultStore, .flow, .flowProgress, .flowMember:
+      case .flow:
+        return machine.flows.load(kind, key, value)
+          && machine.trackLoadedFlow(RecordID(key.number() ?? 0))
+      case .departedHost, .resultHolder, .resultStore, .flowProgress, .flowMember:
         return machine.flows.load(kind, key, value)
       case .live: return loadLive(key, value)
       case .deadLetter:

@@ -119,7 +119,8 @@ extension StateMachine {
       lines.append(
         Self.line(
           "job", job.encoded(current.definition),
-          "\(job.name) \(job.id) live \(job.live) running \(job.running) \(job.schedules)"))
+          "\(job.name) \(job.id) live \(job.live) running \(job.running) \(job.schedules)"
+            + (job.pins == 0 ? "" : " pins \(job.pins)")))
       lines.append(Self.line("counts", job.counts.encoded()))
       if access.isOn { lines.append("target \(jobs.directory.target(of: job.id))") }
       for version in job.versions.sorted(by: { jobs[version: $0].number < jobs[version: $1].number }

@@ -22,7 +22,9 @@ extension StateMachine {
   /// there is none.
   func occupant(of index: Int) -> (id: RecordID, role: ScheduleRole)? {
     for id in schedules[index].live {
-      let role = executions.slot(of: id).map { executions[$0].role } ?? .own
+      let role =
+        executions.slot(of: id).map { executions[$0].role } ?? flows[id]?.source.endedParent?.value
+        .execution.role ?? .own
       if role != .parallelBackfill { return (id, role) }
     }
     return nil

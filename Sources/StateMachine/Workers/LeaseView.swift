@@ -65,6 +65,7 @@ extension Rendering {
       lease.labels = creation.labels
       if let flow = creation.options.flow {
         (lease.parent, lease.step) = (text(flow.parent), flow.step)
+        (lease.host, lease.item) = (flow.targetHost, flow.item)
       }
       if let own = creation.options.attempts?.timeouts?.progress { lease.progressTimeout = own }
       lease.origin = origin(creation.origin)

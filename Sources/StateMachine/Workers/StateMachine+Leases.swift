@@ -34,7 +34,7 @@ extension StateMachine {
 
   private mutating func grant(_ slot: Int32, _ index: Int, _ output: inout ApplyOutput) {
     let before = executions[slot]
-    let version = jobs.startingVersion(of: before.version)
+    let version = jobs.startingVersion(of: before.version, before.placement)
     let token = entry.nextID()
     let timeout =
       before.options.isEmpty
@@ -97,7 +97,10 @@ extension StateMachine {
       grant.schedule = schedules[index].name
     }
     if jobs[version: version].describesProcess {
-      grant.resource = jobs[version: version].definition.resource
+      let step = executions[slot].options.flow.flatMap { $0.isCommandStep ? $0.step : nil }
+      grant.resource =
+        step.map { jobs[version: version].definition.message.running(step: $0).encoded() }
+        ?? jobs[version: version].definition.resource
     }
     if !flows.isEmpty { grant.results = resultPage(for: slot).map(Boxed.init) }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)

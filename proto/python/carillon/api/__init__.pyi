@@ -86,6 +86,7 @@ class Warning(_Message):
     WORKERS_ON_ABSENT_HOSTS: _b.int
     WORKERS_DRAINING: _b.int
     IDEMPOTENCY_KEYS_HIGH: _b.int
+    STEP_JOB_MISSING: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -211,6 +212,8 @@ class Target(_Message):
     stop_after: _b.int
     wait_for_host: _duration.Duration
     seen_within: _duration.Duration
+    wave_percent: _b.int
+    canary: _b.int
     def __init__(_self, *,
         mode: _b.int | _b.str | None = ...,
         count: _b.int | None = ...,
@@ -219,6 +222,8 @@ class Target(_Message):
         stop_after: _b.int | None = ...,
         wait_for_host: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         seen_within: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        wave_percent: _b.int | None = ...,
+        canary: _b.int | None = ...,
     ) -> None: ...
 class PoolClaim(_Message):
     pool: _b.str
@@ -433,6 +438,15 @@ class ItemError(_Message):
         message: _b.str | None = ...,
         field: _b.str | None = ...,
         retry_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class FieldChange(_Message):
+    field: _b.str
+    before: _b.str
+    after: _b.str
+    def __init__(_self, *,
+        field: _b.str | None = ...,
+        before: _b.str | None = ...,
+        after: _b.str | None = ...,
     ) -> None: ...
 
 # carillon/v1/access.proto
@@ -933,6 +947,9 @@ class Execution(_Message):
     disposition: _b.int
     worker_host: _b.str
     worker_lost_time: _timestamp.Timestamp
+    item: _b.bytes
+    command: _b.str
+    failed_part: _api.FailedPart
     def __init__(_self, *,
         id: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -1000,6 +1017,24 @@ class Execution(_Message):
         disposition: _b.int | _b.str | None = ...,
         worker_host: _b.str | None = ...,
         worker_lost_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        item: _b.bytes | None = ...,
+        command: _b.str | None = ...,
+        failed_part: _api.FailedPart | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class FailedPart(_Message):
+    path: _b.str
+    execution: _b.str
+    job: _b.str
+    state: _b.int
+    end_reason: _b.str
+    error: _b.str
+    def __init__(_self, *,
+        path: _b.str | None = ...,
+        execution: _b.str | None = ...,
+        job: _b.str | None = ...,
+        state: _b.int | _b.str | None = ...,
+        end_reason: _b.str | None = ...,
+        error: _b.str | None = ...,
     ) -> None: ...
 class Waiting(_Message):
     Reason: _Enum
@@ -1382,6 +1417,8 @@ class LogLine(_Message):
     text: _b.str
     attempt: _b.int
     dropped_bytes: _b.int
+    execution: _b.str
+    part: _b.str
     def __init__(_self, *,
         offset: _b.int | None = ...,
         time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -1389,6 +1426,8 @@ class LogLine(_Message):
         text: _b.str | None = ...,
         attempt: _b.int | None = ...,
         dropped_bytes: _b.int | None = ...,
+        execution: _b.str | None = ...,
+        part: _b.str | None = ...,
     ) -> None: ...
 class ListLogsRequest(_Message):
     execution: _b.str
@@ -1397,6 +1436,7 @@ class ListLogsRequest(_Message):
     page_size: _b.int
     page_token: _b.str
     tail: _b.bool
+    parts: _b.bool
     def __init__(_self, *,
         execution: _b.str | None = ...,
         attempt: _b.int | None = ...,
@@ -1404,6 +1444,7 @@ class ListLogsRequest(_Message):
         page_size: _b.int | None = ...,
         page_token: _b.str | None = ...,
         tail: _b.bool | None = ...,
+        parts: _b.bool | None = ...,
     ) -> None: ...
 class ListLogsResponse(_Message):
     lines: _containers.RepeatedCompositeFieldContainer[_api.LogLine]
@@ -1425,11 +1466,13 @@ class FollowExecutionRequest(_Message):
     position: _b.str
     omit_logs: _b.bool
     children: _b.bool
+    part_logs: _b.bool
     def __init__(_self, *,
         execution: _b.str | None = ...,
         position: _b.str | None = ...,
         omit_logs: _b.bool | None = ...,
         children: _b.bool | None = ...,
+        part_logs: _b.bool | None = ...,
     ) -> None: ...
 class FollowExecutionResponse(_Message):
     position: _b.str
@@ -1496,6 +1539,12 @@ class FlowNode(_Message):
     away: _b.bool
     kept: _b.bool
     skipped: _b.bool
+    runs_on_failure: _b.bool
+    runs_always: _b.bool
+    allow_failure: _b.bool
+    item_number: _b.int
+    label: _b.str
+    canary: _b.bool
     def __init__(_self, *,
         execution: _api.Execution | _b.dict[_b.str, _t.Any] | None = ...,
         parent: _b.str | None = ...,
@@ -1508,6 +1557,12 @@ class FlowNode(_Message):
         away: _b.bool | None = ...,
         kept: _b.bool | None = ...,
         skipped: _b.bool | None = ...,
+        runs_on_failure: _b.bool | None = ...,
+        runs_always: _b.bool | None = ...,
+        allow_failure: _b.bool | None = ...,
+        item_number: _b.int | None = ...,
+        label: _b.str | None = ...,
+        canary: _b.bool | None = ...,
     ) -> None: ...
 class GetFlowResponse(_Message):
     nodes: _containers.RepeatedCompositeFieldContainer[_api.FlowNode]
@@ -1520,10 +1575,12 @@ class ApproveExecutionRequest(_Message):
     execution: _b.str
     note: _b.str
     revision: _b.int
+    fingerprint: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         note: _b.str | None = ...,
         revision: _b.int | None = ...,
+        fingerprint: _b.str | None = ...,
     ) -> None: ...
 class RefuseExecutionRequest(_Message):
     execution: _b.str
@@ -1531,6 +1588,151 @@ class RefuseExecutionRequest(_Message):
     def __init__(_self, *,
         execution: _b.str | None = ...,
         note: _b.str | None = ...,
+    ) -> None: ...
+class GetRunPlanRequest(_Message):
+    execution: _b.str
+    def __init__(_self, *,
+        execution: _b.str | None = ...,
+    ) -> None: ...
+class PreviewRunRequest(_Message):
+    request: _api.EnqueueRequest
+    command: _api.RunCommandRequest
+    def __init__(_self, *,
+        request: _api.EnqueueRequest | _b.dict[_b.str, _t.Any] | None = ...,
+        command: _api.RunCommandRequest | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class RunPlan(_Message):
+    class Host(_Message):
+        name: _b.str
+        wave: _b.int
+        away: _b.bool
+        canary: _b.bool
+        def __init__(_self, *,
+            name: _b.str | None = ...,
+            wave: _b.int | None = ...,
+            away: _b.bool | None = ...,
+            canary: _b.bool | None = ...,
+        ) -> None: ...
+    class Part(_Message):
+        path: _b.str
+        job: _b.str
+        job_version: _b.int
+        command: _b.str
+        handler: _b.str
+        module: _b.str
+        bundle: _b.str
+        user: _b.str
+        placement: _containers.RepeatedScalarFieldContainer[_b.str]
+        target: _api.Target
+        hosts: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Host]
+        host_count: _b.int
+        needs: _containers.RepeatedScalarFieldContainer[_b.str]
+        runs_on_failure: _b.bool
+        runs_always: _b.bool
+        allow_failure: _b.bool
+        for_each: _b.str
+        needs_approval: _b.bool
+        job_missing: _b.bool
+        def __init__(_self, *,
+            path: _b.str | None = ...,
+            job: _b.str | None = ...,
+            job_version: _b.int | None = ...,
+            command: _b.str | None = ...,
+            handler: _b.str | None = ...,
+            module: _b.str | None = ...,
+            bundle: _b.str | None = ...,
+            user: _b.str | None = ...,
+            placement: _t.Iterable[_b.str] | None = ...,
+            target: _api.Target | _b.dict[_b.str, _t.Any] | None = ...,
+            hosts: _t.Iterable[_api.RunPlan.Host | _b.dict[_b.str, _t.Any]] | None = ...,
+            host_count: _b.int | None = ...,
+            needs: _t.Iterable[_b.str] | None = ...,
+            runs_on_failure: _b.bool | None = ...,
+            runs_always: _b.bool | None = ...,
+            allow_failure: _b.bool | None = ...,
+            for_each: _b.str | None = ...,
+            needs_approval: _b.bool | None = ...,
+            job_missing: _b.bool | None = ...,
+        ) -> None: ...
+    parts: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Part]
+    truncated: _b.bool
+    overrides: _containers.RepeatedCompositeFieldContainer[_api.FieldChange]
+    fingerprint: _b.str
+    fixed: _b.bool
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        parts: _t.Iterable[_api.RunPlan.Part | _b.dict[_b.str, _t.Any]] | None = ...,
+        truncated: _b.bool | None = ...,
+        overrides: _t.Iterable[_api.FieldChange | _b.dict[_b.str, _t.Any]] | None = ...,
+        fingerprint: _b.str | None = ...,
+        fixed: _b.bool | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class RunCommandRequest(_Message):
+    command: _b.str
+    placement: _api.Placement
+    target: _api.Target
+    user: _b.str
+    directory: _b.str
+    environment: _t.MutableMapping[_b.str, _b.str]
+    timeout: _duration.Duration
+    queue: _b.str
+    priority: _b.int
+    labels: _t.MutableMapping[_b.str, _b.str]
+    validate_only: _b.bool
+    def __init__(_self, *,
+        command: _b.str | None = ...,
+        placement: _api.Placement | _b.dict[_b.str, _t.Any] | None = ...,
+        target: _api.Target | _b.dict[_b.str, _t.Any] | None = ...,
+        user: _b.str | None = ...,
+        directory: _b.str | None = ...,
+        environment: _t.Mapping[_b.str, _b.str] | None = ...,
+        timeout: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        queue: _b.str | None = ...,
+        priority: _b.int | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class GetExecutionChangesRequest(_Message):
+    execution: _b.str
+    def __init__(_self, *,
+        execution: _b.str | None = ...,
+    ) -> None: ...
+class ExecutionChanges(_Message):
+    class Change(_Message):
+        Kind: _Enum
+        KIND_UNSPECIFIED: _b.int
+        DEFINITION: _b.int
+        BUNDLE: _b.int
+        SECRET: _b.int
+        HOST: _b.int
+        kind: _b.int
+        job: _b.str
+        subject: _b.str
+        before: _b.str
+        after: _b.str
+        author: _b.str
+        time: _timestamp.Timestamp
+        def __init__(_self, *,
+            kind: _b.int | _b.str | None = ...,
+            job: _b.str | None = ...,
+            subject: _b.str | None = ...,
+            before: _b.str | None = ...,
+            after: _b.str | None = ...,
+            author: _b.str | None = ...,
+            time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        ) -> None: ...
+    last_success: _b.str
+    last_success_time: _timestamp.Timestamp
+    last_success_host: _b.str
+    changes: _containers.RepeatedCompositeFieldContainer[_api.ExecutionChanges.Change]
+    incomplete: _b.bool
+    def __init__(_self, *,
+        last_success: _b.str | None = ...,
+        last_success_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        last_success_host: _b.str | None = ...,
+        changes: _t.Iterable[_api.ExecutionChanges.Change | _b.dict[_b.str, _t.Any]] | None = ...,
+        incomplete: _b.bool | None = ...,
     ) -> None: ...
 
 # carillon/v1/schedules.proto
@@ -2148,6 +2350,8 @@ class Lease(_Message):
     masking: _api.MaskingPolicy
     children_page_token: _b.str
     step: _b.str
+    host: _b.str
+    item: _b.bytes
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2188,6 +2392,8 @@ class Lease(_Message):
         masking: _api.MaskingPolicy | _b.dict[_b.str, _t.Any] | None = ...,
         children_page_token: _b.str | None = ...,
         step: _b.str | None = ...,
+        host: _b.str | None = ...,
+        item: _b.bytes | None = ...,
     ) -> None: ...
 class ChildResult(_Message):
     execution: _b.str
@@ -2199,6 +2405,7 @@ class ChildResult(_Message):
     content_type: _b.str
     step: _b.str
     host: _b.str
+    item_number: _b.int
     def __init__(_self, *,
         execution: _b.str | None = ...,
         job: _b.str | None = ...,
@@ -2209,6 +2416,7 @@ class ChildResult(_Message):
         content_type: _b.str | None = ...,
         step: _b.str | None = ...,
         host: _b.str | None = ...,
+        item_number: _b.int | None = ...,
     ) -> None: ...
 class ListChildResultsRequest(_Message):
     session: _b.str
@@ -4230,6 +4438,7 @@ class Job(_Message):
     owner: _b.str
     health: _api.JobHealth
     warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
+    used_by: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -4297,17 +4506,99 @@ class Job(_Message):
         owner: _b.str | None = ...,
         health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
         warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
+        used_by: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class FlowStep(_Message):
+    When: _Enum
+    WHEN_UNSPECIFIED: _b.int
+    SUCCESS: _b.int
+    FAILURE: _b.int
+    ALWAYS: _b.int
     name: _b.str
     job: _b.str
     needs: _containers.RepeatedScalarFieldContainer[_b.str]
     payload: _b.bytes
+    command: _b.str
+    when: _b.int
+    allow_failure: _b.bool
+    for_each: _b.str
+    on: _b.str
+    timeout: _duration.Duration
+    retries: _b.int
+    parallel: _b.int
     def __init__(_self, *,
         name: _b.str | None = ...,
         job: _b.str | None = ...,
         needs: _t.Iterable[_b.str] | None = ...,
         payload: _b.bytes | None = ...,
+        command: _b.str | None = ...,
+        when: _b.int | _b.str | None = ...,
+        allow_failure: _b.bool | None = ...,
+        for_each: _b.str | None = ...,
+        on: _b.str | None = ...,
+        timeout: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        retries: _b.int | None = ...,
+        parallel: _b.int | None = ...,
+    ) -> None: ...
+class JobRevision(_Message):
+    Cause: _Enum
+    CAUSE_UNSPECIFIED: _b.int
+    CREATED: _b.int
+    UPDATED: _b.int
+    DEPLOYED: _b.int
+    ENABLED: _b.int
+    DISABLED: _b.int
+    SCHEDULE_CHANGED: _b.int
+    ROLLED_BACK: _b.int
+    version: _b.int
+    create_time: _timestamp.Timestamp
+    author: _b.str
+    cause: _b.int
+    restored_version: _b.int
+    changes: _containers.RepeatedCompositeFieldContainer[_api.FieldChange]
+    job: _api.Job
+    def __init__(_self, *,
+        version: _b.int | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        author: _b.str | None = ...,
+        cause: _b.int | _b.str | None = ...,
+        restored_version: _b.int | None = ...,
+        changes: _t.Iterable[_api.FieldChange | _b.dict[_b.str, _t.Any]] | None = ...,
+        job: _api.Job | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class ListJobVersionsRequest(_Message):
+    job: _b.str
+    page_size: _b.int
+    page_token: _b.str
+    def __init__(_self, *,
+        job: _b.str | None = ...,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+    ) -> None: ...
+class ListJobVersionsResponse(_Message):
+    versions: _containers.RepeatedCompositeFieldContainer[_api.JobRevision]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        versions: _t.Iterable[_api.JobRevision | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class GetJobVersionRequest(_Message):
+    job: _b.str
+    version: _b.int
+    def __init__(_self, *,
+        job: _b.str | None = ...,
+        version: _b.int | None = ...,
+    ) -> None: ...
+class RollbackJobRequest(_Message):
+    job: _b.str
+    version: _b.int
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        job: _b.str | None = ...,
+        version: _b.int | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
     ) -> None: ...
 class IndexedLabel(_Message):
     key: _b.str
@@ -5140,6 +5431,7 @@ class JobNotice(_Message):
     end_time: _timestamp.Timestamp
     job_id: _b.str
     shortened: _b.bool
+    changes: _api.ExecutionChanges
     def __init__(_self, *,
         id: _b.str | None = ...,
         kind: _b.int | _b.str | None = ...,
@@ -5167,6 +5459,7 @@ class JobNotice(_Message):
         end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         job_id: _b.str | None = ...,
         shortened: _b.bool | None = ...,
+        changes: _api.ExecutionChanges | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class GetNoticeSettingsRequest(_Message):
     def __init__(_self
@@ -5657,6 +5950,10 @@ class ExecutionService:
     GetFlow: _Method[GetFlowRequest, GetFlowResponse]
     ApproveExecution: _Method[ApproveExecutionRequest, Execution]
     RefuseExecution: _Method[RefuseExecutionRequest, Execution]
+    GetRunPlan: _Method[GetRunPlanRequest, RunPlan]
+    PreviewRun: _Method[PreviewRunRequest, RunPlan]
+    RunCommand: _Method[RunCommandRequest, Execution]
+    GetExecutionChanges: _Method[GetExecutionChangesRequest, ExecutionChanges]
 
 class ScheduleService:
     CreateSchedule: _Method[CreateScheduleRequest, Schedule]
@@ -5771,6 +6068,9 @@ class JobService:
     DisableJob: _Method[DisableJobRequest, Job]
     ExecuteJob: _Method[ExecuteJobRequest, Execution]
     ApplyJobs: _Method[ApplyJobsRequest, ApplyJobsResponse]
+    ListJobVersions: _Method[ListJobVersionsRequest, ListJobVersionsResponse]
+    GetJobVersion: _Method[GetJobVersionRequest, JobRevision]
+    RollbackJob: _Method[RollbackJobRequest, Job]
 
 class MaintenanceService:
     SetLogLevel: _Method[SetLogLevelRequest, _empty.Empty]

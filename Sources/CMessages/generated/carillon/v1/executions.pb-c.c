@@ -19,6 +19,12 @@ void   carillon__v1__execution__init
   static const Carillon__V1__Execution init_value = CARILLON__V1__EXECUTION__INIT;
   *message = init_value;
 }
+void   carillon__v1__failed_part__init
+                     (Carillon__V1__FailedPart         *message)
+{
+  static const Carillon__V1__FailedPart init_value = CARILLON__V1__FAILED_PART__INIT;
+  *message = init_value;
+}
 void   carillon__v1__waiting__init
                      (Carillon__V1__Waiting         *message)
 {
@@ -229,6 +235,72 @@ void   carillon__v1__refuse_execution_request__init
   static const Carillon__V1__RefuseExecutionRequest init_value = CARILLON__V1__REFUSE_EXECUTION_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__get_run_plan_request__init
+                     (Carillon__V1__GetRunPlanRequest         *message)
+{
+  static const Carillon__V1__GetRunPlanRequest init_value = CARILLON__V1__GET_RUN_PLAN_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__preview_run_request__init
+                     (Carillon__V1__PreviewRunRequest         *message)
+{
+  static const Carillon__V1__PreviewRunRequest init_value = CARILLON__V1__PREVIEW_RUN_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_plan__host__init
+                     (Carillon__V1__RunPlan__Host         *message)
+{
+  static const Carillon__V1__RunPlan__Host init_value = CARILLON__V1__RUN_PLAN__HOST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_plan__part__init
+                     (Carillon__V1__RunPlan__Part         *message)
+{
+  static const Carillon__V1__RunPlan__Part init_value = CARILLON__V1__RUN_PLAN__PART__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_plan__init
+                     (Carillon__V1__RunPlan         *message)
+{
+  static const Carillon__V1__RunPlan init_value = CARILLON__V1__RUN_PLAN__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_command_request__environment_entry__init
+                     (Carillon__V1__RunCommandRequest__EnvironmentEntry         *message)
+{
+  static const Carillon__V1__RunCommandRequest__EnvironmentEntry init_value = CARILLON__V1__RUN_COMMAND_REQUEST__ENVIRONMENT_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_command_request__labels_entry__init
+                     (Carillon__V1__RunCommandRequest__LabelsEntry         *message)
+{
+  static const Carillon__V1__RunCommandRequest__LabelsEntry init_value = CARILLON__V1__RUN_COMMAND_REQUEST__LABELS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_command_request__init
+                     (Carillon__V1__RunCommandRequest         *message)
+{
+  static const Carillon__V1__RunCommandRequest init_value = CARILLON__V1__RUN_COMMAND_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_execution_changes_request__init
+                     (Carillon__V1__GetExecutionChangesRequest         *message)
+{
+  static const Carillon__V1__GetExecutionChangesRequest init_value = CARILLON__V1__GET_EXECUTION_CHANGES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__execution_changes__change__init
+                     (Carillon__V1__ExecutionChanges__Change         *message)
+{
+  static const Carillon__V1__ExecutionChanges__Change init_value = CARILLON__V1__EXECUTION_CHANGES__CHANGE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__execution_changes__init
+                     (Carillon__V1__ExecutionChanges         *message)
+{
+  static const Carillon__V1__ExecutionChanges init_value = CARILLON__V1__EXECUTION_CHANGES__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__v1__execution__labels_entry__field_descriptors[2] =
 {
   {
@@ -402,7 +474,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[69] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[72] =
 {
   {
     "id",
@@ -1232,6 +1304,42 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "item",
+    78,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "command",
+    79,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failed_part",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, failed_part),
+    &carillon__v1__failed_part__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1244,6 +1352,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   37,   /* field[37] = child_policy */
   38,   /* field[38] = children */
   39,   /* field[39] = children_open */
+  70,   /* field[70] = command */
   29,   /* field[29] = concurrency_key */
   9,   /* field[9] = content_type */
   43,   /* field[43] = correlation */
@@ -1258,12 +1367,14 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   26,   /* field[26] = end_reason */
   22,   /* field[22] = end_time */
   12,   /* field[12] = error */
+  71,   /* field[71] = failed_part */
   30,   /* field[30] = fairness_key */
   47,   /* field[47] = finish_by_time */
   55,   /* field[55] = flow_depth */
   32,   /* field[32] = handler */
   65,   /* field[65] = host */
   0,   /* field[0] = id */
+  69,   /* field[69] = item */
   2,   /* field[2] = job */
   3,   /* field[3] = job_version */
   17,   /* field[17] = labels */
@@ -1309,7 +1420,7 @@ static const ProtobufCIntRange carillon__v1__execution__number_ranges[3 + 1] =
   { 1, 0 },
   { 70, 64 },
   { 75, 66 },
-  { 0, 69 }
+  { 0, 72 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1319,11 +1430,114 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  69,
+  72,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
   3,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__failed_part__field_descriptors[6] =
+{
+  {
+    "path",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FailedPart, path),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FailedPart, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FailedPart, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "state",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FailedPart, state),
+    &carillon__v1__execution__state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "end_reason",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FailedPart, end_reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "error",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FailedPart, error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__failed_part__field_indices_by_name[] = {
+  4,   /* field[4] = end_reason */
+  5,   /* field[5] = error */
+  1,   /* field[1] = execution */
+  2,   /* field[2] = job */
+  0,   /* field[0] = path */
+  3,   /* field[3] = state */
+};
+static const ProtobufCIntRange carillon__v1__failed_part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__failed_part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FailedPart",
+  "FailedPart",
+  "Carillon__V1__FailedPart",
+  "carillon.v1",
+  sizeof(Carillon__V1__FailedPart),
+  6,
+  carillon__v1__failed_part__field_descriptors,
+  carillon__v1__failed_part__field_indices_by_name,
+  1,  carillon__v1__failed_part__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__failed_part__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[19] =
@@ -3926,7 +4140,7 @@ const ProtobufCEnumDescriptor carillon__v1__log_line__stream__descriptor =
   carillon__v1__log_line__stream__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__log_line__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__log_line__field_descriptors[8] =
 {
   {
     "offset",
@@ -4000,11 +4214,37 @@ static const ProtobufCFieldDescriptor carillon__v1__log_line__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "execution",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogLine, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "part",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogLine, part),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__log_line__field_indices_by_name[] = {
   4,   /* field[4] = attempt */
   5,   /* field[5] = dropped_bytes */
+  6,   /* field[6] = execution */
   0,   /* field[0] = offset */
+  7,   /* field[7] = part */
   2,   /* field[2] = stream */
   3,   /* field[3] = text */
   1,   /* field[1] = time */
@@ -4012,7 +4252,7 @@ static const unsigned carillon__v1__log_line__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__log_line__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__log_line__descriptor =
 {
@@ -4022,14 +4262,14 @@ const ProtobufCMessageDescriptor carillon__v1__log_line__descriptor =
   "Carillon__V1__LogLine",
   "carillon.v1",
   sizeof(Carillon__V1__LogLine),
-  6,
+  8,
   carillon__v1__log_line__field_descriptors,
   carillon__v1__log_line__field_indices_by_name,
   1,  carillon__v1__log_line__number_ranges,
   (ProtobufCMessageInit) carillon__v1__log_line__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_logs_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__list_logs_request__field_descriptors[7] =
 {
   {
     "execution",
@@ -4103,19 +4343,32 @@ static const ProtobufCFieldDescriptor carillon__v1__list_logs_request__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "parts",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListLogsRequest, parts),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_logs_request__field_indices_by_name[] = {
   1,   /* field[1] = attempt */
   0,   /* field[0] = execution */
   3,   /* field[3] = page_size */
   4,   /* field[4] = page_token */
+  6,   /* field[6] = parts */
   2,   /* field[2] = stream */
   5,   /* field[5] = tail */
 };
 static const ProtobufCIntRange carillon__v1__list_logs_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_logs_request__descriptor =
 {
@@ -4125,7 +4378,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_request__descriptor =
   "Carillon__V1__ListLogsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ListLogsRequest),
-  6,
+  7,
   carillon__v1__list_logs_request__field_descriptors,
   carillon__v1__list_logs_request__field_indices_by_name,
   1,  carillon__v1__list_logs_request__number_ranges,
@@ -4248,7 +4501,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__list_logs_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__follow_execution_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__follow_execution_request__field_descriptors[5] =
 {
   {
     "execution",
@@ -4298,17 +4551,30 @@ static const ProtobufCFieldDescriptor carillon__v1__follow_execution_request__fi
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "part_logs",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FollowExecutionRequest, part_logs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__follow_execution_request__field_indices_by_name[] = {
   3,   /* field[3] = children */
   0,   /* field[0] = execution */
   2,   /* field[2] = omit_logs */
+  4,   /* field[4] = part_logs */
   1,   /* field[1] = position */
 };
 static const ProtobufCIntRange carillon__v1__follow_execution_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__follow_execution_request__descriptor =
 {
@@ -4318,7 +4584,7 @@ const ProtobufCMessageDescriptor carillon__v1__follow_execution_request__descrip
   "Carillon__V1__FollowExecutionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__FollowExecutionRequest),
-  4,
+  5,
   carillon__v1__follow_execution_request__field_descriptors,
   carillon__v1__follow_execution_request__field_indices_by_name,
   1,  carillon__v1__follow_execution_request__number_ranges,
@@ -4697,7 +4963,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_flow_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_flow_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[17] =
 {
   {
     "execution",
@@ -4831,16 +5097,94 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "runs_on_failure",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, runs_on_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs_always",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, runs_always),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allow_failure",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, allow_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "item_number",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, item_number),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "label",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, label),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "canary",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, canary),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
+  13,   /* field[13] = allow_failure */
   8,   /* field[8] = away */
+  16,   /* field[16] = canary */
   2,   /* field[2] = depth */
   0,   /* field[0] = execution */
   6,   /* field[6] = host */
+  14,   /* field[14] = item_number */
   9,   /* field[9] = kept */
+  15,   /* field[15] = label */
   3,   /* field[3] = more_children */
   5,   /* field[5] = needs */
   1,   /* field[1] = parent */
+  12,   /* field[12] = runs_always */
+  11,   /* field[11] = runs_on_failure */
   10,   /* field[10] = skipped */
   4,   /* field[4] = step */
   7,   /* field[7] = wave */
@@ -4848,7 +5192,7 @@ static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__flow_node__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
 {
@@ -4858,7 +5202,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
   "Carillon__V1__FlowNode",
   "carillon.v1",
   sizeof(Carillon__V1__FlowNode),
-  11,
+  17,
   carillon__v1__flow_node__field_descriptors,
   carillon__v1__flow_node__field_indices_by_name,
   1,  carillon__v1__flow_node__number_ranges,
@@ -4916,7 +5260,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_flow_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_flow_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__approve_execution_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__approve_execution_request__field_descriptors[4] =
 {
   {
     "execution",
@@ -4954,16 +5298,29 @@ static const ProtobufCFieldDescriptor carillon__v1__approve_execution_request__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "fingerprint",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApproveExecutionRequest, fingerprint),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__approve_execution_request__field_indices_by_name[] = {
   0,   /* field[0] = execution */
+  3,   /* field[3] = fingerprint */
   1,   /* field[1] = note */
   2,   /* field[2] = revision */
 };
 static const ProtobufCIntRange carillon__v1__approve_execution_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__approve_execution_request__descriptor =
 {
@@ -4973,7 +5330,7 @@ const ProtobufCMessageDescriptor carillon__v1__approve_execution_request__descri
   "Carillon__V1__ApproveExecutionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApproveExecutionRequest),
-  3,
+  4,
   carillon__v1__approve_execution_request__field_descriptors,
   carillon__v1__approve_execution_request__field_indices_by_name,
   1,  carillon__v1__approve_execution_request__number_ranges,
@@ -5029,5 +5386,1094 @@ const ProtobufCMessageDescriptor carillon__v1__refuse_execution_request__descrip
   carillon__v1__refuse_execution_request__field_indices_by_name,
   1,  carillon__v1__refuse_execution_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__refuse_execution_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_run_plan_request__field_descriptors[1] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetRunPlanRequest, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_run_plan_request__field_indices_by_name[] = {
+  0,   /* field[0] = execution */
+};
+static const ProtobufCIntRange carillon__v1__get_run_plan_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_run_plan_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetRunPlanRequest",
+  "GetRunPlanRequest",
+  "Carillon__V1__GetRunPlanRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetRunPlanRequest),
+  1,
+  carillon__v1__get_run_plan_request__field_descriptors,
+  carillon__v1__get_run_plan_request__field_indices_by_name,
+  1,  carillon__v1__get_run_plan_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_run_plan_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__preview_run_request__field_descriptors[2] =
+{
+  {
+    "request",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewRunRequest, request),
+    &carillon__v1__enqueue_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "command",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewRunRequest, command),
+    &carillon__v1__run_command_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__preview_run_request__field_indices_by_name[] = {
+  1,   /* field[1] = command */
+  0,   /* field[0] = request */
+};
+static const ProtobufCIntRange carillon__v1__preview_run_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__preview_run_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.PreviewRunRequest",
+  "PreviewRunRequest",
+  "Carillon__V1__PreviewRunRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__PreviewRunRequest),
+  2,
+  carillon__v1__preview_run_request__field_descriptors,
+  carillon__v1__preview_run_request__field_indices_by_name,
+  1,  carillon__v1__preview_run_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__preview_run_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__host__field_descriptors[4] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Host, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "wave",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Host, wave),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "away",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Host, away),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "canary",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Host, canary),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_plan__host__field_indices_by_name[] = {
+  2,   /* field[2] = away */
+  3,   /* field[3] = canary */
+  0,   /* field[0] = name */
+  1,   /* field[1] = wave */
+};
+static const ProtobufCIntRange carillon__v1__run_plan__host__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_plan__host__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunPlan.Host",
+  "Host",
+  "Carillon__V1__RunPlan__Host",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunPlan__Host),
+  4,
+  carillon__v1__run_plan__host__field_descriptors,
+  carillon__v1__run_plan__host__field_indices_by_name,
+  1,  carillon__v1__run_plan__host__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_plan__host__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descriptors[19] =
+{
+  {
+    "path",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, path),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job_version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, job_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "command",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "handler",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, handler),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "module",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, module),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bundle",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, bundle),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, user),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "placement",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RunPlan__Part, n_placement),
+    offsetof(Carillon__V1__RunPlan__Part, placement),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "target",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, target),
+    &carillon__v1__target__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "hosts",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunPlan__Part, n_hosts),
+    offsetof(Carillon__V1__RunPlan__Part, hosts),
+    &carillon__v1__run_plan__host__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host_count",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, host_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "needs",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RunPlan__Part, n_needs),
+    offsetof(Carillon__V1__RunPlan__Part, needs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs_on_failure",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, runs_on_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs_always",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, runs_always),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allow_failure",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, allow_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "for_each",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, for_each),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "needs_approval",
+    18,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, needs_approval),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job_missing",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, job_missing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_plan__part__field_indices_by_name[] = {
+  15,   /* field[15] = allow_failure */
+  6,   /* field[6] = bundle */
+  3,   /* field[3] = command */
+  16,   /* field[16] = for_each */
+  4,   /* field[4] = handler */
+  11,   /* field[11] = host_count */
+  10,   /* field[10] = hosts */
+  1,   /* field[1] = job */
+  18,   /* field[18] = job_missing */
+  2,   /* field[2] = job_version */
+  5,   /* field[5] = module */
+  12,   /* field[12] = needs */
+  17,   /* field[17] = needs_approval */
+  0,   /* field[0] = path */
+  8,   /* field[8] = placement */
+  14,   /* field[14] = runs_always */
+  13,   /* field[13] = runs_on_failure */
+  9,   /* field[9] = target */
+  7,   /* field[7] = user */
+};
+static const ProtobufCIntRange carillon__v1__run_plan__part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 19 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunPlan.Part",
+  "Part",
+  "Carillon__V1__RunPlan__Part",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunPlan__Part),
+  19,
+  carillon__v1__run_plan__part__field_descriptors,
+  carillon__v1__run_plan__part__field_indices_by_name,
+  1,  carillon__v1__run_plan__part__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_plan__part__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__field_descriptors[6] =
+{
+  {
+    "parts",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunPlan, n_parts),
+    offsetof(Carillon__V1__RunPlan, parts),
+    &carillon__v1__run_plan__part__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "truncated",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan, truncated),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "overrides",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunPlan, n_overrides),
+    offsetof(Carillon__V1__RunPlan, overrides),
+    &carillon__v1__field_change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fingerprint",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan, fingerprint),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fixed",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan, fixed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RunPlan, n_warnings),
+    offsetof(Carillon__V1__RunPlan, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_plan__field_indices_by_name[] = {
+  3,   /* field[3] = fingerprint */
+  4,   /* field[4] = fixed */
+  2,   /* field[2] = overrides */
+  0,   /* field[0] = parts */
+  1,   /* field[1] = truncated */
+  5,   /* field[5] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__run_plan__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_plan__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunPlan",
+  "RunPlan",
+  "Carillon__V1__RunPlan",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunPlan),
+  6,
+  carillon__v1__run_plan__field_descriptors,
+  carillon__v1__run_plan__field_indices_by_name,
+  1,  carillon__v1__run_plan__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_plan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_command_request__environment_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest__EnvironmentEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest__EnvironmentEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_command_request__environment_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__run_command_request__environment_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_command_request__environment_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunCommandRequest.EnvironmentEntry",
+  "EnvironmentEntry",
+  "Carillon__V1__RunCommandRequest__EnvironmentEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunCommandRequest__EnvironmentEntry),
+  2,
+  carillon__v1__run_command_request__environment_entry__field_descriptors,
+  carillon__v1__run_command_request__environment_entry__field_indices_by_name,
+  1,  carillon__v1__run_command_request__environment_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_command_request__environment_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_command_request__labels_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest__LabelsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest__LabelsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_command_request__labels_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__run_command_request__labels_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_command_request__labels_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunCommandRequest.LabelsEntry",
+  "LabelsEntry",
+  "Carillon__V1__RunCommandRequest__LabelsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunCommandRequest__LabelsEntry),
+  2,
+  carillon__v1__run_command_request__labels_entry__field_descriptors,
+  carillon__v1__run_command_request__labels_entry__field_indices_by_name,
+  1,  carillon__v1__run_command_request__labels_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_command_request__labels_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_descriptors[11] =
+{
+  {
+    "command",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "placement",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, placement),
+    &carillon__v1__placement__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "target",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, target),
+    &carillon__v1__target__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, user),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "directory",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, directory),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunCommandRequest, n_environment),
+    offsetof(Carillon__V1__RunCommandRequest, environment),
+    &carillon__v1__run_command_request__environment_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "timeout",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, timeout),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "queue",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, queue),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "priority",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, priority),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "labels",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunCommandRequest, n_labels),
+    offsetof(Carillon__V1__RunCommandRequest, labels),
+    &carillon__v1__run_command_request__labels_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_command_request__field_indices_by_name[] = {
+  0,   /* field[0] = command */
+  4,   /* field[4] = directory */
+  5,   /* field[5] = environment */
+  9,   /* field[9] = labels */
+  1,   /* field[1] = placement */
+  8,   /* field[8] = priority */
+  7,   /* field[7] = queue */
+  2,   /* field[2] = target */
+  6,   /* field[6] = timeout */
+  3,   /* field[3] = user */
+  10,   /* field[10] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__run_command_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 11 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunCommandRequest",
+  "RunCommandRequest",
+  "Carillon__V1__RunCommandRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunCommandRequest),
+  11,
+  carillon__v1__run_command_request__field_descriptors,
+  carillon__v1__run_command_request__field_indices_by_name,
+  1,  carillon__v1__run_command_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_command_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_execution_changes_request__field_descriptors[1] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetExecutionChangesRequest, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_execution_changes_request__field_indices_by_name[] = {
+  0,   /* field[0] = execution */
+};
+static const ProtobufCIntRange carillon__v1__get_execution_changes_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_execution_changes_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetExecutionChangesRequest",
+  "GetExecutionChangesRequest",
+  "Carillon__V1__GetExecutionChangesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetExecutionChangesRequest),
+  1,
+  carillon__v1__get_execution_changes_request__field_descriptors,
+  carillon__v1__get_execution_changes_request__field_indices_by_name,
+  1,  carillon__v1__get_execution_changes_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_execution_changes_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__execution_changes__change__kind__enum_values_by_number[5] =
+{
+  { "KIND_UNSPECIFIED", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__KIND_UNSPECIFIED", 0 },
+  { "DEFINITION", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__DEFINITION", 1 },
+  { "BUNDLE", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__BUNDLE", 2 },
+  { "SECRET", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__SECRET", 3 },
+  { "HOST", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__HOST", 4 },
+};
+static const ProtobufCIntRange carillon__v1__execution_changes__change__kind__value_ranges[] = {
+{0, 0},{0, 5}
+};
+static const ProtobufCEnumValueIndex carillon__v1__execution_changes__change__kind__enum_values_by_name[5] =
+{
+  { "BUNDLE", 2 },
+  { "DEFINITION", 1 },
+  { "HOST", 4 },
+  { "KIND_UNSPECIFIED", 0 },
+  { "SECRET", 3 },
+};
+const ProtobufCEnumDescriptor carillon__v1__execution_changes__change__kind__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.ExecutionChanges.Change.Kind",
+  "Kind",
+  "Carillon__V1__ExecutionChanges__Change__Kind",
+  "carillon.v1",
+  5,
+  carillon__v1__execution_changes__change__kind__enum_values_by_number,
+  5,
+  carillon__v1__execution_changes__change__kind__enum_values_by_name,
+  1,
+  carillon__v1__execution_changes__change__kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__execution_changes__change__field_descriptors[7] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, kind),
+    &carillon__v1__execution_changes__change__kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "subject",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "before",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, before),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, after),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "author",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, author),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges__Change, time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__execution_changes__change__field_indices_by_name[] = {
+  4,   /* field[4] = after */
+  5,   /* field[5] = author */
+  3,   /* field[3] = before */
+  1,   /* field[1] = job */
+  0,   /* field[0] = kind */
+  2,   /* field[2] = subject */
+  6,   /* field[6] = time */
+};
+static const ProtobufCIntRange carillon__v1__execution_changes__change__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__execution_changes__change__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ExecutionChanges.Change",
+  "Change",
+  "Carillon__V1__ExecutionChanges__Change",
+  "carillon.v1",
+  sizeof(Carillon__V1__ExecutionChanges__Change),
+  7,
+  carillon__v1__execution_changes__change__field_descriptors,
+  carillon__v1__execution_changes__change__field_indices_by_name,
+  1,  carillon__v1__execution_changes__change__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__execution_changes__change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__execution_changes__field_descriptors[5] =
+{
+  {
+    "last_success",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges, last_success),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_success_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges, last_success_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_success_host",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges, last_success_host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "changes",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ExecutionChanges, n_changes),
+    offsetof(Carillon__V1__ExecutionChanges, changes),
+    &carillon__v1__execution_changes__change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "incomplete",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExecutionChanges, incomplete),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__execution_changes__field_indices_by_name[] = {
+  3,   /* field[3] = changes */
+  4,   /* field[4] = incomplete */
+  0,   /* field[0] = last_success */
+  2,   /* field[2] = last_success_host */
+  1,   /* field[1] = last_success_time */
+};
+static const ProtobufCIntRange carillon__v1__execution_changes__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__execution_changes__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ExecutionChanges",
+  "ExecutionChanges",
+  "Carillon__V1__ExecutionChanges",
+  "carillon.v1",
+  sizeof(Carillon__V1__ExecutionChanges),
+  5,
+  carillon__v1__execution_changes__field_descriptors,
+  carillon__v1__execution_changes__field_indices_by_name,
+  1,  carillon__v1__execution_changes__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__execution_changes__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

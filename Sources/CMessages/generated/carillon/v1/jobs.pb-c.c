@@ -31,6 +31,36 @@ void   carillon__v1__flow_step__init
   static const Carillon__V1__FlowStep init_value = CARILLON__V1__FLOW_STEP__INIT;
   *message = init_value;
 }
+void   carillon__v1__job_revision__init
+                     (Carillon__V1__JobRevision         *message)
+{
+  static const Carillon__V1__JobRevision init_value = CARILLON__V1__JOB_REVISION__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_job_versions_request__init
+                     (Carillon__V1__ListJobVersionsRequest         *message)
+{
+  static const Carillon__V1__ListJobVersionsRequest init_value = CARILLON__V1__LIST_JOB_VERSIONS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_job_versions_response__init
+                     (Carillon__V1__ListJobVersionsResponse         *message)
+{
+  static const Carillon__V1__ListJobVersionsResponse init_value = CARILLON__V1__LIST_JOB_VERSIONS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_job_version_request__init
+                     (Carillon__V1__GetJobVersionRequest         *message)
+{
+  static const Carillon__V1__GetJobVersionRequest init_value = CARILLON__V1__GET_JOB_VERSION_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__rollback_job_request__init
+                     (Carillon__V1__RollbackJobRequest         *message)
+{
+  static const Carillon__V1__RollbackJobRequest init_value = CARILLON__V1__ROLLBACK_JOB_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__indexed_label__init
                      (Carillon__V1__IndexedLabel         *message)
 {
@@ -265,7 +295,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descripto
   (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[66] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[67] =
 {
   {
     "name",
@@ -1059,6 +1089,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[66] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "used_by",
+    67,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Job, n_used_by),
+    offsetof(Carillon__V1__Job, used_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1119,6 +1161,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   22,   /* field[22] = target */
   11,   /* field[11] = timeouts */
   16,   /* field[16] = update_time */
+  66,   /* field[66] = used_by */
   53,   /* field[53] = user */
   45,   /* field[45] = usual_duration */
   2,   /* field[2] = version */
@@ -1131,7 +1174,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 66 }
+  { 0, 67 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1141,14 +1184,46 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  66,
+  67,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   1,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[4] =
+static const ProtobufCEnumValue carillon__v1__flow_step__when__enum_values_by_number[4] =
+{
+  { "WHEN_UNSPECIFIED", "CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED", 0 },
+  { "SUCCESS", "CARILLON__V1__FLOW_STEP__WHEN__SUCCESS", 1 },
+  { "FAILURE", "CARILLON__V1__FLOW_STEP__WHEN__FAILURE", 2 },
+  { "ALWAYS", "CARILLON__V1__FLOW_STEP__WHEN__ALWAYS", 3 },
+};
+static const ProtobufCIntRange carillon__v1__flow_step__when__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex carillon__v1__flow_step__when__enum_values_by_name[4] =
+{
+  { "ALWAYS", 3 },
+  { "FAILURE", 2 },
+  { "SUCCESS", 1 },
+  { "WHEN_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor carillon__v1__flow_step__when__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowStep.When",
+  "When",
+  "Carillon__V1__FlowStep__When",
+  "carillon.v1",
+  4,
+  carillon__v1__flow_step__when__enum_values_by_number,
+  4,
+  carillon__v1__flow_step__when__enum_values_by_name,
+  1,
+  carillon__v1__flow_step__when__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[12] =
 {
   {
     "name",
@@ -1198,17 +1273,121 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "command",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "when",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, when),
+    &carillon__v1__flow_step__when__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allow_failure",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, allow_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "for_each",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, for_each),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "on",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, on),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "timeout",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, timeout),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "retries",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Carillon__V1__FlowStep, retries_presence_case),
+    offsetof(Carillon__V1__FlowStep, retries),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "parallel",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, parallel),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
+  6,   /* field[6] = allow_failure */
+  4,   /* field[4] = command */
+  7,   /* field[7] = for_each */
   1,   /* field[1] = job */
   0,   /* field[0] = name */
   2,   /* field[2] = needs */
+  8,   /* field[8] = on */
+  11,   /* field[11] = parallel */
   3,   /* field[3] = payload */
+  10,   /* field[10] = retries */
+  9,   /* field[9] = timeout */
+  5,   /* field[5] = when */
 };
 static const ProtobufCIntRange carillon__v1__flow_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
 {
@@ -1218,11 +1397,410 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
   "Carillon__V1__FlowStep",
   "carillon.v1",
   sizeof(Carillon__V1__FlowStep),
-  4,
+  12,
   carillon__v1__flow_step__field_descriptors,
   carillon__v1__flow_step__field_indices_by_name,
   1,  carillon__v1__flow_step__number_ranges,
   (ProtobufCMessageInit) carillon__v1__flow_step__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__job_revision__cause__enum_values_by_number[8] =
+{
+  { "CAUSE_UNSPECIFIED", "CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED", 0 },
+  { "CREATED", "CARILLON__V1__JOB_REVISION__CAUSE__CREATED", 1 },
+  { "UPDATED", "CARILLON__V1__JOB_REVISION__CAUSE__UPDATED", 2 },
+  { "DEPLOYED", "CARILLON__V1__JOB_REVISION__CAUSE__DEPLOYED", 3 },
+  { "ENABLED", "CARILLON__V1__JOB_REVISION__CAUSE__ENABLED", 4 },
+  { "DISABLED", "CARILLON__V1__JOB_REVISION__CAUSE__DISABLED", 5 },
+  { "SCHEDULE_CHANGED", "CARILLON__V1__JOB_REVISION__CAUSE__SCHEDULE_CHANGED", 6 },
+  { "ROLLED_BACK", "CARILLON__V1__JOB_REVISION__CAUSE__ROLLED_BACK", 7 },
+};
+static const ProtobufCIntRange carillon__v1__job_revision__cause__value_ranges[] = {
+{0, 0},{0, 8}
+};
+static const ProtobufCEnumValueIndex carillon__v1__job_revision__cause__enum_values_by_name[8] =
+{
+  { "CAUSE_UNSPECIFIED", 0 },
+  { "CREATED", 1 },
+  { "DEPLOYED", 3 },
+  { "DISABLED", 5 },
+  { "ENABLED", 4 },
+  { "ROLLED_BACK", 7 },
+  { "SCHEDULE_CHANGED", 6 },
+  { "UPDATED", 2 },
+};
+const ProtobufCEnumDescriptor carillon__v1__job_revision__cause__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobRevision.Cause",
+  "Cause",
+  "Carillon__V1__JobRevision__Cause",
+  "carillon.v1",
+  8,
+  carillon__v1__job_revision__cause__enum_values_by_number,
+  8,
+  carillon__v1__job_revision__cause__enum_values_by_name,
+  1,
+  carillon__v1__job_revision__cause__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job_revision__field_descriptors[7] =
+{
+  {
+    "version",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "create_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, create_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "author",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, author),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cause",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, cause),
+    &carillon__v1__job_revision__cause__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "restored_version",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, restored_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "changes",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__JobRevision, n_changes),
+    offsetof(Carillon__V1__JobRevision, changes),
+    &carillon__v1__field_change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, job),
+    &carillon__v1__job__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__job_revision__field_indices_by_name[] = {
+  2,   /* field[2] = author */
+  3,   /* field[3] = cause */
+  5,   /* field[5] = changes */
+  1,   /* field[1] = create_time */
+  6,   /* field[6] = job */
+  4,   /* field[4] = restored_version */
+  0,   /* field[0] = version */
+};
+static const ProtobufCIntRange carillon__v1__job_revision__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobRevision",
+  "JobRevision",
+  "Carillon__V1__JobRevision",
+  "carillon.v1",
+  sizeof(Carillon__V1__JobRevision),
+  7,
+  carillon__v1__job_revision__field_descriptors,
+  carillon__v1__job_revision__field_indices_by_name,
+  1,  carillon__v1__job_revision__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__job_revision__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_job_versions_request__field_descriptors[3] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobVersionsRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_size",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobVersionsRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobVersionsRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_job_versions_request__field_indices_by_name[] = {
+  0,   /* field[0] = job */
+  1,   /* field[1] = page_size */
+  2,   /* field[2] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_job_versions_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_job_versions_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListJobVersionsRequest",
+  "ListJobVersionsRequest",
+  "Carillon__V1__ListJobVersionsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListJobVersionsRequest),
+  3,
+  carillon__v1__list_job_versions_request__field_descriptors,
+  carillon__v1__list_job_versions_request__field_indices_by_name,
+  1,  carillon__v1__list_job_versions_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_job_versions_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_job_versions_response__field_descriptors[2] =
+{
+  {
+    "versions",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListJobVersionsResponse, n_versions),
+    offsetof(Carillon__V1__ListJobVersionsResponse, versions),
+    &carillon__v1__job_revision__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobVersionsResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_job_versions_response__field_indices_by_name[] = {
+  1,   /* field[1] = next_page_token */
+  0,   /* field[0] = versions */
+};
+static const ProtobufCIntRange carillon__v1__list_job_versions_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_job_versions_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListJobVersionsResponse",
+  "ListJobVersionsResponse",
+  "Carillon__V1__ListJobVersionsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListJobVersionsResponse),
+  2,
+  carillon__v1__list_job_versions_response__field_descriptors,
+  carillon__v1__list_job_versions_response__field_indices_by_name,
+  1,  carillon__v1__list_job_versions_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_job_versions_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_job_version_request__field_descriptors[2] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetJobVersionRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "version",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetJobVersionRequest, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_job_version_request__field_indices_by_name[] = {
+  0,   /* field[0] = job */
+  1,   /* field[1] = version */
+};
+static const ProtobufCIntRange carillon__v1__get_job_version_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_job_version_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetJobVersionRequest",
+  "GetJobVersionRequest",
+  "Carillon__V1__GetJobVersionRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetJobVersionRequest),
+  2,
+  carillon__v1__get_job_version_request__field_descriptors,
+  carillon__v1__get_job_version_request__field_indices_by_name,
+  1,  carillon__v1__get_job_version_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_job_version_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__rollback_job_request__field_descriptors[4] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RollbackJobRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "version",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RollbackJobRequest, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected_version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RollbackJobRequest, expected_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RollbackJobRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__rollback_job_request__field_indices_by_name[] = {
+  2,   /* field[2] = expected_version */
+  0,   /* field[0] = job */
+  3,   /* field[3] = validate_only */
+  1,   /* field[1] = version */
+};
+static const ProtobufCIntRange carillon__v1__rollback_job_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__rollback_job_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RollbackJobRequest",
+  "RollbackJobRequest",
+  "Carillon__V1__RollbackJobRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__RollbackJobRequest),
+  4,
+  carillon__v1__rollback_job_request__field_descriptors,
+  carillon__v1__rollback_job_request__field_indices_by_name,
+  1,  carillon__v1__rollback_job_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__rollback_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__indexed_label__field_descriptors[2] =

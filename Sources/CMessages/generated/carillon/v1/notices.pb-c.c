@@ -837,7 +837,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_notice__state__descriptor =
   carillon__v1__job_notice__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[26] =
+static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[27] =
 {
   {
     "id",
@@ -1151,9 +1151,22 @@ static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "changes",
+    29,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobNotice, changes),
+    &carillon__v1__execution_changes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   8,   /* field[8] = attempt */
+  26,   /* field[26] = changes */
   5,   /* field[5] = count */
   23,   /* field[23] = end_time */
   11,   /* field[11] = error */
@@ -1184,7 +1197,7 @@ static const ProtobufCIntRange carillon__v1__job_notice__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 20, 17 },
-  { 0, 26 }
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
 {
@@ -1194,7 +1207,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
   "Carillon__V1__JobNotice",
   "carillon.v1",
   sizeof(Carillon__V1__JobNotice),
-  26,
+  27,
   carillon__v1__job_notice__field_descriptors,
   carillon__v1__job_notice__field_indices_by_name,
   2,  carillon__v1__job_notice__number_ranges,

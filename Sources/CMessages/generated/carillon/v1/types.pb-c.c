@@ -175,6 +175,12 @@ void   carillon__v1__item_error__init
   static const Carillon__V1__ItemError init_value = CARILLON__V1__ITEM_ERROR__INIT;
   *message = init_value;
 }
+void   carillon__v1__field_change__init
+                     (Carillon__V1__FieldChange         *message)
+{
+  static const Carillon__V1__FieldChange init_value = CARILLON__V1__FIELD_CHANGE__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__v1__selection__field_descriptors[2] =
 {
   {
@@ -277,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[38] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[39] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -317,11 +323,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "WORKERS_ON_ABSENT_HOSTS", "CARILLON__V1__WARNING__CODE__WORKERS_ON_ABSENT_HOSTS", 55 },
   { "WORKERS_DRAINING", "CARILLON__V1__WARNING__CODE__WORKERS_DRAINING", 56 },
   { "IDEMPOTENCY_KEYS_HIGH", "CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH", 57 },
+  { "STEP_JOB_MISSING", "CARILLON__V1__WARNING__CODE__STEP_JOB_MISSING", 58 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{40, 20},{0, 38}
+{0, 0},{40, 20},{0, 39}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[38] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[39] =
 {
   { "ADMIN_TOKEN_EXPIRING", 31 },
   { "CERTIFICATE_FILES", 27 },
@@ -354,6 +361,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "SECRET_KEY_UNAVAILABLE", 29 },
   { "SECRET_UNAVAILABLE", 4 },
   { "STATE_DISPUTED", 25 },
+  { "STEP_JOB_MISSING", 38 },
   { "UNKNOWN_ZONE", 3 },
   { "UPGRADE_INCOMPLETE", 24 },
   { "WINDOWS_LINE_ENDINGS", 2 },
@@ -369,9 +377,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  38,
+  39,
   carillon__v1__warning__code__enum_values_by_number,
-  38,
+  39,
   carillon__v1__warning__code__enum_values_by_name,
   2,
   carillon__v1__warning__code__value_ranges,
@@ -1187,7 +1195,7 @@ const ProtobufCEnumDescriptor carillon__v1__target__mode__descriptor =
   carillon__v1__target__mode__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__target__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__target__field_descriptors[9] =
 {
   {
     "mode",
@@ -1273,8 +1281,33 @@ static const ProtobufCFieldDescriptor carillon__v1__target__field_descriptors[7]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "wave_percent",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Target, wave_percent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "canary",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Target, canary),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__target__field_indices_by_name[] = {
+  8,   /* field[8] = canary */
   1,   /* field[1] = count */
   0,   /* field[0] = mode */
   6,   /* field[6] = seen_within */
@@ -1282,11 +1315,12 @@ static const unsigned carillon__v1__target__field_indices_by_name[] = {
   5,   /* field[5] = wait_for_host */
   2,   /* field[2] = wave */
   3,   /* field[3] = wave_pause */
+  7,   /* field[7] = wave_percent */
 };
 static const ProtobufCIntRange carillon__v1__target__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__target__descriptor =
 {
@@ -1296,7 +1330,7 @@ const ProtobufCMessageDescriptor carillon__v1__target__descriptor =
   "Carillon__V1__Target",
   "carillon.v1",
   sizeof(Carillon__V1__Target),
-  7,
+  9,
   carillon__v1__target__field_descriptors,
   carillon__v1__target__field_indices_by_name,
   1,  carillon__v1__target__number_ranges,
@@ -2784,5 +2818,69 @@ const ProtobufCMessageDescriptor carillon__v1__item_error__descriptor =
   carillon__v1__item_error__field_indices_by_name,
   1,  carillon__v1__item_error__number_ranges,
   (ProtobufCMessageInit) carillon__v1__item_error__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__field_change__field_descriptors[3] =
+{
+  {
+    "field",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FieldChange, field),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "before",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FieldChange, before),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FieldChange, after),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__field_change__field_indices_by_name[] = {
+  2,   /* field[2] = after */
+  1,   /* field[1] = before */
+  0,   /* field[0] = field */
+};
+static const ProtobufCIntRange carillon__v1__field_change__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__field_change__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FieldChange",
+  "FieldChange",
+  "Carillon__V1__FieldChange",
+  "carillon.v1",
+  sizeof(Carillon__V1__FieldChange),
+  3,
+  carillon__v1__field_change__field_descriptors,
+  carillon__v1__field_change__field_indices_by_name,
+  1,  carillon__v1__field_change__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__field_change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -1309,7 +1309,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[40] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[42] =
 {
   {
     "execution",
@@ -1791,6 +1791,30 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[40]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "host",
+    47,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "item",
+    48,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -1808,6 +1832,8 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   2,   /* field[2] = grant */
   4,   /* field[4] = handler */
   32,   /* field[32] = handler_path */
+  40,   /* field[40] = host */
+  41,   /* field[41] = item */
   3,   /* field[3] = job */
   12,   /* field[12] = job_version */
   23,   /* field[23] = kill_grace */
@@ -1838,7 +1864,7 @@ static const ProtobufCIntRange carillon__v1__lease__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 45, 38 },
-  { 0, 40 }
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -1848,14 +1874,14 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  40,
+  42,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
   2,  carillon__v1__lease__number_ranges,
   (ProtobufCMessageInit) carillon__v1__lease__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descriptors[10] =
 {
   {
     "execution",
@@ -1965,12 +1991,25 @@ static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "item_number",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ChildResult, item_number),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__child_result__field_indices_by_name[] = {
   6,   /* field[6] = content_type */
   4,   /* field[4] = error */
   0,   /* field[0] = execution */
   8,   /* field[8] = host */
+  9,   /* field[9] = item_number */
   1,   /* field[1] = job */
   5,   /* field[5] = result */
   3,   /* field[3] = result_bytes */
@@ -1980,7 +2019,7 @@ static const unsigned carillon__v1__child_result__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__child_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor =
 {
@@ -1990,7 +2029,7 @@ const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor =
   "Carillon__V1__ChildResult",
   "carillon.v1",
   sizeof(Carillon__V1__ChildResult),
-  9,
+  10,
   carillon__v1__child_result__field_descriptors,
   carillon__v1__child_result__field_indices_by_name,
   1,  carillon__v1__child_result__number_ranges,

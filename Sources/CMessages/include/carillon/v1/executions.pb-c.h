@@ -23,6 +23,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__Execution Carillon__V1__Execution;
 typedef struct Carillon__V1__Execution__LabelsEntry Carillon__V1__Execution__LabelsEntry;
+typedef struct Carillon__V1__FailedPart Carillon__V1__FailedPart;
 typedef struct Carillon__V1__Waiting Carillon__V1__Waiting;
 typedef struct Carillon__V1__Attempt Carillon__V1__Attempt;
 typedef struct Carillon__V1__DueTime Carillon__V1__DueTime;
@@ -58,6 +59,17 @@ typedef struct Carillon__V1__FlowNode Carillon__V1__FlowNode;
 typedef struct Carillon__V1__GetFlowResponse Carillon__V1__GetFlowResponse;
 typedef struct Carillon__V1__ApproveExecutionRequest Carillon__V1__ApproveExecutionRequest;
 typedef struct Carillon__V1__RefuseExecutionRequest Carillon__V1__RefuseExecutionRequest;
+typedef struct Carillon__V1__GetRunPlanRequest Carillon__V1__GetRunPlanRequest;
+typedef struct Carillon__V1__PreviewRunRequest Carillon__V1__PreviewRunRequest;
+typedef struct Carillon__V1__RunPlan Carillon__V1__RunPlan;
+typedef struct Carillon__V1__RunPlan__Host Carillon__V1__RunPlan__Host;
+typedef struct Carillon__V1__RunPlan__Part Carillon__V1__RunPlan__Part;
+typedef struct Carillon__V1__RunCommandRequest Carillon__V1__RunCommandRequest;
+typedef struct Carillon__V1__RunCommandRequest__EnvironmentEntry Carillon__V1__RunCommandRequest__EnvironmentEntry;
+typedef struct Carillon__V1__RunCommandRequest__LabelsEntry Carillon__V1__RunCommandRequest__LabelsEntry;
+typedef struct Carillon__V1__GetExecutionChangesRequest Carillon__V1__GetExecutionChangesRequest;
+typedef struct Carillon__V1__ExecutionChanges Carillon__V1__ExecutionChanges;
+typedef struct Carillon__V1__ExecutionChanges__Change Carillon__V1__ExecutionChanges__Change;
 
 
 /* --- enums --- */
@@ -163,6 +175,14 @@ typedef enum _Carillon__V1__LogLine__Stream {
   CARILLON__V1__LOG_LINE__STREAM__SYSTEM = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__LOG_LINE__STREAM)
 } Carillon__V1__LogLine__Stream;
+typedef enum _Carillon__V1__ExecutionChanges__Change__Kind {
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__KIND_UNSPECIFIED = 0,
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__DEFINITION = 1,
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__BUNDLE = 2,
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__SECRET = 3,
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__HOST = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND)
+} Carillon__V1__ExecutionChanges__Change__Kind;
 
 /* --- messages --- */
 
@@ -254,10 +274,28 @@ struct  Carillon__V1__Execution
   Carillon__V1__EnqueueResponse__Disposition disposition;
   ProtobufCBinaryData worker_host;
   Google__Protobuf__Timestamp *worker_lost_time;
+  ProtobufCBinaryData item;
+  ProtobufCBinaryData command;
+  Carillon__V1__FailedPart *failed_part;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__FailedPart
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData path;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData job;
+  Carillon__V1__Execution__State state;
+  ProtobufCBinaryData end_reason;
+  ProtobufCBinaryData error;
+};
+#define CARILLON__V1__FAILED_PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__failed_part__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__Waiting
@@ -629,10 +667,12 @@ struct  Carillon__V1__LogLine
   ProtobufCBinaryData text;
   uint32_t attempt;
   uint64_t dropped_bytes;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData part;
 };
 #define CARILLON__V1__LOG_LINE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__log_line__descriptor) \
-    , 0, NULL, CARILLON__V1__LOG_LINE__STREAM__STREAM_UNSPECIFIED, {0,NULL}, 0, 0 }
+    , 0, NULL, CARILLON__V1__LOG_LINE__STREAM__STREAM_UNSPECIFIED, {0,NULL}, 0, 0, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__ListLogsRequest
@@ -644,10 +684,11 @@ struct  Carillon__V1__ListLogsRequest
   uint32_t page_size;
   ProtobufCBinaryData page_token;
   protobuf_c_boolean tail;
+  protobuf_c_boolean parts;
 };
 #define CARILLON__V1__LIST_LOGS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_logs_request__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__LOG_LINE__STREAM__STREAM_UNSPECIFIED, 0, {0,NULL}, 0 }
+    , {0,NULL}, 0, CARILLON__V1__LOG_LINE__STREAM__STREAM_UNSPECIFIED, 0, {0,NULL}, 0, 0 }
 
 
 struct  Carillon__V1__ListLogsResponse
@@ -674,10 +715,11 @@ struct  Carillon__V1__FollowExecutionRequest
   ProtobufCBinaryData position;
   protobuf_c_boolean omit_logs;
   protobuf_c_boolean children;
+  protobuf_c_boolean part_logs;
 };
 #define CARILLON__V1__FOLLOW_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__follow_execution_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, 0, 0 }
 
 
 typedef enum {
@@ -772,10 +814,16 @@ struct  Carillon__V1__FlowNode
   protobuf_c_boolean away;
   protobuf_c_boolean kept;
   protobuf_c_boolean skipped;
+  protobuf_c_boolean runs_on_failure;
+  protobuf_c_boolean runs_always;
+  protobuf_c_boolean allow_failure;
+  uint32_t item_number;
+  ProtobufCBinaryData label;
+  protobuf_c_boolean canary;
 };
 #define CARILLON__V1__FLOW_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_node__descriptor) \
-    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0 }
+    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__GetFlowResponse
@@ -796,10 +844,11 @@ struct  Carillon__V1__ApproveExecutionRequest
   ProtobufCBinaryData execution;
   ProtobufCBinaryData note;
   uint64_t revision;
+  ProtobufCBinaryData fingerprint;
 };
 #define CARILLON__V1__APPROVE_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__approve_execution_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0 }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL} }
 
 
 struct  Carillon__V1__RefuseExecutionRequest
@@ -813,12 +862,183 @@ struct  Carillon__V1__RefuseExecutionRequest
     , {0,NULL}, {0,NULL} }
 
 
+struct  Carillon__V1__GetRunPlanRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+};
+#define CARILLON__V1__GET_RUN_PLAN_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_run_plan_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__PreviewRunRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__EnqueueRequest *request;
+  Carillon__V1__RunCommandRequest *command;
+};
+#define CARILLON__V1__PREVIEW_RUN_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__preview_run_request__descriptor) \
+    , NULL, NULL }
+
+
+struct  Carillon__V1__RunPlan__Host
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  uint32_t wave;
+  protobuf_c_boolean away;
+  protobuf_c_boolean canary;
+};
+#define CARILLON__V1__RUN_PLAN__HOST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__host__descriptor) \
+    , {0,NULL}, 0, 0, 0 }
+
+
+struct  Carillon__V1__RunPlan__Part
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData path;
+  ProtobufCBinaryData job;
+  uint64_t job_version;
+  ProtobufCBinaryData command;
+  ProtobufCBinaryData handler;
+  ProtobufCBinaryData module;
+  ProtobufCBinaryData bundle;
+  ProtobufCBinaryData user;
+  size_t n_placement;
+  ProtobufCBinaryData *placement;
+  Carillon__V1__Target *target;
+  size_t n_hosts;
+  Carillon__V1__RunPlan__Host **hosts;
+  uint32_t host_count;
+  size_t n_needs;
+  ProtobufCBinaryData *needs;
+  protobuf_c_boolean runs_on_failure;
+  protobuf_c_boolean runs_always;
+  protobuf_c_boolean allow_failure;
+  ProtobufCBinaryData for_each;
+  protobuf_c_boolean needs_approval;
+  protobuf_c_boolean job_missing;
+};
+#define CARILLON__V1__RUN_PLAN__PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__part__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__RunPlan
+{
+  ProtobufCMessage base;
+  size_t n_parts;
+  Carillon__V1__RunPlan__Part **parts;
+  protobuf_c_boolean truncated;
+  size_t n_overrides;
+  Carillon__V1__FieldChange **overrides;
+  ProtobufCBinaryData fingerprint;
+  protobuf_c_boolean fixed;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__RUN_PLAN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__descriptor) \
+    , 0,NULL, 0, 0,NULL, {0,NULL}, 0, 0,NULL }
+
+
+struct  Carillon__V1__RunCommandRequest__EnvironmentEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__RUN_COMMAND_REQUEST__ENVIRONMENT_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_command_request__environment_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__RunCommandRequest__LabelsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__RUN_COMMAND_REQUEST__LABELS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_command_request__labels_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__RunCommandRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData command;
+  Carillon__V1__Placement *placement;
+  Carillon__V1__Target *target;
+  ProtobufCBinaryData user;
+  ProtobufCBinaryData directory;
+  size_t n_environment;
+  Carillon__V1__RunCommandRequest__EnvironmentEntry **environment;
+  Google__Protobuf__Duration *timeout;
+  ProtobufCBinaryData queue;
+  uint32_t priority;
+  size_t n_labels;
+  Carillon__V1__RunCommandRequest__LabelsEntry **labels;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__RUN_COMMAND_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_command_request__descriptor) \
+    , {0,NULL}, NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, 0, 0,NULL, 0 }
+
+
+struct  Carillon__V1__GetExecutionChangesRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+};
+#define CARILLON__V1__GET_EXECUTION_CHANGES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_execution_changes_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__ExecutionChanges__Change
+{
+  ProtobufCMessage base;
+  Carillon__V1__ExecutionChanges__Change__Kind kind;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData subject;
+  ProtobufCBinaryData before;
+  ProtobufCBinaryData after;
+  ProtobufCBinaryData author;
+  Google__Protobuf__Timestamp *time;
+};
+#define CARILLON__V1__EXECUTION_CHANGES__CHANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution_changes__change__descriptor) \
+    , CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__ExecutionChanges
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData last_success;
+  Google__Protobuf__Timestamp *last_success_time;
+  ProtobufCBinaryData last_success_host;
+  size_t n_changes;
+  Carillon__V1__ExecutionChanges__Change **changes;
+  protobuf_c_boolean incomplete;
+};
+#define CARILLON__V1__EXECUTION_CHANGES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution_changes__descriptor) \
+    , {0,NULL}, NULL, {0,NULL}, 0,NULL, 0 }
+
+
 /* Carillon__V1__Execution__LabelsEntry methods */
 void   carillon__v1__execution__labels_entry__init
                      (Carillon__V1__Execution__LabelsEntry         *message);
 /* Carillon__V1__Execution methods */
 void   carillon__v1__execution__init
                      (Carillon__V1__Execution         *message);
+/* Carillon__V1__FailedPart methods */
+void   carillon__v1__failed_part__init
+                     (Carillon__V1__FailedPart         *message);
 /* Carillon__V1__Waiting methods */
 void   carillon__v1__waiting__init
                      (Carillon__V1__Waiting         *message);
@@ -924,6 +1144,39 @@ void   carillon__v1__approve_execution_request__init
 /* Carillon__V1__RefuseExecutionRequest methods */
 void   carillon__v1__refuse_execution_request__init
                      (Carillon__V1__RefuseExecutionRequest         *message);
+/* Carillon__V1__GetRunPlanRequest methods */
+void   carillon__v1__get_run_plan_request__init
+                     (Carillon__V1__GetRunPlanRequest         *message);
+/* Carillon__V1__PreviewRunRequest methods */
+void   carillon__v1__preview_run_request__init
+                     (Carillon__V1__PreviewRunRequest         *message);
+/* Carillon__V1__RunPlan__Host methods */
+void   carillon__v1__run_plan__host__init
+                     (Carillon__V1__RunPlan__Host         *message);
+/* Carillon__V1__RunPlan__Part methods */
+void   carillon__v1__run_plan__part__init
+                     (Carillon__V1__RunPlan__Part         *message);
+/* Carillon__V1__RunPlan methods */
+void   carillon__v1__run_plan__init
+                     (Carillon__V1__RunPlan         *message);
+/* Carillon__V1__RunCommandRequest__EnvironmentEntry methods */
+void   carillon__v1__run_command_request__environment_entry__init
+                     (Carillon__V1__RunCommandRequest__EnvironmentEntry         *message);
+/* Carillon__V1__RunCommandRequest__LabelsEntry methods */
+void   carillon__v1__run_command_request__labels_entry__init
+                     (Carillon__V1__RunCommandRequest__LabelsEntry         *message);
+/* Carillon__V1__RunCommandRequest methods */
+void   carillon__v1__run_command_request__init
+                     (Carillon__V1__RunCommandRequest         *message);
+/* Carillon__V1__GetExecutionChangesRequest methods */
+void   carillon__v1__get_execution_changes_request__init
+                     (Carillon__V1__GetExecutionChangesRequest         *message);
+/* Carillon__V1__ExecutionChanges__Change methods */
+void   carillon__v1__execution_changes__change__init
+                     (Carillon__V1__ExecutionChanges__Change         *message);
+/* Carillon__V1__ExecutionChanges methods */
+void   carillon__v1__execution_changes__init
+                     (Carillon__V1__ExecutionChanges         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__V1__Execution__LabelsEntry_Closure)
@@ -931,6 +1184,9 @@ typedef void (*Carillon__V1__Execution__LabelsEntry_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Execution_Closure)
                  (const Carillon__V1__Execution *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__FailedPart_Closure)
+                 (const Carillon__V1__FailedPart *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Waiting_Closure)
                  (const Carillon__V1__Waiting *message,
@@ -1037,6 +1293,39 @@ typedef void (*Carillon__V1__ApproveExecutionRequest_Closure)
 typedef void (*Carillon__V1__RefuseExecutionRequest_Closure)
                  (const Carillon__V1__RefuseExecutionRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__GetRunPlanRequest_Closure)
+                 (const Carillon__V1__GetRunPlanRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__PreviewRunRequest_Closure)
+                 (const Carillon__V1__PreviewRunRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunPlan__Host_Closure)
+                 (const Carillon__V1__RunPlan__Host *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunPlan__Part_Closure)
+                 (const Carillon__V1__RunPlan__Part *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunPlan_Closure)
+                 (const Carillon__V1__RunPlan *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunCommandRequest__EnvironmentEntry_Closure)
+                 (const Carillon__V1__RunCommandRequest__EnvironmentEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunCommandRequest__LabelsEntry_Closure)
+                 (const Carillon__V1__RunCommandRequest__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunCommandRequest_Closure)
+                 (const Carillon__V1__RunCommandRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetExecutionChangesRequest_Closure)
+                 (const Carillon__V1__GetExecutionChangesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ExecutionChanges__Change_Closure)
+                 (const Carillon__V1__ExecutionChanges__Change *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ExecutionChanges_Closure)
+                 (const Carillon__V1__ExecutionChanges *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -1048,6 +1337,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__execution__labels_entry__d
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__state__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__child_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__origin__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__failed_part__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__waiting__reason__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__waiting__subject__descriptor;
@@ -1089,6 +1379,18 @@ extern const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_flow_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__approve_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__refuse_execution_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_run_plan_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__preview_run_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_plan__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_plan__host__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_command_request__environment_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_command_request__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_execution_changes_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__execution_changes__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__execution_changes__change__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__execution_changes__change__kind__descriptor;
 
 PROTOBUF_C__END_DECLS
 

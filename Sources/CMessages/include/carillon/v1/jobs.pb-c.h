@@ -27,6 +27,11 @@ typedef struct Carillon__V1__Job Carillon__V1__Job;
 typedef struct Carillon__V1__Job__LabelsEntry Carillon__V1__Job__LabelsEntry;
 typedef struct Carillon__V1__Job__EnvironmentEntry Carillon__V1__Job__EnvironmentEntry;
 typedef struct Carillon__V1__FlowStep Carillon__V1__FlowStep;
+typedef struct Carillon__V1__JobRevision Carillon__V1__JobRevision;
+typedef struct Carillon__V1__ListJobVersionsRequest Carillon__V1__ListJobVersionsRequest;
+typedef struct Carillon__V1__ListJobVersionsResponse Carillon__V1__ListJobVersionsResponse;
+typedef struct Carillon__V1__GetJobVersionRequest Carillon__V1__GetJobVersionRequest;
+typedef struct Carillon__V1__RollbackJobRequest Carillon__V1__RollbackJobRequest;
 typedef struct Carillon__V1__IndexedLabel Carillon__V1__IndexedLabel;
 typedef struct Carillon__V1__EndedExecution Carillon__V1__EndedExecution;
 typedef struct Carillon__V1__CreateJobRequest Carillon__V1__CreateJobRequest;
@@ -53,6 +58,24 @@ typedef struct Carillon__V1__ApplyJobsResponse__Item Carillon__V1__ApplyJobsResp
 
 /* --- enums --- */
 
+typedef enum _Carillon__V1__FlowStep__When {
+  CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED = 0,
+  CARILLON__V1__FLOW_STEP__WHEN__SUCCESS = 1,
+  CARILLON__V1__FLOW_STEP__WHEN__FAILURE = 2,
+  CARILLON__V1__FLOW_STEP__WHEN__ALWAYS = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__WHEN)
+} Carillon__V1__FlowStep__When;
+typedef enum _Carillon__V1__JobRevision__Cause {
+  CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED = 0,
+  CARILLON__V1__JOB_REVISION__CAUSE__CREATED = 1,
+  CARILLON__V1__JOB_REVISION__CAUSE__UPDATED = 2,
+  CARILLON__V1__JOB_REVISION__CAUSE__DEPLOYED = 3,
+  CARILLON__V1__JOB_REVISION__CAUSE__ENABLED = 4,
+  CARILLON__V1__JOB_REVISION__CAUSE__DISABLED = 5,
+  CARILLON__V1__JOB_REVISION__CAUSE__SCHEDULE_CHANGED = 6,
+  CARILLON__V1__JOB_REVISION__CAUSE__ROLLED_BACK = 7
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB_REVISION__CAUSE)
+} Carillon__V1__JobRevision__Cause;
 typedef enum _Carillon__V1__DeleteJobRequest__LiveExecutions {
   CARILLON__V1__DELETE_JOB_REQUEST__LIVE_EXECUTIONS__LIVE_EXECUTIONS_UNSPECIFIED = 0,
   CARILLON__V1__DELETE_JOB_REQUEST__LIVE_EXECUTIONS__REFUSE = 1,
@@ -178,6 +201,8 @@ struct  Carillon__V1__Job
   Carillon__V1__JobHealth *health;
   size_t n_warning_details;
   Carillon__V1__Warning **warning_details;
+  size_t n_used_by;
+  ProtobufCBinaryData *used_by;
   Carillon__V1__Job__EnabledPresenceCase enabled_presence_case;
   union {
     protobuf_c_boolean enabled;
@@ -185,8 +210,14 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
 
+
+typedef enum {
+  CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE_RETRIES = 11
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__CASE)
+} Carillon__V1__FlowStep__RetriesPresenceCase;
 
 struct  Carillon__V1__FlowStep
 {
@@ -196,10 +227,86 @@ struct  Carillon__V1__FlowStep
   size_t n_needs;
   ProtobufCBinaryData *needs;
   ProtobufCBinaryData payload;
+  ProtobufCBinaryData command;
+  Carillon__V1__FlowStep__When when;
+  protobuf_c_boolean allow_failure;
+  ProtobufCBinaryData for_each;
+  ProtobufCBinaryData on;
+  Google__Protobuf__Duration *timeout;
+  uint32_t parallel;
+  Carillon__V1__FlowStep__RetriesPresenceCase retries_presence_case;
+  union {
+    uint32_t retries;
+  };
 };
 #define CARILLON__V1__FLOW_STEP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0} }
+
+
+struct  Carillon__V1__JobRevision
+{
+  ProtobufCMessage base;
+  uint64_t version;
+  Google__Protobuf__Timestamp *create_time;
+  ProtobufCBinaryData author;
+  Carillon__V1__JobRevision__Cause cause;
+  uint64_t restored_version;
+  size_t n_changes;
+  Carillon__V1__FieldChange **changes;
+  Carillon__V1__Job *job;
+};
+#define CARILLON__V1__JOB_REVISION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_revision__descriptor) \
+    , 0, NULL, {0,NULL}, CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED, 0, 0,NULL, NULL }
+
+
+struct  Carillon__V1__ListJobVersionsRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+};
+#define CARILLON__V1__LIST_JOB_VERSIONS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_job_versions_request__descriptor) \
+    , {0,NULL}, 0, {0,NULL} }
+
+
+struct  Carillon__V1__ListJobVersionsResponse
+{
+  ProtobufCMessage base;
+  size_t n_versions;
+  Carillon__V1__JobRevision **versions;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_JOB_VERSIONS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_job_versions_response__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__GetJobVersionRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  uint64_t version;
+};
+#define CARILLON__V1__GET_JOB_VERSION_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_job_version_request__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__RollbackJobRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  uint64_t version;
+  uint64_t expected_version;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__ROLLBACK_JOB_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__rollback_job_request__descriptor) \
+    , {0,NULL}, 0, 0, 0 }
 
 
 struct  Carillon__V1__IndexedLabel
@@ -525,6 +632,21 @@ void   carillon__v1__job__init
 /* Carillon__V1__FlowStep methods */
 void   carillon__v1__flow_step__init
                      (Carillon__V1__FlowStep         *message);
+/* Carillon__V1__JobRevision methods */
+void   carillon__v1__job_revision__init
+                     (Carillon__V1__JobRevision         *message);
+/* Carillon__V1__ListJobVersionsRequest methods */
+void   carillon__v1__list_job_versions_request__init
+                     (Carillon__V1__ListJobVersionsRequest         *message);
+/* Carillon__V1__ListJobVersionsResponse methods */
+void   carillon__v1__list_job_versions_response__init
+                     (Carillon__V1__ListJobVersionsResponse         *message);
+/* Carillon__V1__GetJobVersionRequest methods */
+void   carillon__v1__get_job_version_request__init
+                     (Carillon__V1__GetJobVersionRequest         *message);
+/* Carillon__V1__RollbackJobRequest methods */
+void   carillon__v1__rollback_job_request__init
+                     (Carillon__V1__RollbackJobRequest         *message);
 /* Carillon__V1__IndexedLabel methods */
 void   carillon__v1__indexed_label__init
                      (Carillon__V1__IndexedLabel         *message);
@@ -605,6 +727,21 @@ typedef void (*Carillon__V1__Job_Closure)
 typedef void (*Carillon__V1__FlowStep_Closure)
                  (const Carillon__V1__FlowStep *message,
                   void *closure_data);
+typedef void (*Carillon__V1__JobRevision_Closure)
+                 (const Carillon__V1__JobRevision *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListJobVersionsRequest_Closure)
+                 (const Carillon__V1__ListJobVersionsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListJobVersionsResponse_Closure)
+                 (const Carillon__V1__ListJobVersionsResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetJobVersionRequest_Closure)
+                 (const Carillon__V1__GetJobVersionRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RollbackJobRequest_Closure)
+                 (const Carillon__V1__RollbackJobRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__IndexedLabel_Closure)
                  (const Carillon__V1__IndexedLabel *message,
                   void *closure_data);
@@ -681,6 +818,13 @@ extern const ProtobufCMessageDescriptor carillon__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__flow_step__when__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__job_revision__cause__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_job_versions_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_job_versions_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_job_version_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__rollback_job_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__indexed_label__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__ended_execution__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_job_request__descriptor;

@@ -46,6 +46,7 @@ typedef struct Carillon__V1__TraceContext Carillon__V1__TraceContext;
 typedef struct Carillon__V1__EventDraft Carillon__V1__EventDraft;
 typedef struct Carillon__V1__EventDraft__HeadersEntry Carillon__V1__EventDraft__HeadersEntry;
 typedef struct Carillon__V1__ItemError Carillon__V1__ItemError;
+typedef struct Carillon__V1__FieldChange Carillon__V1__FieldChange;
 
 
 /* --- enums --- */
@@ -88,7 +89,8 @@ typedef enum _Carillon__V1__Warning__Code {
   CARILLON__V1__WARNING__CODE__WORKERS_SILENT = 54,
   CARILLON__V1__WARNING__CODE__WORKERS_ON_ABSENT_HOSTS = 55,
   CARILLON__V1__WARNING__CODE__WORKERS_DRAINING = 56,
-  CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH = 57
+  CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH = 57,
+  CARILLON__V1__WARNING__CODE__STEP_JOB_MISSING = 58
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WARNING__CODE)
 } Carillon__V1__Warning__Code;
 typedef enum _Carillon__V1__RetryPolicy__Backoff {
@@ -328,10 +330,12 @@ struct  Carillon__V1__Target
   uint32_t stop_after;
   Google__Protobuf__Duration *wait_for_host;
   Google__Protobuf__Duration *seen_within;
+  uint32_t wave_percent;
+  uint32_t canary;
 };
 #define CARILLON__V1__TARGET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__target__descriptor) \
-    , CARILLON__V1__TARGET__MODE__MODE_UNSPECIFIED, 0, 0, NULL, 0, NULL, NULL }
+    , CARILLON__V1__TARGET__MODE__MODE_UNSPECIFIED, 0, 0, NULL, 0, NULL, NULL, 0, 0 }
 
 
 struct  Carillon__V1__PoolClaim
@@ -581,6 +585,18 @@ struct  Carillon__V1__ItemError
     , 0, {0,NULL}, {0,NULL}, {0,NULL}, NULL }
 
 
+struct  Carillon__V1__FieldChange
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData field;
+  ProtobufCBinaryData before;
+  ProtobufCBinaryData after;
+};
+#define CARILLON__V1__FIELD_CHANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__field_change__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
+
+
 /* Carillon__V1__Selection methods */
 void   carillon__v1__selection__init
                      (Carillon__V1__Selection         *message);
@@ -665,6 +681,9 @@ void   carillon__v1__event_draft__init
 /* Carillon__V1__ItemError methods */
 void   carillon__v1__item_error__init
                      (Carillon__V1__ItemError         *message);
+/* Carillon__V1__FieldChange methods */
+void   carillon__v1__field_change__init
+                     (Carillon__V1__FieldChange         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__V1__Selection_Closure)
@@ -751,6 +770,9 @@ typedef void (*Carillon__V1__EventDraft_Closure)
 typedef void (*Carillon__V1__ItemError_Closure)
                  (const Carillon__V1__ItemError *message,
                   void *closure_data);
+typedef void (*Carillon__V1__FieldChange_Closure)
+                 (const Carillon__V1__FieldChange *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -795,6 +817,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__trace_context__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__event_draft__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__event_draft__headers_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__item_error__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__field_change__descriptor;
 
 PROTOBUF_C__END_DECLS
 

@@ -311,10 +311,12 @@ struct  Carillon__V1__Lease
   Carillon__V1__MaskingPolicy *masking;
   ProtobufCBinaryData children_page_token;
   ProtobufCBinaryData step;
+  ProtobufCBinaryData host;
+  ProtobufCBinaryData item;
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL} }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__ChildResult
@@ -329,10 +331,11 @@ struct  Carillon__V1__ChildResult
   ProtobufCBinaryData content_type;
   ProtobufCBinaryData step;
   ProtobufCBinaryData host;
+  uint32_t item_number;
 };
 #define CARILLON__V1__CHILD_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__child_result__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ListChildResultsRequest

@@ -1,0 +1,69 @@
+import Units
+
+extension Job {
+  /// Whether any of the job's steps has a command of its own.
+  public var hasStepCommands: Bool { steps.contains { !$0.runsJob } }
+
+  /// Whether the job's process settings apply to a command: its own, or those of its steps.
+  public var runsCommands: Bool { isCommand || hasStepCommands }
+
+  /// Returns the job as a command job that runs the command of one of its steps.
+  public func running(step name: String) -> Job {
+    var job = self
+    (job.command, job.steps) = (steps.first { $0.name == name }?.command ?? "", [])
+    return job
+  }
+}
+
+extension FlowStep {
+  /// Where a step with `for_each` finds its list.
+  public enum ListSource: Hashable, Sendable {
+    /// `path` holds the keys and indexes that lead to the list.
+    case payload(path: [[UInt8]])
+    case result(step: String, path: [[UInt8]])
+  }
+
+  /// Whether the step runs another job, rather than a command of its own.
+  public var runsJob: Bool { command.isEmpty }
+
+  /// The name of the job that the step runs. It is meaningful only if `runsJob` is true.
+  public var jobName: String { job.isEmpty ? name : job }
+
+  /// Whether the step still runs after another step has failed.
+  public var isCleanup: Bool { when == .failure || when == .always }
+
+  /// The parsed `for_each`, or nil if it is empty or invalid.
+  public var listSource: ListSource? {
+    guard forEach.utf8.first == UInt8(ascii: "/") else { return nil }
+    let path = JSONCursor.steps(ofPointer: forEach)
+    if path[0].elementsEqual("payload".utf8) { return .payload(path: Array(path.dropFirst())) }
+    guard path.count >= 2, path[0].elementsEqual("results".utf8) else { return nil }
+    return .result(step: String(decoding: path[1], as: UTF8.self), path: Array(path.dropFirst(2)))
+  }
+}
+
+extension [FlowStep] {
+  /// The steps with their implicit dependencies added to `needs`. A step needs the step whose result
+  /// it fans out over. A cleanup step without `needs` needs every step that neither is a cleanup
+  /// step nor depends on one.
+  public var withImpliedNeeds: [FlowStep] {
+    var steps = self
+    for (index, step) in enumerated() {
+      if case .result(let source, _) = step.listSource, !step.needs.contains(source) {
+        steps[index].needs.append(source)
+      }
+    }
+    guard contains(where: { $0.isCleanup && $0.needs.isEmpty }) else { return steps }
+    var late = Set(filter(\.isCleanup).map(\.name))
+    while let next = steps.first(where: {
+      !late.contains($0.name) && $0.needs.contains(where: late.contains)
+    }) {
+      late.insert(next.name)
+    }
+    let others = map(\.name).filter { !late.contains($0) }
+    for (index, step) in enumerated() where step.isCleanup && step.needs.isEmpty {
+      steps[index].needs += others.filter { !steps[index].needs.contains($0) }
+    }
+    return steps
+  }
+}

@@ -1,0 +1,43 @@
+import Messages
+import Units
+
+/// Reads the list that a step with `for_each` fans out over.
+enum FanOutList {
+  enum Problem: Error {
+    case notAList
+    case tooLong
+
+    var reason: String { self == .notAList ? FlowReason.notAList : FlowReason.listTooLong }
+  }
+
+  static let maxItemBytes = FlowCheck.maxStepPayloadBytes
+
+  /// Returns one member for each item of the list at `path`.
+  /// - Parameter job: the name of the job that the items run.
+  static func members(
+    at path: [Bytes], in json: Bytes, job: String, maxCount: Int
+  ) throws(Problem) -> [FlowMember] {
+    var cursor = JSONCursor(json)
+    for step in path where !cursor.enter(step) { throw .notAList }
+    let list = Bytes(json[cursor.skipValue()])
+    cursor = JSONCursor(list)
+    guard cursor.consume("[") else { throw .notAList }
+    guard list.count <= FlowSize.max.bytes else { throw .tooLong }
+    var items: [FlowMember] = []
+    if cursor.consume("]") { return items }
+    repeat {
+      let item = Bytes(list[cursor.skipValue()])
+      guard items.count < maxCount, item.count <= maxItemBytes else { throw .tooLong }
+      guard (try? JSON(parsing: item)) != nil else { throw .notAList }
+      items.append(FlowMember(kind: .items, job: job, input: item))
+    } while cursor.consume(",")
+    guard cursor.consume("]") else { throw .notAList }
+    return items
+  }
+
+  /// Returns a short name for an item: the beginning of a string's content, or else of the JSON.
+  static func label(of item: Bytes) -> String {
+    let text = item.first == UInt8(ascii: "\"") ? (try? JSON(parsing: item))?.text : nil
+    return (text ?? String(decoding: item, as: UTF8.self)).prefix(bytes: 40)
+  }
+}

@@ -1,0 +1,88 @@
+import Messages
+import Units
+
+/// The summary of a flow in the record of its ended parent.
+struct FlowEnd: Sendable, Hashable {
+  static let maxNames = 10
+
+  var kind = Flow.Kind.children
+  var began = Instant.epoch
+  var members = 0
+  var failures = 0
+  /// The names of the first members that failed, and of the first hosts that stayed away.
+  var failed: [String] = []
+  var away: [String] = []
+  /// The approximate size of the flow's archive.
+  var bytes = 0
+  /// The part that made the flow fail. It is recorded from machine version 10 on.
+  var failedPart: FailedPart?
+
+  func write(to record: inout RecordWriter) {
+    record.kind(kind, isExtended: failedPart != nil)
+    record.time(began)
+    for number in [members, failures, bytes] { record.number(number) }
+    record.texts(failed)
+    record.texts(away)
+    if let failedPart { record.blob(failedPart.encoded()) }
+  }
+
+  init(from record: inout RecordReader) {
+    let isExtended: Bool
+    (kind, isExtended) = record.kind()
+    began = record.time()
+    (members, failures, bytes) = (record.count(), record.count(), record.count())
+    (failed, away) = (record.texts(), record.texts())
+    if isExtended { failedPart = try? FailedPart(decoding: record.blob()) }
+  }
+
+  init(_ flow: Flow) {
+    (kind, began, members) = (flow.source.kind, flow.progress.began, flow.members.count)
+    let all = flow.members.causesOfFailure
+    failures = all.count
+    failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
+    away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
+    let size = flow.members.size
+    bytes = size.bytes + 48 * size.members
+  }
+}
+
+extension [FlowMember] {
+  /// The failed members. Those that were cancelled count only if no other member has failed, because
+  /// they were usually cancelled as a consequence.
+  fileprivate var causesOfFailure: [FlowMember] {
+    let causes = filter { $0.isFailure && ($0.state != .cancelled || $0.isRejected) }
+    return causes.isEmpty ? filter(\.isFailure) : causes
+  }
+
+  /// The innermost part of the first member that failed.
+  var firstFailedPart: FailedPart? {
+    guard let member = causesOfFailure.first else { return nil }
+    if FlowReason.isCausedByPart(member.reason), var inner = member.inner.firstFailedPart {
+      inner.path = "\(member.label)/\(inner.path)"
+      return inner
+    }
+    return FailedPart(
+      path: member.label, execution: Rendering.text(member.execution), job: member.job,
+      state: Rendering.state(member.state), endReason: member.reason, error: member.error)
+  }
+}
+
+/// The values of `end_reason` that flows use.
+enum FlowReason {
+  static let childFailed = "CHILD_FAILED"
+  static let stopped = "STOPPED"
+  static let noHosts = "NO_HOSTS"
+  static let tooLarge = "FLOW_TOO_LARGE"
+  static let hostAway = "HOST_AWAY"
+  /// A member's job did not exist when the run was fixed, or has been deleted with its module.
+  static let jobUnavailable = "JOB_UNAVAILABLE"
+  /// A child that had not started was cancelled with its parent, or after a sibling failed.
+  static let flowEnded = "FLOW_ENDED"
+  /// A step's `for_each` does not point to a list.
+  static let notAList = "NOT_A_LIST"
+  static let listTooLong = "LIST_TOO_LONG"
+
+  static func isCausedByPart(_ reason: String) -> Bool {
+    reason == childFailed || reason == stopped
+  }
+}

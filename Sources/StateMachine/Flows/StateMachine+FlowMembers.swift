@@ -1,0 +1,170 @@
+import Messages
+import Units
+
+/// Creates the executions of a flow's steps, hosts, items and children.
+extension StateMachine {
+  /// Returns the parent of a flow. If it has ended while parts remain, returns its last state.
+  func parentExecution(of id: RecordID) -> LiveExecution? {
+    if let slot = executions.slot(of: id) { return executions[slot] }
+    guard let ended = flows[id]?.source.endedParent?.value, let job = jobs.slot(of: ended.job),
+      let version = jobs.version(ended.version, of: job),
+      let queue = queues.slot(named: ended.queue)
+    else { return nil }
+    var parent = ended.execution
+    (parent.job, parent.version, parent.queue) = (job, version, queue)
+    return parent
+  }
+
+  /// Creates the execution of a planned member, or marks the member as failed if that is
+  /// impossible.
+  /// - Returns: the size of the payload in bytes, or nil if the member has to wait.
+  mutating func createMember(
+    _ index: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput
+  ) -> Int? {
+    guard let source = flows[id]?.source, let member = flows[id]?.members[index],
+      let parent = parentExecution(of: id)
+    else { return nil }
+    let lacksList = !member.rule.forEach.isEmpty && !member.hasList
+    guard !lacksList, case (var new, let queue)? = plan(member, index, source, parent) else {
+      let reason = member.reason.isEmpty ? FlowReason.notAList : member.reason
+      flows.update(member: index, of: id, &output) {
+        ($0.status, $0.state, $0.reason) = (
+          .ended, .failed, lacksList ? reason : FlowReason.jobUnavailable
+        )
+      }
+      return 0
+    }
+    // The job's earlier executions are being cancelled because it was deleted. This run continues
+    // when they have ended.
+    guard jobs[job: new.job].deletion != .cancelling else {
+      flows.wake(id, at: time + .seconds(1), &output)
+      return nil
+    }
+    var options = new.options.flow ?? FlowOptions()
+    (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
+    options.plan = member.inner
+    new.options.flow = options
+    (new.origin, new.inherited) = (.child, source.cause)
+    (new.principal, new.trace) = (source.principal, source.trace)
+    inherit(&new, from: parent)
+    if needsRoom, !hasRoom(for: new) { return nil }
+    let isHeld = !hasBegunFlow(id)
+    if isHeld { new.blocks.insert(.needs) }
+    let (bytes, job) = (new.payload.count, jobs[job: new.job].name)
+    let child = createExecution(resolveQueue(of: new, named: queue, &output), &output)
+    let isAway = member.kind == .hosts && isHostAway(of: child)
+    flows.update(member: index, of: id, &output) { [time] in
+      ($0.status, $0.execution, $0.job, $0.inner) = (isHeld ? .held : .open, child, job, [])
+      $0.awaySince = isAway ? time : .epoch
+    }
+    return bytes
+  }
+
+  private func hasRoom(for new: NewExecution) -> Bool {
+    checkCapacity(new.job, queue: new.queue ?? new.version.map { jobs[version: $0].queue }) == nil
+      && (try? checkLimits(of: [new])) != nil
+      && (try? executions.placements.checkRoom(for: new.placement.map { [$0] } ?? [])) != nil
+  }
+
+  /// Returns the execution for a member and the name of the queue that it requests, or nil if the
+  /// member's job is unavailable.
+  private func plan(
+    _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
+  ) -> (NewExecution, String)? {
+    guard member.kind == .children else {
+      let new =
+        parent.isFixed
+        ? planFixed(member, index, source, parent) : planNewest(member, source, parent)
+      return new.map { ($0, "") }
+    }
+    let pinned = parent.isFixed ? version(ofPart: member.job, in: parent.id) : nil
+    guard case (var new, let queue)? = try? plan(child: member, "", version: pinned) else {
+      return nil
+    }
+    if let pinned {
+      new.placement = PlacementRule(new.placement, fixedTo: jobs[version: pinned].placement)
+    }
+    let hasChildren = member.inner.first?.kind == .children
+    return hasChildren && resolveFlow(of: new).kind != .children ? nil : (new, queue)
+  }
+
+  private func planFixed(
+    _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
+  ) -> NewExecution? {
+    let above = source.options
+    var options = FlowOptions()
+    (options.forHost, options.item) = (above.targetHost, above.item)
+    options.staysOnHost = above.staysOnHost || !above.host.isEmpty
+    var new = NewExecution(job: parent.job)
+    new.version = parent.version
+    if mutations.contains(.usesNewestDefinitions), !source.hasSteps, member.kind == .hosts {
+      new.version = jobs[job: parent.job].current
+    }
+    (new.payload, new.contentType, new.labels) = (source.payload, source.contentType, source.labels)
+    (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
+    new.options.attempts = parent.options.attempts
+    var (requested, fixed) = (parent.placement?.requested, parent.placement?.fixed ?? Placement())
+    switch member.kind {
+    case .children: return nil
+    case .hosts:
+      guard let rule = PlacementRule.on(host: member.name, within: requested) else { return nil }
+      (options.host, requested) = (member.name, rule)
+    case .items:
+      (options.step, options.isCommandStep) = (above.step, above.isCommandStep)
+      (options.item, options.itemNumber) = (member.input, index + 1)
+      if !above.isCommandStep { (new.payload, new.contentType) = (member.input, "") }
+    case .steps:
+      // A flow that an earlier release began may have steps that this version no longer defines.
+      let steps = jobs[version: parent.version].definition.steps
+      let step = steps.first { $0.name == member.name } ?? FlowStep()
+      (options.step, options.isCommandStep) = (member.name, member.rule.isCommand)
+      if !member.rule.forEach.isEmpty { options.fanOut = Int(step.parallel) }
+      if !member.input.isEmpty { (new.payload, new.contentType) = (member.input, "") }
+      if !member.rule.isCommand {
+        guard let version = version(ofPart: member.job, in: parent.id) else { return nil }
+        (new.job, new.version, new.queue) = (jobs[version: version].job, version, nil)
+        (new.options, fixed) = (ExecutionOptions(), jobs[version: version].placement)
+      }
+      if !step.on.isEmpty {
+        let elsewhere = Placement(required: step.on)
+        (options.staysOnHost, requested) = (false, nil)
+        if member.rule.isCommand {
+          fixed = elsewhere
+        } else {
+          requested = try? PlacementRule(elsewhere)
+        }
+      }
+      if step.timeout != nil || step.retries != nil {
+        var attempts = new.options.attempts ?? AttemptOptions()
+        if let timeout = step.timeout { attempts.timeouts.orEmpty.attempt = timeout }
+        if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
+        new.options.attempts = attempts
+      }
+    }
+    (new.placement, new.options.flow) = (PlacementRule(requested, fixedTo: fixed), options)
+    return new
+  }
+
+  /// Before machine version 10, steps and hosts look up their job when their turn comes.
+  private func planNewest(_ member: FlowMember, _ source: Flow.Source, _ parent: LiveExecution)
+    -> NewExecution?
+  {
+    guard let job = try? job(member.job, "job") else { return nil }
+    var (new, options) = (NewExecution(job: job), FlowOptions())
+    (new.payload, new.contentType) =
+      member.input.isEmpty ? (source.payload, source.contentType) : (member.input, "")
+    (new.labels, new.placement) = (source.labels, parent.placement)
+    if member.kind == .steps {
+      options.step = member.name
+    } else {
+      guard flowDefinition(of: new.job)?.steps.isEmpty != false,
+        let rule = PlacementRule.on(host: member.name, within: parent.placement)
+      else { return nil }
+      (options.host, new.placement) = (member.name, rule)
+      (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
+      new.options.attempts = parent.options.attempts
+    }
+    new.options.flow = options
+    return new
+  }
+}

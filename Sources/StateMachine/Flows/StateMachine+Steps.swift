@@ -1,0 +1,178 @@
+import Messages
+import Units
+
+/// Plans the steps of a flow, and decides which of them run.
+extension StateMachine {
+  /// Returns the members for the job's steps. A step keeps its result from the earlier flow if its
+  /// definition is unchanged and all the steps that it needs are kept too.
+  func stepMembers(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
+    let job = executions[slot].job
+    var definition = jobs[version: executions[slot].version].definition.policy.flow?.value
+    if !executions[slot].isFixed, jobs[job: job].module != .none,
+      let newest = flowDefinition(of: job), !newest.steps.isEmpty
+    {
+      definition = newest
+    }
+    let (steps, earlier) = (definition?.steps ?? [], source.options.plan)
+    let repeated = stepsToRepeat(steps, after: earlier)
+    var (members, indexes) = ([FlowMember](), [String: Int]())
+    for step in steps {
+      let name = step.runsJob ? step.jobName : jobs[job: job].name
+      var member = FlowMember(kind: .steps, name: step.name, job: name, input: step.payload)
+      let rule = StepRule(step, namesNeeds: definition?.waitsForAll.contains(step.name) != true)
+      let needs = step.needs.compactMap { indexes[$0] }
+      if let old = earlier.first(where: { $0.name == step.name }), old.job == member.job,
+        old.input == member.input, old.rule == rule, needs.allSatisfy({ members[$0].isKept }),
+        !repeated.contains(step.name)
+      {
+        member = old.repeated
+      }
+      (member.needs, member.rule) = (needs, rule)
+      if case .payload(let path) = step.listSource, !member.hasList {
+        setList(of: &member, at: path, in: step.payload.isEmpty ? source.payload : step.payload)
+      }
+      indexes[step.name] = members.count
+      members.append(member)
+    }
+    return members
+  }
+
+  /// Returns the names of the steps that a requeue must run again even if they completed.
+  private func stepsToRepeat(_ steps: [FlowStep], after earlier: [FlowMember]) -> Set<String> {
+    var names: Set<String> = []
+    // A cleanup step that ran after a failure may have undone the work of the steps before it.
+    for (index, member) in earlier.enumerated()
+    where member.rule.isCleanup && member.execution != .none {
+      let before = earlier.ancestors(of: index).map { earlier[$0] }
+      if before.contains(where: { $0.isFailure || $0.status == .skipped && !$0.rule.isCleanup }) {
+        names.formUnion(before.map(\.name))
+      }
+    }
+    // Apply cannot read a stored result, so a step has to produce its list again if it is missing.
+    for step in steps where !earlier.isEmpty {
+      guard case .result(let source, _) = step.listSource else { continue }
+      let old = earlier.first { $0.name == step.name }
+      let isUsable =
+        old?.hasList == true
+        && old?.rule == StepRule(step, namesNeeds: old?.rule.namesNeeds ?? true)
+        && old?.input == step.payload && (!step.runsJob || old?.job == step.jobName)
+      if !isUsable { names.insert(source) }
+    }
+    // A step that runs again loses its list, so the same applies to the steps after a repeated one.
+    for _ in steps.indices where !names.isEmpty || !earlier.isEmpty {
+      let before = names.count
+      var runsAgain = names
+      for step in steps {
+        let isReset = step.needs.contains { need in
+          runsAgain.contains(need) || earlier.first { $0.name == need }?.hasSucceeded != true
+        }
+        guard isReset || names.contains(step.name) else { continue }
+        runsAgain.insert(step.name)
+        if case .result(let source, _) = step.listSource { names.insert(source) }
+      }
+      if names.count == before { break }
+    }
+    return names
+  }
+
+  // MARK: Lists
+
+  /// Gives a planned step its items, or the reason for which it will fail when its turn comes.
+  private func setList(of member: inout FlowMember, at path: [Bytes], in json: Bytes) {
+    do {
+      member.inner = try FanOutList.members(
+        at: path, in: json, job: member.job, maxCount: Int(settings.flowWidth))
+      member.hasList = true
+    } catch {
+      member.reason = error.reason
+    }
+  }
+
+  /// Passes the result of a completed step to the steps that fan out over it.
+  mutating func takeLists(
+    from result: Bytes, ofStep name: String, in id: RecordID, _ output: inout ApplyOutput
+  ) {
+    guard let top = flows[id]?.source.top else { return }
+    for index in memberIndexes(in: id, where: { $0.status == .planned && !$0.rule.forEach.isEmpty })
+    {
+      guard var member = flows[id]?.members[index], !member.hasList,
+        case .result(name, let path) = FlowStep(forEach: member.rule.forEach).listSource
+      else { continue }
+      setList(of: &member, at: path, in: result)
+      let size = member.inner.size + (flows[top]?.progress.size ?? FlowSize())
+      if size.fits, flows.hasRoom(for: member.inner.size) {
+        flows.update(top, &output) { $0.size = size }
+      } else {
+        (member.inner, member.hasList, member.reason) = ([], false, FlowReason.listTooLong)
+      }
+      flows.update(member: index, of: id, &output) { $0 = member }
+    }
+  }
+
+  // MARK: Running
+
+  private enum Verdict {
+    case wait, run, skip
+  }
+
+  /// Returns the members that can start now, and marks the steps that can never start as skipped.
+  /// - Parameter remaining: if the flow is ending, the kinds of step that may still run.
+  mutating func readyMembers(
+    of id: RecordID, remaining: [FlowStep.When]? = nil, _ output: inout ApplyOutput
+  ) -> [Int] {
+    guard let source = flows[id]?.source else { return [] }
+    let hasCleanup = source.kind == .steps && flows[id]?.members.hasCleanup == true
+    var limit = StateMachine.flowWorkPerEntry + 1
+    if let parallel = source.options.fanOut, parallel > 0 {
+      limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
+    }
+    var ready: [Int] = []
+    for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
+      guard ready.count < limit else { break }
+      switch verdict(on: index, flows[id]?.members ?? [], source.policy, hasCleanup, remaining) {
+      case .wait: break
+      case .run: ready.append(index)
+      case .skip:
+        flows.update(member: index, of: id, &output) { $0.status = .skipped }
+        flows.wake(id, at: time, &output)
+      }
+    }
+    return ready
+  }
+
+  private func verdict(
+    on index: Int, _ members: [FlowMember], _ policy: Execution.ChildPolicy, _ hasCleanup: Bool,
+    _ remaining: [FlowStep.When]?
+  ) -> Verdict {
+    let (rule, needs) = (members[index].rule, members[index].needs.map { members[$0] })
+    let isDue = needs.allSatisfy(\.isOver)
+    // A cleanup step waits for the steps that it needs. If those were skipped early, it could start
+    // while the steps before them still run.
+    if hasCleanup, !isDue { return .wait }
+    if let remaining, !remaining.contains(rule.when) { return .skip }
+    let before = hasCleanup ? members.ancestors(of: index).map { members[$0] } : needs
+    switch rule.when {
+    case .always: return .run
+    case .failure:
+      let hasFailed =
+        before.contains(where: \.isFailure) || rule.namesNeeds && needs.contains(where: \.hasFailed)
+      return hasFailed ? .run : .skip
+    default:
+      let isBlocked =
+        before.contains(where: \.isRejected)
+        || needs.contains { $0.status == .skipped || policy != .ignore && $0.isFailure }
+      return isBlocked ? .skip : isDue ? .run : .wait
+    }
+  }
+
+  /// Returns the kinds of cleanup step that still run in a flow that is ending.
+  /// - Parameter state: the state of the parent, which is `blocked` while it is live.
+  func remainingCleanup(of flow: Flow, after state: ExecutionState) -> [FlowStep.When] {
+    guard flow.source.kind == .steps, flow.members.hasCleanup,
+      let job = jobs.slot(of: flow.source.job), jobs[job: job].deletion != .deletedWithModule
+    else { return [] }
+    if state == .blocked { return [.failure, .always] }
+    guard flow.members.contains(where: { $0.execution != .none && !$0.isKept }) else { return [] }
+    return state == .timeout ? [.failure, .always] : [.always]
+  }
+}
