@@ -67,3 +67,14 @@ extension [FlowStep] {
     return steps
   }
 }
+
+extension Target {
+  /// Parses the size of a wave as a percentage, from `1%` to `100%`.
+  public static func percent(in text: String) -> UInt32? {
+    let digits = text.utf8.dropLast()
+    guard text.utf8.last == UInt8(ascii: "%"), digits.first != UInt8(ascii: "+"),
+      let percent = UInt32(String(decoding: digits, as: UTF8.self)), (1...100).contains(percent)
+    else { return nil }
+    return percent
+  }
+}

@@ -140,6 +140,7 @@ import Units
     switch value {
     case .text(let maximum): "a string of up to \(maximum) bytes"
     case .number(let range): "\(range.lowerBound) to \(range.upperBound)"
+    case .numberOrPercent(let range): words(.number(range)) + ", or a percentage such as `\"25%\"`"
     case .duration(let maximum): "a duration of up to \(maximum.exactText)"
     case .size: "a number of bytes, or a size such as `100KiB`"
     case .flag: "`true` or `false`"

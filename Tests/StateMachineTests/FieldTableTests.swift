@@ -57,7 +57,7 @@ import Units
     (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)
     full.target = Target(
       mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,
-      seenWithin: .zero)
+      seenWithin: .zero, wavePercent: 1, canary: 1)
     full.deduplication = Deduplication(conflict: .keep, keyPointer: "/", window: .zero)
     full.approval = Approval(by: .admin, notSelf: true, expiresAfter: .zero)
     full.placement = Placement(required: "r", preferred: "p")

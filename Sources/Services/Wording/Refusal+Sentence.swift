@@ -477,6 +477,7 @@ extension Refusal.JSONKind {
     case .interval: "a whole number followed by s, m, h, d, w, mo or y, such as \"90m\""
     case .size: "a size between 1 byte and 1024TiB, such as 4096, \"100KiB\" or \"2GiB\""
     case .timing: "an object with one of the keys cron, every or at"
+    case .wave: "a number of hosts such as 2, or a percentage from \"1%\" to \"100%\""
     }
   }
 }

@@ -48,6 +48,10 @@ extension Job {
     (code.command, code.shell, code.input) = (command, shell, input)
     (code.environment, code.directory, code.user) = (environment, directory, user)
     (code.writablePaths, code.secrets) = (writablePaths, secrets)
+    // A change to any step or to the target can change when, how often and where a command runs.
+    if steps.contains(where: { !$0.runsJob || !$0.on.isEmpty }) {
+      (code.steps, code.target) = (steps, target.orEmpty)
+    }
     guard code != Job() else { return [] }
     (code.module, code.handler, code.placement) = (module, handler, placement.orEmpty)
     return code.encoded()

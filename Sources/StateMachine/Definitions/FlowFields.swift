@@ -9,7 +9,7 @@ extension FieldTable<Job> {
     target,
     row("target.mode", \.target.orEmpty.mode, "target/mode", .choice),
     row("target.count", \.target.orEmpty.count, "target/count", .number(1...10_000)),
-    row("target.wave", \.target.orEmpty.wave, "target/wave", .number(0...10_000)),
+    wave,
     row(
       "target.wave_pause", \.target.orEmpty.wavePause, "target/wavePause",
       .durationOrZero(max: maxDuration)),
@@ -20,7 +20,33 @@ extension FieldTable<Job> {
     row(
       "target.seen_within", \.target.orEmpty.seenWithin, "target/seenWithin",
       .durationOrZero(max: maxDuration)),
+    row(
+      "target.wave_percent", \.target.orEmpty.wavePercent, "target/wavePercent", .number(0...100),
+      since: .v10),
+    row(
+      "target.canary", \.target.orEmpty.canary, "target/canary", .number(0...10_000), since: .v10),
   ]
+
+  /// In a manifest, `wave` is a number of hosts or a percentage such as `"25%"`.
+  private static var wave: JobField {
+    var field = JobField("target.wave", \.target.orEmpty.wave, since: .v9)
+    let key = ManifestKey("wave", .numberOrPercent(0...10_000), "", "", since: .v9)
+    field.manifest = JobField.InManifest(objects: ["target"], key: key) {
+      object, job throws(Refusal) in
+      if let percent = try object.percent(key.name) {
+        if object.gives("wavePercent") {
+          throw .exclusive(object.field("wavePercent"), other: "wave")
+        }
+        job.target.orEmpty.wavePercent = percent
+      } else if let hosts = try object.number(key.name) {
+        if hosts > 0, try object.number("wavePercent") ?? 0 > 0 {
+          throw .exclusive(object.field("wavePercent"), other: "wave")
+        }
+        job.target.orEmpty.wave = UInt32(hosts)
+      }
+    }
+    return field
+  }
 
   private static var steps: JobField {
     var field = row("steps", \.steps, "steps", .steps)
@@ -47,10 +73,22 @@ extension ManifestValue<[FlowStep]> {
   fileprivate static var steps: Self {
     Self(kind: .list(.step)) { object, key throws(Refusal) in
       try object.objects(key).map { item throws(Refusal) in
-        FlowStep(
+        var step = FlowStep(
           name: try item.text("name") ?? "", job: try item.text("job") ?? "",
           needs: try item.texts("needs") ?? [],
           payload: item.gives("payload") ? try item.json("payload") : [])
+        step.command = try item.text("command") ?? ""
+        if item.gives("command"), step.runsJob {
+          throw .badLaunch(item.field("command"), rule: .blank, text: "")
+        }
+        step.when = try ManifestValue<FlowStep.When>.choice.read(item, "when") ?? .unspecified
+        step.allowFailure = try item.flag("allowFailure") ?? false
+        step.forEach = try item.text("forEach") ?? ""
+        step.parallel = UInt32(try item.number("parallel") ?? 0)
+        step.on = try item.text("on") ?? ""
+        step.timeout = try item.duration("timeout", min: .milliseconds(1))
+        step.retries = try item.number("retries").map { UInt32($0) }
+        return step
       }
     }
   }
@@ -65,11 +103,52 @@ extension ManifestPart {
       "The steps that must complete first. The step receives their results."),
     ManifestKey(
       "payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's payload",
-      "The payload for the step's job."),
+      "The payload for the step's job or command."),
+    ManifestKey(
+      "command", .text(maximum: LaunchCheck.maxTextBytes), "none",
+      """
+      A shell command to run instead of another job. It uses the settings of the job that defines \
+      the step, such as its user, environment, secrets and placement.
+      """, since: .v10),
+    ManifestKey(
+      "when", ManifestValue<FlowStep.When>.choice.kind, "success",
+      """
+      The outcome of the earlier steps under which the step runs. A `failure` or `always` step \
+      without `needs` waits for the flow's other steps.
+      """, since: .v10),
+    ManifestKey(
+      "allowFailure", .flag, "false",
+      "Count a failure of this step as a success, for the flow and for the steps that need it.",
+      since: .v10),
+    ManifestKey(
+      "forEach", .text(maximum: 1_024), "none",
+      "Run the step once for each item of the list at `/payload/KEY` or `/results/STEP/KEY`.",
+      since: .v10),
+    ManifestKey(
+      "parallel", .number(0...Int64(FlowCheck.maxWidth)), "no limit",
+      "The maximum number of the items of `forEach` that run at the same time.", since: .v10),
+    ManifestKey(
+      "on", .text(maximum: LabelSelector.maxBytes), "the flow's placement",
+      """
+      A label selector for the workers that run this step. In a flow that runs host by host, the \
+      step runs there on behalf of the current host.
+      """, since: .v10),
+    ManifestKey(
+      "timeout", .duration(maximum: FlowCheck.maxDuration), "the job's timeout",
+      "The time limit for each attempt of the step.", since: .v10),
+    ManifestKey(
+      "retries", .number(0...1_000), "the job's retries", "The number of retries of the step.",
+      since: .v10),
   ]
 }
 
 extension Manifest {
+  /// Returns whether any step of the job has a command. It does not validate the steps, because
+  /// their errors must be reported in the order of the field table.
+  static func hasStepCommands(_ item: ManifestObject) -> Bool {
+    (try? item.objects("steps"))?.contains { $0.gives("command") } == true
+  }
+
   /// Fills in the default mode of the job's target, and validates the target and the steps.
   static func completeFlow(of job: inout Job, _ item: ManifestObject, at version: UInt32)
     throws(Refusal)

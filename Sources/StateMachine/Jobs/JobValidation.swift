@@ -102,6 +102,7 @@ enum JobValidation {
     plain.runtime = ""
     plain.nextRunSkipped = false
     plain.owner = ""
+    plain.usedBy = []
     return plain
   }
 
@@ -121,6 +122,11 @@ enum JobValidation {
     if mask.contains("command"), new.isCommand { (base.handler, base.steps) = ("", []) }
     if mask.contains("handler"), !new.handler.isEmpty { (base.command, base.steps) = ("", []) }
     if mask.contains("steps"), !new.steps.isEmpty { (base.handler, base.command) = ("", "") }
+    // A wave's size is either a number of hosts or a percentage, so setting one clears the other.
+    if mask.contains("target.wave") { base.target?.wavePercent = 0 }
+    if mask.contains("target.wave_percent"), new.target.orEmpty.wavePercent > 0 {
+      base.target?.wave = 0
+    }
     return normalized(
       try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version), at: version)
   }

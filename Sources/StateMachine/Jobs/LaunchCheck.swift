@@ -72,7 +72,7 @@ enum LaunchCheck {
   /// so its processes could not keep running for long.
   static func keepBackground(of job: Job, _ field: String) throws(Refusal) {
     guard job.keepBackground else { return }
-    guard job.isCommand else {
+    guard job.runsCommands else {
       throw .badLaunch(field, rule: .keepsBackgroundWithoutCommand, text: "")
     }
     if job.waitForBackground {
@@ -86,7 +86,7 @@ enum LaunchCheck {
   static func successExitCodes(of job: Job, _ field: String) throws(Refusal) {
     guard !job.successExitCodes.isEmpty else { return }
     try AttemptCheck.check(exitCodes: job.successExitCodes, field)
-    guard job.steps.isEmpty else { throw .exclusive(field, other: "steps") }
+    guard job.steps.isEmpty || job.hasStepCommands else { throw .exclusive(field, other: "steps") }
     if let code = job.successExitCodes.first(where: job.retry.orEmpty.finalExitCodes.contains) {
       throw .badLaunch(field, rule: .successCodeIsFinal, text: String(code))
     }

@@ -24,8 +24,15 @@ extension JobDefinition {
     if [job.isCommand, !job.handler.isEmpty, !job.steps.isEmpty].count(where: { $0 }) != 1 {
       (job.handler, job.command, job.steps) = (new.handler, new.command, new.steps)
     }
-    if !job.steps.isEmpty || (try? FlowCheck.target(job.target, "")) == nil {
-      job.target = job.steps.isEmpty ? new.target : nil
+    // A wave's size is one value, whether it is a number of hosts or a percentage.
+    let (waves, earlier) = (new.target.orEmpty, base.message.target.orEmpty)
+    if version >= .v10, (waves.wave, waves.wavePercent) != (earlier.wave, earlier.wavePercent) {
+      (job.target.orEmpty.wave, job.target.orEmpty.wavePercent) = (waves.wave, waves.wavePercent)
+    }
+    if version < .v10, !job.steps.isEmpty {
+      job.target = nil
+    } else if (try? FlowCheck.target(job.target, "")) == nil {
+      job.target = new.target
     }
     // Up to machine version 2, every update of a module's job dropped its limits, so missing limits
     // are not an operator's choice.

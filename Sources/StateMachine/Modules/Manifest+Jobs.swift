@@ -21,11 +21,12 @@ extension Manifest {
     let defaults = JobDefinition()
     var job = Job(module: name, queue: defaults.queue, priority: UInt32(defaults.priority))
     let isCommand = item.gives("command")
-    if !isCommand {
+    if isCommand, item.gives("handler") {
+      throw .exclusive(item.field("command"), other: "handler")
+    }
+    if !isCommand, !Manifest.hasStepCommands(item) {
       job.retry = RetryPolicy(retries: defaults.attempts - 1)
       job.timeouts = Timeouts(attempt: defaults.timeout)
-    } else if item.gives("handler") {
-      throw .exclusive(item.field("command"), other: "handler")
     }
     for field in Manifest.jobFields {
       try item.read(field, into: &job)

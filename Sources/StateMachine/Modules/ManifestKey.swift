@@ -6,6 +6,8 @@ public struct ManifestKey: Sendable {
   public enum Value: Hashable, Sendable {
     case text(maximum: Int)
     case number(ClosedRange<Int64>)
+    /// A number or, from machine version 10 on, a string from `1%` to `100%`.
+    case numberOrPercent(ClosedRange<Int64>)
     /// A string with a unit, or a whole number of milliseconds.
     case duration(maximum: TimeSpan)
     /// A number of bytes, or a string with a unit.

@@ -131,13 +131,24 @@ struct ManifestObject {
   }
 
   func number(_ name: String) throws(Refusal) -> Int64? {
-    guard case .number(let range) = part.value(of: name), let value = value(name) else {
-      return nil
+    switch part.value(of: name) {
+    case .number(let range), .numberOrPercent(let range):
+      guard let value = value(name) else { return nil }
+      guard let number = value.integer, range.contains(number) else {
+        throw .numberExpected(field(name), minimum: range.lowerBound, maximum: range.upperBound)
+      }
+      return number
+    default: return nil
     }
-    guard let number = value.integer, range.contains(number) else {
-      throw .numberExpected(field(name), minimum: range.lowerBound, maximum: range.upperBound)
+  }
+
+  /// Reads a percentage such as `"25%"`. Returns nil if the value is not a string.
+  func percent(_ name: String) throws(Refusal) -> UInt32? {
+    guard version >= .v10, let text = value(name)?.text else { return nil }
+    guard let percent = Target.percent(in: text) else {
+      throw .wrongType(field(name), expected: .wave)
     }
-    return number
+    return percent
   }
 
   func numbers(_ name: String) throws(Refusal) -> [Int64]? {

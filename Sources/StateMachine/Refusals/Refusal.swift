@@ -222,6 +222,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case timing = 8
     /// A number of bytes, or a string with a unit.
     case size = 9
+    /// A number of hosts, or a string with a percentage.
+    case wave = 10
   }
 
   public enum ResourceKind: UInt8, Hashable, Sendable, CaseIterable {
