@@ -16,6 +16,9 @@ public struct HandlerContext: Sendable {
   public var execution: String { running.lease.execution }
   /// The job's name.
   public var job: String { running.lease.job }
+  /// The host that the execution runs for: its host in a run on many hosts, even if this step runs
+  /// elsewhere, and otherwise the worker's `host` label.
+  public var host: String { running.host }
   /// The attempt number, starting at 1.
   public var attempt: Int { Int(running.lease.attempt) }
   /// The fencing token of this attempt.
@@ -28,6 +31,13 @@ public struct HandlerContext: Sendable {
   /// has the members `event`, `id`, `key` and `payload`.
   public func payload<Value: Decodable>(as type: Value.Type = Value.self) throws -> Value {
     try JSONCoding.decode(running.lease.payload, as: "payload")
+  }
+
+  /// Decodes the item of a step with `for_each`. Returns nil for any other execution.
+  public func item<Value: Decodable>(as type: Value.Type = Value.self) throws -> Value? {
+    if running.lease.item.isEmpty { return nil }
+    let item: Value = try JSONCoding.decode(running.lease.item, as: "item")
+    return item
   }
 
   /// Decodes the job's config. A missing config is treated as `{}`.

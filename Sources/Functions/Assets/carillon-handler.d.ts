@@ -19,14 +19,16 @@ declare module "carillon-handler" {
     payload: Payload;
   }
 
-  /** The outcome of a child execution, of a needed step, or of such a step on one host. */
+  /** The outcome of a child execution, of a needed step, or of such a step for one host or item. */
   export interface Child {
     execution: string;
     job: string;
     /** The step's name. Empty for a child execution. */
     step: string;
-    /** The host that ran the step. Empty unless the step has a target. */
+    /** The host that the step ran for. Empty unless the step ran on many hosts. */
     host: string;
+    /** The position of the item in the list of `forEach`, counting from 1. Otherwise 0. */
+    itemNumber: number;
     state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
     error: string;
     /** The parsed result: `null` if there is no result, or a `Buffer` if it is not JSON. */
@@ -51,9 +53,16 @@ declare module "carillon-handler" {
     /** The parent execution's ID if this is a step, a per-host run or a child. */
     parent: string | null;
     step: string | null;
+    /** The host that this execution runs for in a run on many hosts, and otherwise the worker's host. */
+    host: string;
+    /** The item of a step with `forEach`. Undefined for other executions. */
+    item: any;
     /** The outcomes of the steps that this execution needs, followed by those of its children. */
     children: Child[];
-    /** The result of each needed step, by name. A step with a target has a result for each host. */
+    /**
+     * The result of each needed step, by name. A step that ran on many hosts has an object with a result
+     * for each host, and a step with `forEach` has a list.
+     */
     results: Record<string, any>;
     /** The attempt number, starting at 1. */
     attempt: number;

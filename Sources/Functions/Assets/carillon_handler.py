@@ -42,19 +42,21 @@ class Event:
 
 @dataclass(frozen=True)
 class Child:
-    """The outcome of a child execution, of a needed step, or of such a step on one host."""
+    """The outcome of a child execution, of a needed step, or of such a step for one host or item."""
 
     execution: str
     job: str
     #: The step's name. Empty for a child execution.
     step: str
-    #: The host that ran the step. Empty unless the step has a target.
+    #: The host that the step ran for. Empty unless the step ran on many hosts.
     host: str
     #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
     state: str
     error: str
     #: The parsed result: None if there is no result, or bytes if it is not JSON.
     result: Any
+    #: The position of the item in the list of `forEach`, counting from 1. Otherwise 0.
+    item_number: int = 0
 
 
 class Context:
@@ -78,9 +80,14 @@ class Context:
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
         self.step = env.get("CARILLON_STEP")
+        #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
+        self.host = env["CARILLON_HOST"]
+        #: The item of a step with `forEach`. None for other executions.
+        self.item: Any = json.loads(env.get("CARILLON_ITEM_JSON", "null"))
         #: The outcomes of the steps that this execution needs, followed by those of its children.
         self.children = _children()
-        #: The result of each needed step, by name. A step with a target has a result for each host.
+        #: The result of each needed step, by name. A step that ran on many hosts has a dict with a
+        #: result for each host, and a step with `forEach` has a list.
         self.results = _results(self.children)
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
@@ -179,11 +186,21 @@ def _children() -> list[Child]:
 
 
 def _results(children: list[Child]) -> dict[str, Any]:
-    hosts: dict[str, dict[str, Any]] = {}
+    steps: dict[str, dict[str, list[Child]]] = {}
     for child in children:
-        if child.step and child.host:
-            hosts.setdefault(child.step, {})[child.host] = child.result
-    return {child.step: hosts.get(child.step, child.result) for child in children if child.step}
+        if child.step:
+            steps.setdefault(child.step, {}).setdefault(child.host, []).append(child)
+    return {
+        step: {host: _result(entries) for host, entries in hosts.items() if host}
+        or _result(hosts[""])
+        for step, hosts in steps.items()
+    }
+
+
+def _result(entries: list[Child]) -> Any:
+    """Returns the result of one step on one host, which is a list if the step ran for several items."""
+    items = {entry.item_number: entry.result for entry in entries}
+    return [items.get(number + 1) for number in range(max(items))] or entries[0].result
 
 
 def _event(payload: Any) -> Event | None:

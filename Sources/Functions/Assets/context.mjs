@@ -66,16 +66,38 @@ function readInput() {
 
 function readFlow() {
   const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
-  const children = items.map(({ result_base64: base64, ...child }) =>
-    base64 === undefined ? child : { ...child, result: Buffer.from(base64, "base64") },
+  const children = items.map(({ result_base64: base64, item_number: itemNumber = 0, ...child }) => ({
+    ...child,
+    itemNumber,
+    result: base64 === undefined ? child.result : Buffer.from(base64, "base64"),
+  }));
+  const results = mapGroups(children, "step", (entries) =>
+    entries.some((entry) => entry.host) ? mapGroups(entries, "host", resultOf) : resultOf(entries),
   );
-  // The objects have no prototype, because a step or a host may have any name.
-  const results = Object.create(null);
-  for (const { step, host, result } of children.filter((child) => child.step)) {
-    if (host) (results[step] ??= Object.create(null))[host] = result;
-    else results[step] = result;
-  }
-  return { parent: env.CARILLON_PARENT ?? null, step: env.CARILLON_STEP ?? null, children, results };
+  return {
+    parent: env.CARILLON_PARENT ?? null,
+    step: env.CARILLON_STEP ?? null,
+    host: env.CARILLON_HOST,
+    item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),
+    children,
+    results,
+  };
+}
+
+/** Groups the entries by a member, and converts each group. Entries in which it is empty are omitted. */
+function mapGroups(entries, member, convert) {
+  // The object has no prototype, because a step or a host may have any name.
+  const groups = Object.create(null);
+  for (const entry of entries) if (entry[member]) (groups[entry[member]] ??= []).push(entry);
+  for (const name of Object.keys(groups)) groups[name] = convert(groups[name]);
+  return groups;
+}
+
+/** Returns the result of one step on one host, which is a list if the step ran for several items. */
+function resultOf(entries) {
+  const list = [];
+  for (const { itemNumber, result } of entries) if (itemNumber) list[itemNumber - 1] = result;
+  return list.length > 0 ? Array.from(list, (result) => result ?? null) : entries[0].result;
 }
 
 function readSecret(name) {

@@ -26,14 +26,16 @@ declare module "carillon-handler" {
     payload: Payload;
   }
 
-  /** The outcome of a child execution, of a needed step, or of such a step on one host. */
+  /** The outcome of a child execution, of a needed step, or of such a step for one host or item. */
   export interface Child {
     execution: string;
     job: string;
     /** The step's name. Empty for a child execution. */
     step: string;
-    /** The host that ran the step. Empty unless the step has a target. */
+    /** The host that the step ran for. Empty unless the step ran on many hosts. */
     host: string;
+    /** The position of the item in the list of `forEach`, counting from 1. Otherwise 0. */
+    itemNumber: number;
     state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
     error: string;
     /** The parsed result: `null` if there is no result, or a `Buffer` if it is not JSON. */
@@ -58,9 +60,16 @@ declare module "carillon-handler" {
     /** The parent execution's ID if this is a step, a per-host run or a child. */
     parent: string | null;
     step: string | null;
+    /** The host that this execution runs for in a run on many hosts, and otherwise the worker's host. */
+    host: string;
+    /** The item of a step with `forEach`. Undefined for other executions. */
+    item: any;
     /** The outcomes of the steps that this execution needs, followed by those of its children. */
     children: Child[];
-    /** The result of each needed step, by name. A step with a target has a result for each host. */
+    /**
+     * The result of each needed step, by name. A step that ran on many hosts has an object with a result
+     * for each host, and a step with `forEach` has a list.
+     */
     results: Record<string, any>;
     /** The attempt number, starting at 1. */
     attempt: number;
@@ -142,19 +151,21 @@ class Event:
 
 @dataclass(frozen=True)
 class Child:
-    """The outcome of a child execution, of a needed step, or of such a step on one host."""
+    """The outcome of a child execution, of a needed step, or of such a step for one host or item."""
 
     execution: str
     job: str
     #: The step's name. Empty for a child execution.
     step: str
-    #: The host that ran the step. Empty unless the step has a target.
+    #: The host that the step ran for. Empty unless the step ran on many hosts.
     host: str
     #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
     state: str
     error: str
     #: The parsed result: None if there is no result, or bytes if it is not JSON.
     result: Any
+    #: The position of the item in the list of `forEach`, counting from 1. Otherwise 0.
+    item_number: int = 0
 
 
 class Context:
@@ -178,9 +189,14 @@ class Context:
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
         self.step = env.get("CARILLON_STEP")
+        #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
+        self.host = env["CARILLON_HOST"]
+        #: The item of a step with `forEach`. None for other executions.
+        self.item: Any = json.loads(env.get("CARILLON_ITEM_JSON", "null"))
         #: The outcomes of the steps that this execution needs, followed by those of its children.
         self.children = _children()
-        #: The result of each needed step, by name. A step with a target has a result for each host.
+        #: The result of each needed step, by name. A step that ran on many hosts has a dict with a
+        #: result for each host, and a step with `forEach` has a list.
         self.results = _results(self.children)
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
@@ -279,11 +295,21 @@ def _children() -> list[Child]:
 
 
 def _results(children: list[Child]) -> dict[str, Any]:
-    hosts: dict[str, dict[str, Any]] = {}
+    steps: dict[str, dict[str, list[Child]]] = {}
     for child in children:
-        if child.step and child.host:
-            hosts.setdefault(child.step, {})[child.host] = child.result
-    return {child.step: hosts.get(child.step, child.result) for child in children if child.step}
+        if child.step:
+            steps.setdefault(child.step, {}).setdefault(child.host, []).append(child)
+    return {
+        step: {host: _result(entries) for host, entries in hosts.items() if host}
+        or _result(hosts[""])
+        for step, hosts in steps.items()
+    }
+
+
+def _result(entries: list[Child]) -> Any:
+    """Returns the result of one step on one host, which is a list if the step ran for several items."""
+    items = {entry.item_number: entry.result for entry in entries}
+    return [items.get(number + 1) for number in range(max(items))] or entries[0].result
 
 
 def _event(payload: Any) -> Event | None:
@@ -707,16 +733,38 @@ function readInput() {
 
 function readFlow() {
   const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
-  const children = items.map(({ result_base64: base64, ...child }) =>
-    base64 === undefined ? child : { ...child, result: Buffer.from(base64, "base64") },
+  const children = items.map(({ result_base64: base64, item_number: itemNumber = 0, ...child }) => ({
+    ...child,
+    itemNumber,
+    result: base64 === undefined ? child.result : Buffer.from(base64, "base64"),
+  }));
+  const results = mapGroups(children, "step", (entries) =>
+    entries.some((entry) => entry.host) ? mapGroups(entries, "host", resultOf) : resultOf(entries),
   );
-  // The objects have no prototype, because a step or a host may have any name.
-  const results = Object.create(null);
-  for (const { step, host, result } of children.filter((child) => child.step)) {
-    if (host) (results[step] ??= Object.create(null))[host] = result;
-    else results[step] = result;
-  }
-  return { parent: env.CARILLON_PARENT ?? null, step: env.CARILLON_STEP ?? null, children, results };
+  return {
+    parent: env.CARILLON_PARENT ?? null,
+    step: env.CARILLON_STEP ?? null,
+    host: env.CARILLON_HOST,
+    item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),
+    children,
+    results,
+  };
+}
+
+/** Groups the entries by a member, and converts each group. Entries in which it is empty are omitted. */
+function mapGroups(entries, member, convert) {
+  // The object has no prototype, because a step or a host may have any name.
+  const groups = Object.create(null);
+  for (const entry of entries) if (entry[member]) (groups[entry[member]] ??= []).push(entry);
+  for (const name of Object.keys(groups)) groups[name] = convert(groups[name]);
+  return groups;
+}
+
+/** Returns the result of one step on one host, which is a list if the step ran for several items. */
+function resultOf(entries) {
+  const list = [];
+  for (const { itemNumber, result } of entries) if (itemNumber) list[itemNumber - 1] = result;
+  return list.length > 0 ? Array.from(list, (result) => result ?? null) : entries[0].result;
 }
 
 function readSecret(name) {

@@ -23,22 +23,50 @@ struct ResultPage: Sendable, Hashable {
     (self.store, self.first, isLease) = (store, first ?? 0, first == nil)
   }
 
-  fileprivate mutating func add(_ member: FlowMember, under outer: String = "", number: Int = 0) {
+  /// The step, host and item that a result belongs to. The parts of a host or an item inherit them.
+  fileprivate struct Place {
+    var step = ""
+    var host = ""
+    var itemNumber = 0
+
+    /// Returns the place of a member of the flow at this place. A result has only one host and one
+    /// item number, so an outer host or number becomes a part of the step's name.
+    func entering(_ member: FlowMember, number: Int) -> Place {
+      var place = self
+      func descend(_ name: String) {
+        if !name.isEmpty { place.step = step.isEmpty ? name : "\(step)/\(name)" }
+      }
+      switch member.kind {
+      case .children: break
+      case .steps: descend(member.name)
+      case .hosts:
+        descend(host)
+        place.host = member.name
+      case .items:
+        if itemNumber > 0 { descend(String(itemNumber)) }
+        place.itemNumber = number
+      }
+      return place
+    }
+  }
+
+  fileprivate mutating func add(_ member: FlowMember, in outer: Place = Place(), number: Int = 0) {
     guard nextToken.isEmpty, member.status == .ended else { return }
-    let step =
-      member.kind != .steps ? outer : outer.isEmpty ? member.name : "\(outer)/\(member.name)"
+    let place = outer.entering(member, number: number)
     if position >= first {
       bytes += member.resultBytes
       guard items.count < Self.maxItems, bytes <= Self.maxBytes || items.isEmpty && !isLease else {
         nextToken = String(position)
         return
       }
+      // A step with an empty list has no items from which a worker could build its result.
+      let isEmptyList = member.hasList && member.hasCompleted && member.inner.isEmpty
       items.append(
         ChildResult(
           execution: Rendering.text(member.execution), job: member.job,
-          state: Rendering.state(member.state), error: member.reason, step: step,
-          host: member.kind == .hosts ? member.name : "",
-          itemNumber: member.kind == .items ? UInt32(clamping: number) : 0))
+          state: Rendering.state(member.state), resultBytes: isEmptyList ? 2 : 0,
+          error: member.reason, result: isEmptyList ? Bytes("[]".utf8) : [], step: place.step,
+          host: place.host, itemNumber: UInt32(clamping: place.itemNumber)))
       keys.append(ResultStores.key(store, member.result))
     }
     position += 1
@@ -46,7 +74,7 @@ struct ResultPage: Sendable, Hashable {
     // from theirs.
     for (index, inner) in member.inner.enumerated() {
       guard nextToken.isEmpty, inner.kind != .children else { return }
-      add(inner, under: step, number: index + 1)
+      add(inner, in: place, number: index + 1)
     }
   }
 

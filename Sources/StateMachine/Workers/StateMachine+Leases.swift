@@ -99,7 +99,7 @@ extension StateMachine {
     if jobs[version: version].describesProcess {
       let step = executions[slot].options.flow.flatMap { $0.isCommandStep ? $0.step : nil }
       grant.resource =
-        step.map { jobs[version: version].definition.message.running(step: $0).encoded() }
+        step.map { commandJob(ofStep: $0, version: version, on: grant.session).encoded() }
         ?? jobs[version: version].definition.resource
     }
     if !flows.isEmpty { grant.results = resultPage(for: slot).map(Boxed.init) }
@@ -113,6 +113,15 @@ extension StateMachine {
       grant.killGrace = rules.policy.killGrace ?? grant.killGrace
       if rules.policy.logs.limitBytes > 0 { grant.logLimit = logLimit(of: slot) }
     }
+  }
+
+  private func commandJob(ofStep step: String, version: Int32, on session: RecordID) -> Job {
+    var job = jobs[version: version].definition.message.running(step: step)
+    // A worker of release 0.3.0 does not set the variable itself. `Lease.host` overrides this value.
+    if let index = sessions.index(of: session) {
+      job.environment.append(Label(Lease.hostVariable, sessions[index].hostLabel))
+    }
+    return job
   }
 
   /// Takes back grants that their sessions never received. A worker that has forgotten a lease

@@ -189,6 +189,8 @@ struct HandlerPlan: Sendable {
     set("CARILLON_REQUEUED_FROM", lease.requeuedFrom)
     set("CARILLON_PARENT", lease.parent)
     set("CARILLON_STEP", lease.step)
+    set(Lease.hostVariable, options.labels.hostLabel)
+    for variable in lease.partVariables { variables[variable.key] = variable.value }
     if !lease.children.isEmpty {
       set("CARILLON_CHILDREN", scratch + "/children")
       set("CARILLON_RESULTS", scratch + "/results")

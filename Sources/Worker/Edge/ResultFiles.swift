@@ -15,6 +15,7 @@ enum ResultFiles {
       ]
       let value = json(of: child)
       var members = texts.map { ($0, quoted($1)) } + [("result", value ?? null)]
+      if child.itemNumber > 0 { members.append(("item_number", Bytes("\(child.itemNumber)".utf8))) }
       if value == nil {
         members.append(("result_base64", enclosed([Base64.encode(child.result)], "\"", "\"")))
       }
@@ -23,15 +24,33 @@ enum ResultFiles {
     return enclosed(items, "[", "]")
   }
 
-  /// Returns a JSON object keyed by step. The value of a step with a target is an object keyed by
-  /// host.
+  /// Returns a JSON object keyed by step. The value of a step that ran on several hosts is an object
+  /// keyed by host, and the value of a step that ran for several items is a list.
   static func results(_ children: [ChildResult]) -> Bytes {
-    let steps = Dictionary(grouping: children.filter { !$0.step.isEmpty }, by: \.step)
-    return object(
-      steps.sorted { $0.key < $1.key }.map { step, items in
-        let hosts = items.filter { !$0.host.isEmpty }.map { ($0.host, json(of: $0) ?? null) }
-        return (step, hosts.isEmpty ? json(of: items[0]) ?? null : object(hosts))
+    object(
+      groups(of: children, by: \.step).sorted { $0.0 < $1.0 }.map { step, entries in
+        let hosts = groups(of: entries, by: \.host).map { ($0, value(of: $1)) }
+        return (step, hosts.isEmpty ? value(of: entries) : object(hosts))
       })
+  }
+
+  /// Groups the entries that have a name, in the order in which the names first appear.
+  private static func groups(of entries: [ChildResult], by name: (ChildResult) -> String)
+    -> [(String, [ChildResult])]
+  {
+    var groups = Dictionary(grouping: entries.filter { !name($0).isEmpty }, by: name)
+    return entries.map(name).compactMap { key in groups.removeValue(forKey: key).map { (key, $0) } }
+  }
+
+  /// Returns the result of one step on one host. An item without a result is `null` in its list.
+  private static func value(of entries: [ChildResult]) -> Bytes {
+    let count = entries.map { Int($0.itemNumber) }.max() ?? 0
+    guard count > 0 else { return json(of: entries[0]) ?? null }
+    var list = [Bytes](repeating: null, count: count)
+    for entry in entries where entry.itemNumber > 0 {
+      list[Int(entry.itemNumber) - 1] = json(of: entry) ?? null
+    }
+    return enclosed(list, "[", "]")
   }
 
   private static let null = Bytes("null".utf8)

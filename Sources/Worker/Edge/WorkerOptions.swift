@@ -125,3 +125,10 @@ public struct WorkerOptions: Sendable {
     or digit
     """
 }
+
+extension [Label] {
+  /// The name under which the cluster knows the host of a worker that has these labels.
+  var hostLabel: String {
+    last { $0.key == "host" && !$0.value.isEmpty }?.value ?? HostFiles.hostName
+  }
+}

@@ -34,6 +34,8 @@ package final class InProcessAttempt: Sendable {
   }
 
   package let lease: Lease
+  /// The lease's host or, if it has none, the worker's.
+  package let host: String
   package let secrets: [String: Bytes]
   private let maxLogBytes: UInt64
   private let maxUnsentLogBytes: UInt64
@@ -43,10 +45,11 @@ package final class InProcessAttempt: Sendable {
 
   /// - Parameter onWrite: called for the first write after each `take`.
   init(
-    _ lease: Lease, _ grant: Grant, secrets: [String: Bytes],
+    _ lease: Lease, _ grant: Grant, secrets: [String: Bytes], workerHost: String,
     onWrite: @escaping @Sendable (InProcessAttempt) -> Void
   ) {
     self.lease = lease
+    host = lease.host.isEmpty ? workerHost : lease.host
     self.secrets = secrets
     self.onWrite = onWrite
     // `AttemptLog` keeps the beginning and the end of a longer log.

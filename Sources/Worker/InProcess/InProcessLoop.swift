@@ -48,7 +48,8 @@ package final class InProcessLoop {
     state = WorkerState(settings: settings)
     server = ServerLink(channel, hasSpans: false)
     requests = AttemptRequests(channel, eventLoop: channel.turn.eventLoop)
-    supervisor = TaskSupervisor(eventLoop: channel.turn.eventLoop, capacity: settings.capacity)
+    supervisor = TaskSupervisor(
+      eventLoop: channel.turn.eventLoop, capacity: settings.capacity, host: hello.labels.hostLabel)
     self.hello.handlers = handlers.keys.sorted().map { HandlerName(name: $0) }
     self.hello.host = HostFiles.hostName
     self.hello.process = UInt32(HostFiles.processID)

@@ -31,6 +31,7 @@ final class TaskSupervisor {
   }
 
   private let eventLoop: any EventLoop
+  private let host: String
   private let threads: HandlerThreads
   private let writers = Writers()
   private var running: [UInt64: Running] = [:]
@@ -38,7 +39,8 @@ final class TaskSupervisor {
   private var abandoned = 0
   var onInput: ((WorkerInput) -> Void)?
 
-  init(eventLoop: any EventLoop, capacity: Int) {
+  init(eventLoop: any EventLoop, capacity: Int, host: String) {
+    self.host = host
     self.eventLoop = eventLoop
     threads = HandlerThreads(maxThreads: capacity + Self.maxAbandoned)
   }
@@ -64,7 +66,7 @@ final class TaskSupervisor {
       return
     }
     let bound = NIOLoopBound(self, eventLoop: eventLoop)
-    let attempt = InProcessAttempt(lease, grant, secrets: secrets) {
+    let attempt = InProcessAttempt(lease, grant, secrets: secrets, workerHost: host) {
       [writers] attempt in
       let isFirst = writers.attempts.withLock {
         $0.append(attempt)

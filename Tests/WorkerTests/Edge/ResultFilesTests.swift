@@ -18,4 +18,17 @@ import Units
     #expect(list.value(at: "/0/result_base64")?.text == "MQ==")
     #expect(list.value(at: "/4/result")?.integer == 8)
   }
+
+  @Test func resultsAreNestedByHostAndThenListedByItem() {
+    func entry(_ step: String, _ host: String, _ item: UInt32, _ result: String) -> ChildResult {
+      ChildResult(result: Bytes(result.utf8), step: step, host: host, itemNumber: item)
+    }
+    let children = [
+      entry("both", "", 0, ""), entry("both", "b", 0, ""), entry("both", "b", 1, "1"),
+      entry("both", "a", 0, "[]"), entry("list", "", 0, ""), entry("list", "", 1, "1"),
+      entry("list", "", 3, "3"),
+    ]
+    let results = String(decoding: ResultFiles.results(children), as: UTF8.self)
+    #expect(results == #"{"both":{"b":[1],"a":[]},"list":[1,null,3]}"#)
+  }
 }

@@ -25,7 +25,11 @@ class Context:
     """
 
     def __init__(
-        self, attempt: Attempt, secrets: dict[str, bytes], children: list[api.ChildResult]
+        self,
+        attempt: Attempt,
+        secrets: dict[str, bytes],
+        children: list[api.ChildResult],
+        host: str,
     ) -> None:
         lease = attempt.lease
         self._attempt, self._secrets = attempt, secrets
@@ -46,10 +50,14 @@ class Context:
         #: The ID of the parent execution if this is a step, a per-host run or a child; otherwise None.
         self.parent = lease.parent or None
         self.step = lease.step or None
+        #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
+        self.host = lease.host or host
+        #: The item of a step with `forEach`. None for other executions.
+        self.item: Any = decode(lease.item, "")
         #: The outcomes of the steps that this execution depends on, followed by those of its children.
         self.children = list(map(_child, children))
         #: Maps each step that this execution depends on to its result. For a step that ran on
-        #: several hosts, the value maps each host to its result.
+        #: several hosts, the value maps each host to its result. For a step with `forEach`, it is a list.
         self.results = _results(self.children) if children else {}
         #: The attempt number, starting at 1.
         self.attempt = lease.attempt
@@ -152,15 +160,27 @@ def _delay(seconds: float, min_seconds: float) -> Duration | None:
 
 def _child(one: api.ChildResult) -> Child:
     state, result = api.Execution.State.Name(one.state), decode(one.result, one.content_type)
-    return Child(one.execution, one.job, one.step, one.host, state, one.error, result)
+    return Child(
+        one.execution, one.job, one.step, one.host, state, one.error, result, one.item_number
+    )
 
 
 def _results(children: list[Child]) -> dict[str, Any]:
-    hosts: dict[str, dict[str, Any]] = {}
+    steps: dict[str, dict[str, list[Child]]] = {}
     for child in children:
-        if child.step and child.host:
-            hosts.setdefault(child.step, {})[child.host] = child.result
-    return {child.step: hosts.get(child.step, child.result) for child in children if child.step}
+        if child.step:
+            steps.setdefault(child.step, {}).setdefault(child.host, []).append(child)
+    return {
+        step: {host: _result(entries) for host, entries in hosts.items() if host}
+        or _result(hosts[""])
+        for step, hosts in steps.items()
+    }
+
+
+def _result(entries: list[Child]) -> Any:
+    """Returns the result of one step on one host, which is a list if the step ran for several items."""
+    items = {entry.item_number: entry.result for entry in entries}
+    return [items.get(number + 1) for number in range(max(items))] or entries[0].result
 
 
 def _event(payload: Any) -> Event | None:

@@ -42,7 +42,7 @@ class Delivery:
 
 @dataclass(frozen=True)
 class Child:
-    """The outcome of a child execution, of a prerequisite step, or of such a step on one host."""
+    """The outcome of a child execution, of a prerequisite step, or of such a step for one host or item."""
 
     execution: str
     job: str
@@ -53,6 +53,8 @@ class Child:
     error: str
     #: The result: None if there is none, or bytes if it is not JSON.
     result: Any
+    #: The position of the item in the list of `forEach`, counting from 1. Otherwise 0.
+    item_number: int = 0
 
 
 def encode(value: Any, what: str) -> bytes:

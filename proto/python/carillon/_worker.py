@@ -125,7 +125,8 @@ class Worker:
             handlers=[api.HandlerName(module=module, name=name) for module, name in self._handlers],
         )
         hello.MergeFrom(self._hello)
-        runner = Runner(self._nodes, self._handlers, loop, self._captures_output)
+        host = hello.labels["host"] or hello.host
+        runner = Runner(self._nodes, self._handlers, loop, self._captures_output, host)
         if not self._running.acquire(blocking=False):
             raise RuntimeError("the worker is already running")
         try:

@@ -37,6 +37,8 @@ class Runner:
     #: The event loop for `async` handlers. If it is None, each attempt gets its own loop.
     loop: asyncio.AbstractEventLoop | None
     captures_output: bool
+    #: The worker's `host` label.
+    host: str
 
     def perform(self, attempt: Attempt) -> api.WorkRequest:
         lease = attempt.lease
@@ -46,7 +48,7 @@ class Runner:
                 raise LookupError(f"this worker has no handler {lease.handler!r}")
             secrets = self._secrets(attempt)
             attempt.masker = Masker(secrets.values(), lease.masking)
-            context = Context(attempt, secrets, self._children(attempt))
+            context = Context(attempt, secrets, self._children(attempt), self.host)
         except Exception as error:
             return attempt.failure("FAILED", f"cannot start the handler: {error}", "NOT_STARTED")
         # Set the flag before checking `stop`, so that a started attempt is never reported as not started.
