@@ -39,6 +39,8 @@ struct FlowOptions: Sendable, Hashable {
   /// The host on whose behalf the execution runs, or empty if it is not part of a fleet run.
   var targetHost: String { forHost.isEmpty ? host : forHost }
 
+  var isOwnPart: Bool { !host.isEmpty || isCommandStep || itemNumber > 0 }
+
   /// The options without the values that came from the job.
   var asRequested: FlowOptions {
     guard let requested else { return self }
@@ -132,10 +134,7 @@ extension ExecutionOptions {
 
   /// Whether the execution is a part of a run of the same job: a host, an item, or a step with its own
   /// command. Its parent represents it in approvals, notifications and statistics.
-  var isOwnPart: Bool {
-    guard !isEmpty, let flow else { return false }
-    return !flow.host.isEmpty || flow.isCommandStep || flow.itemNumber > 0
-  }
+  var isOwnPart: Bool { !isEmpty && flow?.isOwnPart == true }
 }
 
 extension EnqueueRequest {

@@ -92,6 +92,7 @@ public struct OperationSpec: Hashable, Sendable {
     case .cancel: selection.keepStates { !$0.isTerminal }
     case .purge, .reprioritize:
       selection.queue = subject
+      selection.sparesBegunFlows = kind == .purge
       selection.keepStates { $0 == .pending || $0 == .delayed || $0 == .blocked }
     case .discard: selection.onlyDeadLetters = true
     case .requeue:

@@ -12,6 +12,9 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// grant is applied before this step, an operation that cancels waiting executions must not
   /// cancel the one that is now running.
   var liveStates: UInt8 = 0
+  /// Whether a cancellation extends from a host, an item or a command step to its run. Used from
+  /// machine version 10 on.
+  var cancelsRuns = false
   /// Used instead of `executions` for a requeue.
   var requeues: [Requeue] = []
   /// Used instead of `executions` for events: `events` for a job, and `stubs` for a consumer.
@@ -30,6 +33,9 @@ public struct OperationStepCommand: Hashable, Sendable {
     get { Instant(microseconds: Int64(clamping: last.rawValue)) }
     set { last = RecordID(UInt64(clamping: newValue.microseconds)) }
   }
+
+  /// The bit for `cancelsRuns` in the encoded byte of `liveStates`.
+  private static let cancelsRunsMark: UInt8 = 0x80
 
   struct Requeue: Hashable, Sendable {
     var source: RequeueSource
@@ -53,7 +59,7 @@ public struct OperationStepCommand: Hashable, Sendable {
     record.flag(tally != nil)
     tally?.write(to: &record)
     record.numbers(executions.map(\.rawValue))
-    record.byte(liveStates)
+    record.byte(liveStates | (cancelsRuns ? Self.cancelsRunsMark : 0))
     record.number(requeues.count)
     for item in requeues {
       item.source.write(to: &record, format)
@@ -81,7 +87,8 @@ public struct OperationStepCommand: Hashable, Sendable {
     version = record.number()
     if record.flag() { tally = Tally(from: &record) }
     executions = record.numbers().map { RecordID($0) }
-    liveStates = record.byte()
+    let states = record.byte()
+    (liveStates, cancelsRuns) = (states & ~Self.cancelsRunsMark, states & Self.cancelsRunsMark != 0)
     requeues = (0..<record.items()).map { _ in
       Requeue(
         source: RequeueSource(from: &record, format), jobVersion: record.number(),

@@ -131,11 +131,12 @@ extension StateMachine {
     let maximum =
       operation.spec.kind == .reprioritize
       ? movable(plan.live, to: operation.spec.priority) : StateMachine.maxPerStep
+    let cancelsRuns = version >= .v10 && operation.spec.kind == .cancel && !selection.namesParts
     return plan.begin(
       ExecutionSearch.Goal(maximum: maximum) { result in
         var step = empty
         step.executions = result.matches.map(\.id)
-        step.liveStates = selection.liveStates
+        (step.liveStates, step.cancelsRuns) = (selection.liveStates, cancelsRuns)
         (step.last, step.isFinal) = (result.next, result.next == .none)
         return .answer(step.encoded())
       })

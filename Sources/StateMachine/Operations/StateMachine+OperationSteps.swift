@@ -64,11 +64,24 @@ extension StateMachine {
   private mutating func touch(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
+    let isPurge = version >= .v10 && operation.spec.kind == .purge
+    var begun: [RecordID: Bool] = [:]
     for id in step.executions {
-      let hasChanged = executions.slot(of: id).map {
-        executions[$0].briefState & step.liveStates == 0
+      let slot = executions.slot(of: id)
+      if let slot,
+        executions[slot].briefState & step.liveStates == 0
+          || isPurge && isSparedByPurge(slot, known: &begun)
+      {
+        operation.skipped += 1
+      } else if let slot, version >= .v10, step.cancelsRuns,
+        mayChange(job: jobs[job: executions[slot].job].id, operation)
+      {
+        let stopsRunning = step.liveStates & LiveBrief.running != 0
+        let isCancelled = cancelRun(of: slot, stopsRunning: stopsRunning, operation.spec, &output)
+        if isCancelled { operation.done += 1 } else { operation.skipped += 1 }
+      } else if touch(id, for: &operation, &output) != nil {
+        operation.skipped += 1
       }
-      if hasChanged == true || touch(id, for: &operation, &output) != nil { operation.skipped += 1 }
     }
     return true
   }
@@ -104,6 +117,9 @@ extension StateMachine {
     if before.isReady {
       removeReady(before)
       makeReady(executions[slot], at: slot)
+    }
+    if version >= .v10, flows[before.id]?.progress.stage == .queued {
+      flows.update(before.id, &output) { $0.line.priority = priority }
     }
     putLive(slot, &output)
     output.leaderEffects.append(.changed(execution: before.id))

@@ -39,6 +39,8 @@ struct Candidate: Sendable {
   /// Whether a required record is missing, which means that the execution was deleted during the
   /// search.
   private(set) var isGone = false
+  /// Whether the search is for a purge, and the execution belongs to a flow that has begun.
+  var isSpared = false
   private(set) var parts: Parts = []
   private var liveBox: Box<LiveExecution.Decoded>?
   private var endedBox: Box<FinishedExecution>?

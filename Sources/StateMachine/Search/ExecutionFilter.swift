@@ -60,6 +60,7 @@ struct ExecutionFilter: Sendable {
   var schedule = ""
   var onlyDeadLetters = false
   var excludesRequeued = false
+  var sparesBegunFlows = false
   /// The states in which an execution may match.
   private(set) var states: [ExecutionState]
   /// The jobs that currently have the names used in the filter.
@@ -88,6 +89,9 @@ struct ExecutionFilter: Sendable {
   var namesRunner: Bool {
     filter.terms.contains { $0.executionField == .host || $0.executionField == .worker }
   }
+
+  /// Whether the filter picks out single parts of a run, by their parent or by where they run.
+  var namesParts: Bool { namesRunner || filter.terms.contains { $0.executionField == .parent } }
 
   /// Prepares the `module` field. An execution counts as part of the module that its job currently
   /// belongs to.
@@ -133,7 +137,7 @@ struct ExecutionFilter: Sendable {
   /// Returns whether an execution matches, or nil if that depends on records that have not been
   /// read yet.
   func verdict(_ execution: Candidate) -> Bool? {
-    guard !execution.isGone, job ?? execution.job == execution.job,
+    guard !execution.isGone, !execution.isSpared, job ?? execution.job == execution.job,
       visibility.shows(job: execution.job)
     else { return false }
     if let since = onlyNamedJobsSince, execution.id >= since, jobNames[execution.job] == nil {

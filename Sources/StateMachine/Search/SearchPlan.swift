@@ -211,7 +211,8 @@ extension StateMachine {
     let found = search.run(
       executions, maximum: plan.filter.isDecidedInMemory ? min(maximum + 1, limit) : limit)
     plan.isLiveComplete = found.isComplete
-    let namesRunner = plan.filter.namesRunner
+    let (namesRunner, sparesBegunFlows) = (plan.filter.namesRunner, plan.filter.sparesBegunFlows)
+    var begun: [RecordID: Bool] = [:]
     plan.live = found.slots.map { slot in
       var candidate = Candidate(
         executions[slot], job: jobs[job: executions[slot].job].id,
@@ -219,6 +220,7 @@ extension StateMachine {
       if namesRunner, let index = sessions.index(of: executions[slot].session) {
         candidate.set(Candidate.Runner(worker: sessions[index].name, host: host(of: slot)))
       }
+      if sparesBegunFlows { candidate.isSpared = isSparedByPurge(slot, known: &begun) }
       return candidate
     }
   }

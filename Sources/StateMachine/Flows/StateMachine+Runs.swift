@@ -1,0 +1,69 @@
+import Units
+
+/// Relates the parts of a flow to the run that they belong to.
+extension StateMachine {
+  /// Returns the run that a host, an item or a command step belongs to, which is an execution of the
+  /// same job and may already have ended. Returns nil for any other execution.
+  func run(ofPart live: borrowing LiveExecution) -> RecordID? {
+    guard live.options.isOwnPart, var id = live.options.flow?.parent else { return nil }
+    while let options = flows[id]?.source.options, options.isOwnPart { id = options.parent }
+    return id
+  }
+
+  /// Returns whether a purge leaves the execution alone, because its flow has begun.
+  /// - Parameter known: the answers for the top-level flows that were already examined.
+  func isSparedByPurge(_ slot: Int32, known: inout [RecordID: Bool]) -> Bool {
+    guard !flows.isEmpty, !mutations.contains(.purgesBegunRuns) else { return false }
+    let top = top(of: executions[slot].id)
+    guard flows[top] != nil else { return false }
+    let isSpared = known[top] ?? hasBegunWork(top)
+    known[top] = isSpared
+    return isSpared
+  }
+
+  /// A flow of children begins as soon as it is created, even in a paused queue, so it counts only once
+  /// the parent or a child has started.
+  private func hasBegunWork(_ id: RecordID) -> Bool {
+    if let slot = executions.slot(of: id), executions[slot].attempt > 0 { return true }
+    guard hasBegunFlow(id), let flow = flows[id] else { return false }
+    return flow.source.kind != .children
+      || flow.members.contains {
+        $0.status == .open
+          ? hasBegunWork($0.execution) : $0.status == .ended && !$0.isKept && $0.state != .cancelled
+      }
+  }
+
+  /// Cancels an execution that a filter has selected. A host, an item or a command step stands for its
+  /// whole run, which would otherwise continue with the next one.
+  /// - Parameter stopsRunning: whether the filter selects running executions. If it does not, a run
+  ///   with a running part is not cancelled.
+  /// - Returns: false if the execution was left alone, because it cleans up after a cancelled run.
+  mutating func cancelRun(
+    of slot: Int32, stopsRunning: Bool, _ spec: OperationSpec, _ output: inout ApplyOutput
+  ) -> Bool {
+    var target = slot
+    if let run = run(ofPart: executions[slot]) {
+      if let parent = executions.slot(of: run) {
+        if stopsRunning || !hasRunningPart(run) { target = parent }
+      } else if isCleanup(executions[slot].options.flow) {
+        return false
+      }
+    }
+    cancel(target, because: spec.reason, grace: spec.grace, &output)
+    return true
+  }
+
+  private func hasRunningPart(_ id: RecordID) -> Bool {
+    if let slot = executions.slot(of: id), executions[slot].phase == .running { return true }
+    return flows[id]?.members.contains { $0.status == .open && hasRunningPart($0.execution) }
+      ?? false
+  }
+
+  /// Returns whether an execution is a cleanup step or a part of one.
+  private func isCleanup(_ options: FlowOptions?) -> Bool {
+    guard let options, let index = options.memberIndex, let flow = flows[options.parent] else {
+      return false
+    }
+    return flow.members[index].rule.isCleanup || isCleanup(flow.source.options)
+  }
+}
