@@ -237,8 +237,7 @@ struct ExecutionService {
     var options = RequeueCommand.Options(
       isDryRun: request.validateOnly, keepsDefinition: request.keepDefinition)
     for finding in found {
-      let hasFailed = [.failed, .timeout, .expired].contains(finding.state)
-      if request.failedOnly && !hasFailed || !filter.keeps(finding.source.execution) {
+      if request.failedOnly && !finding.hasFailed || !filter.keeps(finding.source.execution) {
         options.leftOut.append(
           RequeueCommand.Options.SkippedExecution(
             execution: finding.source.execution, state: finding.state))

@@ -82,7 +82,8 @@ enum ExecutionID {
       request.filter = "job = \"\(name)\""
       let page: ListExecutionsResponse = try await cluster.read(
         Methods.ExecutionService.listExecutions, request)
-      return page.executions.first?.id
+      guard let newest = page.executions.first else { return nil }
+      return await newestRun(given: newest, on: cluster)
     }
     let page: ListExecutionsResponse = try await cluster.read(
       Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 1, job: name))
@@ -103,8 +104,26 @@ enum ExecutionID {
         },
         status: .missing)
     }
-    // For a job with a target, the run is the parent of the executions on the hosts.
-    return newest.host.isEmpty ? newest.id : newest.parent
+    return await newestRun(given: newest, on: cluster)
+  }
+
+  /// Returns the newest run of a job, given its newest execution. That execution may be a host, an item or
+  /// a command step, and may belong to an older run than one that is still waiting.
+  private static func newestRun(given newest: Execution, on cluster: Cluster) async -> String {
+    var run = newest
+    while !run.parent.isEmpty,
+      let parent: Execution = try? await cluster.read(
+        Methods.ExecutionService.getExecution,
+        GetExecutionRequest(execution: run.parent, omitPayload: true)), parent.job == newest.job
+    {
+      run = parent
+    }
+    guard run.id != newest.id else { return run.id }
+    var request = ListExecutionsRequest(pageSize: 1)
+    request.filter = "job = \"\(newest.job)\" AND parent = \"\""
+    let page: ListExecutionsResponse? = try? await cluster.read(
+      Methods.ExecutionService.listExecutions, request)
+    return max(run.id, page?.executions.first?.id ?? "")
   }
 
   private static func exists(_ id: String, on cluster: Cluster) async throws -> Bool {

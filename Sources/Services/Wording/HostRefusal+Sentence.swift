@@ -15,7 +15,8 @@ extension HostRefusal {
       running', and end them with 'clusterctl execution abandon'
       """
     case .notRunning:
-      "execution \(name) has no running attempt to abandon: to end it, use 'clusterctl execution cancel'"
+      "execution \(name) has no running attempt to abandon: to end it, use 'clusterctl execution cancel'. "
+        + "If it is a flow, 'clusterctl execution flow' lists its parts, which you can abandon"
     case .otherAttempt:
       "execution \(name) is now running attempt \(number), not the one in the request: check it again "
         + "before you abandon it"

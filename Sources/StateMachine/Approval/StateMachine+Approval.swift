@@ -6,11 +6,13 @@ import Units
 extension StateMachine {
   mutating func askForApproval(
     of live: inout LiveExecution, under rule: Approval, by requester: String,
-    _ output: inout ApplyOutput
+    and others: [String], _ output: inout ApplyOutput
   ) {
     var state = ApprovalState(decision: .waiting)
     (state.role, state.notSelf) = (rule.by == .admin ? .admin : .operator, rule.notSelf)
-    if !requester.isEmpty { state.requesters = [requester] }
+    for name in others + [requester] where !name.isEmpty && !state.requesters.contains(name) {
+      state.requesters.append(name)
+    }
     if let duration = rule.expiresAfter, duration > .zero {
       state.expireTime = live.notBefore + duration
     }

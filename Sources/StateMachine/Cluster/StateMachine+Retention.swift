@@ -223,5 +223,6 @@ extension StateMachine {
     output.delete(Keys.key(.result, item.execution))
     output.delete(Keys.key(.requeued, item.execution))
     if version >= .v9 { forgetFlow(item.execution, &output) }
+    if version >= .v10 { ledger.note(.runRemoved(item.execution, job: item.job), &output) }
   }
 }

@@ -7,7 +7,8 @@ struct DedupDecision {
   enum Stage {
     case replaceable
     /// The execution has not started, but its payload cannot be replaced, because it belongs to a
-    /// scheduled run, a requeue, a parent with children or a pending batch.
+    /// scheduled run, a requeue, a parent with children or a pending batch, or because it runs on other
+    /// hosts than the request asks for.
     case fixed
     /// The execution has started or has been approved.
     case started
@@ -37,6 +38,12 @@ struct DedupDecision {
 
 extension NewExecution {
   var hasChildren: Bool { options.flow?.plan.isEmpty == false }
+
+  /// Returns whether the request has the same required placement and target as that of `live` had.
+  func asksForSameHosts(as live: LiveExecution) -> Bool {
+    placement?.required?.text == live.placement?.required?.text
+      && options.flow?.target == live.options.flow?.asRequested.target
+  }
 }
 
 extension StateMachine {
@@ -63,11 +70,12 @@ extension StateMachine {
       return DedupDecision(disposition: .after, other: newest)
     }
     return DedupDecision(
-      disposition: DedupDecision.disposition(of: new, rule.conflict, meeting: stage(of: newest)),
+      disposition: DedupDecision.disposition(
+        of: new, rule.conflict, meeting: stage(of: newest, for: new)),
       other: newest, isRefused: rule.conflict == .refuse)
   }
 
-  private func stage(of id: RecordID) -> DedupDecision.Stage {
+  private func stage(of id: RecordID, for new: NewExecution) -> DedupDecision.Stage {
     guard let slot = executions.slot(of: id) else { return .fixed }
     let live = executions[slot]
     if live.attempt > 0 || hasBegunFlow(id) || live.options.approval?.decision == .approved {
@@ -75,6 +83,7 @@ extension StateMachine {
     }
     let isFixed =
       live.schedule != .none || live.requeuedFrom != .none || flows[id]?.source.kind == .children
+      || version >= .v10 && !new.asksForSameHosts(as: live)
     return isFixed ? .fixed : .replaceable
   }
 

@@ -117,7 +117,12 @@ extension StateMachine {
       deadlines.removeFirst()
       guard executions.isDue(item) else { continue }
       let execution = executions[item.slot]
-      if execution.phase == .waiting {
+      if execution.phase == .waiting, version >= .v10, hasBegunFlow(execution.id),
+        hasBegunWork(execution.id)
+      {
+        // A parent has started in time if one of its children has.
+        changeWaiting(item.slot, &output) { $0.startBy = .epoch }
+      } else if execution.phase == .waiting {
         finish(item.slot, .expired, &output)
       } else if execution.cancelling == nil {
         requestEnd(item.slot, .timeout, &output)

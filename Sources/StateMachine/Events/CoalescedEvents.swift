@@ -7,6 +7,9 @@ struct CoalescedEvents: Sendable {
     var newest: EventRecord
     var isReplay: Bool
     var count: UInt64 = 1
+    /// The first and the last principal that published or replayed one of the events, if an approval may
+    /// need them. Set from machine version 10 on.
+    var requesters: [String] = []
   }
 
   static let maxBytes = 64 << 20
@@ -36,6 +39,7 @@ extension CoalescedEvents.Run {
     record.blob(newest.encoded())
     record.flag(isReplay)
     record.number(count)
+    if !requesters.isEmpty { record.texts(requesters) }
     return record.bytes
   }
 
@@ -45,6 +49,7 @@ extension CoalescedEvents.Run {
       return nil
     }
     self.init(newest: event, isReplay: record.flag(), count: record.number())
+    if !record.isAtEnd { requesters = record.texts() }
     if record.isDamaged { return nil }
   }
 }
@@ -53,14 +58,18 @@ extension StateMachine {
   /// Keeps an event for the run that follows `holder`. Returns false if that would exceed the size
   /// limit.
   mutating func coalesce(
-    _ event: EventRecord, isReplay: Bool, behind holder: RecordID, _ output: inout ApplyOutput
+    _ event: EventRecord, isReplay: Bool, by requester: String, behind holder: RecordID,
+    _ output: inout ApplyOutput
   ) -> Bool {
     let before = coalesced[holder]
     var run = CoalescedEvents.Run(newest: event, isReplay: isReplay)
     if let before {
       // A replayed event must not replace a newer one.
       if before.newest.offset >= event.offset { run = before }
-      run.count = before.count + 1
+      (run.count, run.requesters) = (before.count + 1, before.requesters)
+    }
+    if !requester.isEmpty, !run.requesters.contains(requester) {
+      run.requesters = run.requesters.prefix(1) + [requester]
     }
     let growth = run.newest.memorySize - (before?.newest.memorySize ?? 0)
     guard coalesced.bytes + growth <= CoalescedEvents.maxBytes else { return false }
@@ -78,9 +87,9 @@ extension StateMachine {
     coalesced[ended.id] = nil
     output.delete(Keys.key(.coalescedRun, ended.id))
     if jobs[job: ended.job].deletion.allowsRetries {
-      createExecution(
-        execution(of: ended.job, for: run.newest, isReplay: run.isReplay, count: run.count), &output
-      )
+      var new = execution(of: ended.job, for: run.newest, isReplay: run.isReplay, count: run.count)
+      new.otherRequesters = run.requesters
+      createExecution(new, &output)
     }
     releaseChain(of: run.newest)
   }

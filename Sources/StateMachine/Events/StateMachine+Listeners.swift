@@ -3,20 +3,24 @@ import Units
 
 extension StateMachine {
   /// Starts a listener's handler for a matching event. Uses at most one record id.
+  /// - Parameter replayer: The principal that replays the event, if this is a replay.
   /// - Returns: The new execution, or nil if the listener was stopped or the event was coalesced or
   ///   a duplicate.
   @discardableResult
   mutating func start(
-    _ listener: Listener, for event: EventRecord, isReplay: Bool, _ output: inout ApplyOutput
+    _ listener: Listener, for event: EventRecord, isReplay: Bool, by replayer: String = "",
+    _ output: inout ApplyOutput
   ) -> RecordID? {
     guard let job = jobs.slot(of: listener.job), jobs[job: job].deletion == .none else {
       return nil
     }
     let coalesces = listener.options.coalesces
+    let isTracked = version >= .v10 && tracksRequester(of: job)
     if let reason = stopReason(listener, event) {
       recordStop(listener, event, reason, &output)
     } else if coalesces, let holder = dedup[dedupHash(job, event.dedupKey)] {
-      if !coalesce(event, isReplay: isReplay, behind: holder, &output) {
+      let requester = isTracked ? (isReplay ? replayer : event.principal) : ""
+      if !coalesce(event, isReplay: isReplay, by: requester, behind: holder, &output) {
         recordStop(listener, event, "COALESCING_FULL", &output)
       }
     } else if hasRequestRules(job), !coalesces, !isReplay {
@@ -31,7 +35,8 @@ extension StateMachine {
       recordStop(listener, event, refusal.reason.rawValue, &output)
     } else {
       let count: UInt64? = coalesces ? 1 : nil
-      let new = execution(of: job, for: event, isReplay: isReplay, count: count)
+      var new = execution(of: job, for: event, isReplay: isReplay, count: count)
+      if isTracked, isReplay { new.otherRequesters = [replayer] }
       return createExecution(new, &output)
     }
     return nil

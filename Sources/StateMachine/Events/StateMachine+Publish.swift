@@ -183,12 +183,16 @@ extension StateMachine {
     new.name = name ?? state.eventName
     new.key = job
     new.payload = text.close()
-    return publish(
-      new,
-      EventOrigin(
-        cause: execution.id, root: execution.root, execution: execution.id,
-        chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot),
-      &output)
+    let origin = EventOrigin(
+      cause: execution.id, root: execution.root, execution: execution.id,
+      chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot)
+    guard execution.options.isOwnPart, execution.options.flow?.host.isEmpty == true else {
+      return publish(new, origin, &output)
+    }
+    // A listener that waits for the end of a job must not start after each command step or item.
+    var event = EventRecord(new, origin, id: entry.nextID(), at: time)
+    appendWithoutListeners(&event, &output)
+    return event.id
   }
 }
 

@@ -38,6 +38,9 @@ public struct FinishedExecution: Hashable, Sendable {
   /// Whether the execution has keys in `ExecutionIndex`.
   var isIndexed: Bool { priority != 0 }
 
+  /// Whether the execution is a flow that completed although some of its parts failed.
+  var hasIgnoredFailures: Bool { state == .completed && flow?.value.failures ?? 0 > 0 }
+
   public init() {}
 
   func encoded() -> Bytes {

@@ -17,8 +17,10 @@ public struct RequeueSource: Hashable, Sendable {
   var options = ExecutionOptions()
   /// The `FlowArchive` of a parent.
   var archive: Bytes = []
-  /// Whether the flow's completed members also run again.
+  /// Whether the payload was changed, so that the flow's completed members also run again.
   public var restartsFlow = false
+  /// Empty before machine version 10.
+  var dedupKey = ""
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,
@@ -41,6 +43,7 @@ public struct RequeueSource: Hashable, Sendable {
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
       labels: creation.labels)
     if version >= .v9 { cause = creation.firstCause }
+    if version >= .v10 { dedupKey = creation.dedupKey }
     placement = creation.placement
     options = creation.options
   }
@@ -64,8 +67,11 @@ public struct RequeueSource: Hashable, Sendable {
     record.id(root)
     record.labels(labels)
     guard format == .withCauses else { return }
-    let hasOptions = !options.isEmpty || !archive.isEmpty
-    record.byte((cause == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (hasOptions ? 4 : 0))
+    let hasOptions = !options.isEmpty || !archive.isEmpty || restartsFlow && !dedupKey.isEmpty
+    let keyMark: UInt8 = dedupKey.isEmpty ? 0 : 8
+    record.byte(
+      (cause == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (hasOptions ? 4 : 0) | keyMark)
+    if keyMark != 0 { record.text(dedupKey) }
     cause?.write(to: &record)
     placement?.write(to: &record)
     guard hasOptions else { return }
@@ -86,6 +92,7 @@ public struct RequeueSource: Hashable, Sendable {
       labels.append(Label(record.text(), record.text()))
     }
     let mask = format == .withCauses ? record.byte() : 0
+    if mask & 8 != 0 { dedupKey = record.text() }
     if mask & 1 != 0 { cause = ExecutionCause(from: &record) }
     if mask & 2 != 0 { placement = .read(from: &record) }
     guard mask & 4 != 0 else { return }
@@ -105,6 +112,13 @@ public struct RequeueCandidate: Hashable, Sendable {
   /// The execution that an earlier requeue created from this one, or `none` if there was no earlier
   /// requeue.
   public var before: RecordID
+
+  /// Whether the execution failed, or completed although parts of its flow failed.
+  public var hasFailed: Bool {
+    state.isFailure
+      || state == .completed
+        && FlowArchive.decode(source.archive)?.contains(where: \.isFailure) == true
+  }
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: source.payload.count + 80)

@@ -71,9 +71,11 @@ extension StateMachine {
   }
 
   /// Returns a running execution to the queue, where it waits until `notBefore`.
+  /// - Parameter hasStarted: false if the worker never started the attempt, so that `startBy` still applies.
   mutating func returnToQueue(
-    _ slot: Int32, notBefore: Instant, _ output: inout ApplyOutput
+    _ slot: Int32, notBefore: Instant, hasStarted: Bool = true, _ output: inout ApplyOutput
   ) {
+    if hasStarted, version >= .v10 { executions[slot].startBy = .epoch }
     releaseLease(executions[slot])
     executions[slot].phase = .waiting
     executions[slot].token = .none
@@ -194,7 +196,7 @@ extension StateMachine {
     let again = Int64(attempt.number) - StateMachine.handedBackAtOnce
     let wait = again > 0 ? min(TimeSpan.seconds(1 << min(again, 10)), .minutes(1)) : .zero
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
-    returnToQueue(slot, notBefore: time + wait, &output)
+    returnToQueue(slot, notBefore: time + wait, hasStarted: hasStarted, &output)
   }
 
   /// The maximum number of attempts of one execution, and the number that may be handed back

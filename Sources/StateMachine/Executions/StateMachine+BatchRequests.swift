@@ -13,7 +13,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try executions.placements.checkRoom(for: command.shapes.compactMap(\.placement))
     let (jobs, tally) = try validate(command, &output)
-    if version >= .v9, tally.hasOptions || jobs.contains(where: { needsPlan($0) }) {
+    if version >= .v9, tally.needsPlan || jobs.contains(where: { needsPlan($0) }) {
       return try enqueuePlanned(command, shapeJobs: jobs, invocation, &output)
     }
     let targets = targets(of: command, jobs, &output)
@@ -64,7 +64,8 @@ extension StateMachine {
     /// For each shape, the number of its items.
     var counts: [Int]
     var hasKeys = false
-    var hasOptions = false
+    /// Whether an item has options, or has to wait for its key.
+    var needsPlan = false
   }
 
   /// Runs every check that can refuse a batch. Returns the job of each shape.
@@ -80,7 +81,7 @@ extension StateMachine {
       let index = cursor.place - 1
       if index % ApplyOutput.progressInterval == 0 { output.onProgress?() }
       tally.counts[item.shape] += 1
-      if !item.options.isEmpty { tally.hasOptions = true }
+      if !item.options.isEmpty { tally.needsPlan = true }
       let job: Int32
       if let known = jobs[item.shape] {
         job = known
@@ -101,6 +102,11 @@ extension StateMachine {
       guard !item.dedupKey.isEmpty else { continue }
       tally.hasKeys = true
       guard let holder = dedup[dedupHash(job, item.dedupKey)] else { continue }
+      // A flow that has ended and only waits for its parts to stop cannot stand in for the item.
+      guard flows[holder]?.source.endedParent == nil else {
+        tally.needsPlan = true
+        continue
+      }
       delayAnswer(naming: holder, &output)
       guard !item.refusesDuplicate else { throw .duplicateExecution(holder) }
     }

@@ -39,6 +39,8 @@ struct NewExecution {
   var options = ExecutionOptions()
   var blocks: Blocks = []
   var principal = ""
+  /// The people besides `principal` who count as requesters in an approval. Set from machine version 10 on.
+  var otherRequesters: [String] = []
   var trace = ""
 
   init(job: Int32) { self.job = job }
@@ -177,6 +179,7 @@ extension StateMachine {
     jobs[job: execution.job].live += 1
     jobs[version: execution.version].live += 1
     if !execution.options.isEmpty {
+      if execution.options.isOwnPart { jobs[job: execution.job].liveParts += 1 }
       setLimitTimer(slot)
       setApprovalTimer(slot)
     }

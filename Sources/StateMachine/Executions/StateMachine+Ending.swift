@@ -65,6 +65,9 @@ extension StateMachine {
         ended.labelHashes.append(
           searchIndex.note(host: ended.last.details.host, in: index, &output))
       }
+      if version >= .v10, ended.hasIgnoredFailures {
+        ended.labelHashes.append(ExecutionIndex.ignoredFailures)
+      }
       searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
       if !before.options.isOwnPart {
@@ -82,7 +85,13 @@ extension StateMachine {
     enter(before, ended, &output)
 
     counts.ended[Int(state.rawValue)] += 1
-    jobs[job: before.job].recordEnd(of: before.id, state, at: time)
+    let isOwnPart = before.options.isOwnPart
+    if isOwnPart { jobs[job: before.job].liveParts -= 1 }
+    if isOwnPart, version >= .v10 {
+      jobs[job: before.job].live -= 1
+    } else {
+      jobs[job: before.job].recordEnd(of: before.id, state, at: time)
+    }
     touch(before.job)
     releaseVersion(before.version, &output)
     output.leaderEffects.append(.changed(execution: before.id))

@@ -46,6 +46,9 @@ extension StateMachine {
       planned.append(new)
     }
     if version >= .v9 { try checkLimits(of: planned) }
+    if version >= .v10 {
+      try checkLimits(of: planned.flatMap { unfinishedChildren(in: $0.options.flow?.plan ?? []) })
+    }
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
     if command.options?.isDryRun == true { return [] }
     var created: [RecordID] = []
@@ -63,12 +66,29 @@ extension StateMachine {
       new.labels = source.labels
       new.placement = source.placement
       new.principal = principal
+      if version >= .v10 { new.dedupKey = dedupKey(of: new, repeating: source) }
       let id = createExecution(new, &output)
       created.append(id)
       output.put(Keys.key(.requeued, source.execution.rawValue), RequeueLink.encode(id))
       discard(source.execution, &output)
     }
     return created
+  }
+
+  /// Returns the children, at any depth, that a requeued flow will create again.
+  private func unfinishedChildren(in members: [FlowMember]) -> [NewExecution] {
+    members.filter { !$0.hasSucceeded }.flatMap { member -> [NewExecution] in
+      let child = member.kind == .children ? try? plan(child: member, "").0 : nil
+      return (child.map { [$0] } ?? []) + unfinishedChildren(in: member.inner)
+    }
+  }
+
+  /// Returns the key of the original execution, unless the job takes another from a changed payload.
+  private func dedupKey(of new: NewExecution, repeating source: RequeueSource) -> String {
+    guard source.restartsFlow, let rule = requestRules(of: new.job)?.deduplication,
+      !rule.keyPointer.isEmpty
+    else { return source.dedupKey }
+    return new.key(under: rule, isShared: true)
   }
 
   /// Removes an execution from the dead letters. Returns false if it was not a dead letter.

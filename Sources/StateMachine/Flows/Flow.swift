@@ -50,6 +50,8 @@ struct Flow: Sendable {
     var cancelGrace: TimeSpan?
     /// The step that made the flow fail before any member started.
     var obstacle: FailedPart?
+    /// The stored size of the ended parts that retention keeps together with this run.
+    var partBytes = 0
   }
 
   /// The values that are fixed when the parent is created, including those that its members
@@ -64,6 +66,7 @@ struct Flow: Sendable {
     var contentType = ""
     var labels: [Label] = []
     var principal = ""
+    var otherRequesters: [String] = []
     var trace = ""
     var cause = ExecutionCause()
     /// Whether the payload and the plan exceeded the memory limit for flows, which makes the flow
@@ -113,7 +116,7 @@ extension Flow.Progress {
     record.number(size.bytes)
     guard
       line != FlowLine() || pausedBy != .none || !cancelNote.isEmpty || cancelGrace != nil
-        || obstacle != nil
+        || obstacle != nil || partBytes > 0
     else { return record.bytes }
     record.byte(line.priority)
     record.text(line.queue)
@@ -121,6 +124,7 @@ extension Flow.Progress {
     record.text(cancelNote)
     record.flag(cancelGrace != nil)
     if let cancelGrace { record.duration(cancelGrace) }
+    record.number(partBytes)
     record.flag(obstacle != nil)
     if let obstacle { record.blob(obstacle.encoded()) }
     return record.bytes
@@ -136,6 +140,7 @@ extension Flow.Progress {
     line = FlowLine(priority: record.byte(), queue: record.text())
     (pausedBy, cancelNote) = (record.id(), record.text())
     if record.flag() { cancelGrace = record.duration() }
+    partBytes = record.count()
     if record.flag() { obstacle = try? FailedPart(decoding: record.blob()) }
   }
 }
@@ -155,11 +160,15 @@ extension Flow.Source {
     record.text(trace)
     cause.write(to: &record)
     record.flag(isTooLarge)
-    guard runsStepsByHost || !pins.isEmpty || usesOuterPins || endedParent != nil else {
+    guard
+      runsStepsByHost || !pins.isEmpty || usesOuterPins || endedParent != nil
+        || !otherRequesters.isEmpty
+    else {
       return record.bytes
     }
     record.flag(runsStepsByHost)
     record.flag(usesOuterPins)
+    record.texts(otherRequesters)
     record.number(pins.count)
     for pin in pins {
       record.id(pin.job)
@@ -181,6 +190,7 @@ extension Flow.Source {
       isTooLarge: record.flag())
     if record.isAtEnd { return }
     (runsStepsByHost, usesOuterPins) = (record.flag(), record.flag())
+    otherRequesters = record.texts()
     pins = (0..<record.items()).map { _ in VersionPin(job: record.id(), version: record.number()) }
     if record.isAtEnd { return }
     endedParent = LiveExecution.decode(record.id(), record.blob()).map(Boxed.init)

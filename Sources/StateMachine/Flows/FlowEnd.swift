@@ -12,7 +12,7 @@ struct FlowEnd: Sendable, Hashable {
   /// The names of the first members that failed, and of the first hosts that stayed away.
   var failed: [String] = []
   var away: [String] = []
-  /// The approximate size of the flow's archive.
+  /// The approximate size of the flow's archive, and of the parts that are retained with the run.
   var bytes = 0
   /// The part that made the flow fail. It is recorded from machine version 10 on.
   var failedPart: FailedPart?
@@ -42,7 +42,7 @@ struct FlowEnd: Sendable, Hashable {
     failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     let size = flow.members.size
-    bytes = size.bytes + 48 * size.members
+    bytes = size.bytes + 48 * size.members + flow.progress.partBytes
   }
 }
 

@@ -115,7 +115,10 @@ extension StateMachine {
     guard var source = flows[id]?.source, source.kind != .children else { return }
     source.isTooLarge = !flows.hasRoom(
       for: FlowSize(bytes: new.payload.count - source.payload.count))
+    let first = source.otherRequesters.first ?? source.principal
     source.inherit(from: new, at: time)
+    // The first request's options still apply, so its author remains a requester of the steps.
+    if version >= .v10 { source.otherRequesters = [first] }
     if source.isTooLarge { source.payload = [] }
     flows.put(source, of: id, &output)
   }
@@ -165,7 +168,7 @@ extension StateMachine {
 
 extension Flow.Source {
   fileprivate mutating func inherit(from new: NewExecution, at time: Instant) {
-    (principal, trace) = (new.principal, new.trace)
+    (principal, otherRequesters, trace) = (new.principal, new.otherRequesters, new.trace)
     cause =
       new.inherited
       ?? ExecutionCause(

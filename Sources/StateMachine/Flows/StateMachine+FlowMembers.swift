@@ -46,6 +46,7 @@ extension StateMachine {
     new.options.flow = options
     (new.origin, new.inherited) = (.child, source.cause)
     (new.principal, new.trace) = (source.principal, source.trace)
+    new.otherRequesters = source.otherRequesters
     inherit(&new, from: parent)
     if needsRoom, !hasRoom(for: new) { return nil }
     let isHeld = !hasBegunFlow(id)

@@ -21,9 +21,9 @@ extension StateMachine {
     return isSpared
   }
 
-  /// A flow of children begins as soon as it is created, even in a paused queue, so it counts only once
+  /// Returns whether an execution has started, or its flow has begun. A flow of children begins as soon as it is created, even in a paused queue, so it counts only once
   /// the parent or a child has started.
-  private func hasBegunWork(_ id: RecordID) -> Bool {
+  func hasBegunWork(_ id: RecordID) -> Bool {
     if let slot = executions.slot(of: id), executions[slot].attempt > 0 { return true }
     guard hasBegunFlow(id), let flow = flows[id] else { return false }
     return flow.source.kind != .children
@@ -51,6 +51,41 @@ extension StateMachine {
     }
     cancel(target, because: spec.reason, grace: spec.grace, &output)
     return true
+  }
+
+  /// Returns the execution itself if it is live, and otherwise a part that its flow still waits for.
+  func firstLiveSlot(under id: RecordID) -> Int32? {
+    executions.slot(of: id)
+      ?? flows[id]?.members.first { $0.status == .open }.flatMap {
+        firstLiveSlot(under: $0.execution)
+      }
+  }
+
+  /// Returns the number of a job's live executions, without the parts that their runs stand for.
+  func liveRuns(of job: Int32) -> Int {
+    let live = jobs[job: job].live
+    // The parts of a cancelled run may still be stopping.
+    return version >= .v10 ? max(min(live, 1), live - jobs[job: job].liveParts) : live
+  }
+
+  /// Returns how many of `liveRuns` are in progress. A flow of steps, hosts or items is in progress once it
+  /// has begun.
+  func runningRuns(of job: Int32) -> Int {
+    guard version >= .v10, jobs[job: job].liveParts > 0 else {
+      return jobs[job: job].running + (version >= .v10 ? flows.running[jobs[job: job].id] ?? 0 : 0)
+    }
+    var (next, count, examined) = (executions.first(ofJob: job), 0, 0)
+    while let slot = next, examined < FlowSize.max.members {
+      (next, examined) = (executions.next(after: slot), examined + 1)
+      guard !executions[slot].options.isOwnPart else { continue }
+      let id = executions[slot].id
+      if executions[slot].phase == .running
+        || hasBegunFlow(id) && flows[id]?.source.kind != .children
+      {
+        count += 1
+      }
+    }
+    return max(count, min(1, jobs[job: job].running))
   }
 
   private func hasRunningPart(_ id: RecordID) -> Bool {

@@ -20,7 +20,10 @@ extension StateMachine {
   /// Returns how soon a job with live executions could develop a problem that its last check did
   /// not foresee.
   func checkInterval(of job: Int32, _ policy: NotifyPolicy) -> TimeSpan {
-    if !flows.isEmpty, flows.running[jobs[job: job].id] != nil || flows.hasLine(jobs[job: job].id) {
+    if !flows.isEmpty,
+      flows.running[jobs[job: job].id] != nil || flows.hasLine(jobs[job: job].id)
+        || executions.first(ofJob: job).map({ flows[executions[$0].id] != nil }) == true
+    {
       return min(policy.startLimit, policy.longerThan ?? .hours(1), StateMachine.flowCheckInterval)
     }
     guard jobs[job: job].running > 0 else { return policy.startLimit }
@@ -186,7 +189,8 @@ extension StateMachine {
     _ execution: LiveExecution, _ failure: LastFailure, _ output: inout ApplyOutput
   ) {
     guard failure.attempt > 0, let options = execution.options.flow,
-      let parent = executions.slot(of: options.parent)
+      let parent = executions.slot(of: options.parent), let index = options.memberIndex,
+      flows[options.parent]?.members[index].rule.allowsFailure == false
     else { return }
     let job = jobs[job: executions[parent].job].id
     var (watch, failure) = (noticeState.watches[job], failure)

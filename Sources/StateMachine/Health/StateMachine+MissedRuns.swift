@@ -16,10 +16,10 @@ extension StateMachine {
     guard version >= .v10, count > 0, let job = jobs.slot(of: schedules[position].job) else {
       return
     }
-    let other = occupant(of: position).flatMap { executions.slot(of: $0.id) }
-    let queue = other.map { executions[$0].queue } ?? jobs[version: jobs[job: job].current].queue
+    let other = occupant(of: position).flatMap { parentExecution(of: $0.id) }
+    let queue = other?.queue ?? jobs[version: jobs[job: job].current].queue
     // A hung run blocks the schedule whether or not its queue is open.
-    let isRunning = other.map { executions[$0].phase == .running } ?? false
+    let isRunning = other?.phase == .running
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
 
     var watch = noticeState.watches[schedules[position].job]
@@ -37,7 +37,7 @@ extension StateMachine {
       watch.misses[index] = MissedRuns(schedule: before.schedule, since: time)
     }
     let isDropped = cause == .queueFull || cause == .missed && !isMadeUp
-    let gap = other.map { time - executions[$0].created } ?? .zero
+    let gap = other.map { time - $0.created } ?? .zero
     watch.misses[index].add(count, cause, isSerious: isDropped || gap > MissedRuns.maxGap)
     // An operator has cancelled a hung run and believes that the job is fixed, but the next run
     // hangs too, so the alert must be sent again.
@@ -51,8 +51,8 @@ extension StateMachine {
     checkHealth(of: job, policy, &output)
   }
 
-  private func hasStarted(_ slot: Int32) -> Bool {
-    executions[slot].attempt > 0 || hasBegunFlow(executions[slot].id)
+  private func hasStarted(_ live: LiveExecution) -> Bool {
+    live.attempt > 0 || hasBegunFlow(live.id)
   }
 
   /// Returns why the schedule's previous run counts as missed now that another one is due, or nil
@@ -62,7 +62,7 @@ extension StateMachine {
     switch schedules[index].overlap {
     case .allow:
       guard let slot = executions.slot(of: schedules[index].lastExecution) else { return nil }
-      return hasStarted(slot) || executions[slot].notBefore > time ? nil : .waiting
+      return hasStarted(executions[slot]) || executions[slot].notBefore > time ? nil : .waiting
     case .cancelOther, .terminateOther: return occupant(of: index) == nil ? nil : .replaced
     case .skip, .bufferOne, .bufferAll:
       return occupant(of: index) == nil && schedules[index].buffered.isEmpty ? nil : .waiting

@@ -55,8 +55,12 @@ extension StateMachine {
       guard let index = schedules.index(of: misses.schedule), schedules[index].isActive else {
         continue
       }
-      let blocking = misses.isRecentlyOverdue ? occupant(of: index)?.id : nil
-      let session = blocking.flatMap(executions.slot(of:)).map { executions[$0].session }
+      // A cancelled flow blocks its schedule through the parts that have not stopped yet.
+      let other = misses.isRecentlyOverdue ? occupant(of: index)?.id : nil
+      let slot = other.flatMap(firstLiveSlot(under:))
+      let (blocking, session) = (
+        slot.map { executions[$0].id }, slot.map { executions[$0].session }
+      )
       found.append(
         JobProblem(
           reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
@@ -124,7 +128,7 @@ extension StateMachine {
             reason: .runningTooLong, since: start, begins: start + limit, execution: live.id,
             limit: limit, usualDuration: jobs[job: live.job].counts.statistics.usualDuration,
             step: step, host: host))
-      } else if live.job != job, live.isReady,
+      } else if live.job != job && live.isReady || waitsToBegin(live),
         var wait = problem(ofWaiting: slot, for: job, &reader)
       {
         wait.step = step
@@ -134,15 +138,28 @@ extension StateMachine {
     return found
   }
 
-  /// Returns when the attempt or the flow of steps began. A fleet run is judged by its hosts
-  /// instead, because its waves may take any amount of time.
+  /// Returns whether the execution is a flow that waits for its turn, or for its host.
+  private func waitsToBegin(_ live: LiveExecution) -> Bool {
+    !flows.isEmpty && (flows[live.id]?.progress.stage == .queued || waitsForHost(live))
+  }
+
+  private func waitsForHost(_ live: LiveExecution) -> Bool {
+    guard flows[live.id]?.source.isHostRun == true, !hasBegunFlow(live.id),
+      let options = live.options.flow, let index = options.memberIndex
+    else { return false }
+    return flows[options.parent]?.members[index].awaySince ?? .epoch != .epoch
+  }
+
+  /// Returns when the attempt or the flow began. Unless the job sets `longer_than`, a flow of hosts, items
+  /// or children is judged by its parts instead, because their number differs from run to run.
   private func start(ofRun live: LiveExecution) -> Instant? {
     // An attempt from before a restore is not really running. It is only waiting to be declared
     // lost.
     if live.phase == .running {
       return heldSince == nil && live.granted >= noticeState.watches.released ? live.granted : nil
     }
-    guard hasBegunFlow(live.id), let flow = flows[live.id], flow.source.kind == .steps,
+    guard hasBegunFlow(live.id), let flow = flows[live.id], flow.progress.stage == .running,
+      flow.source.kind == .steps || ownNotifyPolicy(of: live.job)?.longerThan != nil,
       !isStopped(live.job, in: live.queue)
     else { return nil }
     return max(flow.progress.began, lastResumption(of: live.job, in: live.queue))
@@ -153,7 +170,7 @@ extension StateMachine {
     var parts: [(slot: Int32, step: String)] = []
     var (next, running) = (executions.first(ofJob: job), 0)
     while let slot = next, parts.count < StateMachine.maxExamined {
-      parts.append((slot, ""))
+      parts.append((slot, ownStep(of: slot)))
       if executions[slot].phase == .running { running += 1 }
       next = executions.next(after: slot)
     }
@@ -179,10 +196,15 @@ extension StateMachine {
       work += 1 + sessions[position].leases.count / 4
       for id in sessions[position].leases {
         guard let slot = executions.slot(of: id), executions[slot].job == job else { continue }
-        parts.append((slot, ""))
+        parts.append((slot, ownStep(of: slot)))
       }
     }
     return parts
+  }
+
+  /// Returns the name of a command step, or an empty string for any other execution.
+  private func ownStep(of slot: Int32) -> String {
+    executions[slot].options.flow.flatMap { $0.isCommandStep ? $0.step : nil } ?? ""
   }
 
   // MARK: Waiting executions
@@ -203,13 +225,16 @@ extension StateMachine {
       return nil
     }
     let live = executions[slot]
-    var problem = JobProblem(reason: .paused, since: live.notBefore, grace: nil, execution: live.id)
+    var problem = JobProblem(
+      reason: .paused, since: live.notBefore, grace: nil, execution: live.id,
+      step: ownStep(of: slot))
     if reason == .queuePaused || reason == .jobDisabled || reason == .jobOutOfService {
       return problem
     }
     let policy = ownNotifyPolicy(of: job) ?? NotifyPolicy()
     problem.since = max(live.notBefore, lastResumption(of: live.job, in: live.queue))
-    let hasWorker = reader.hasWorker(for: slot, in: self)
+    // A flow that has not begun needs no worker, unless it runs the steps of one host.
+    let hasWorker = live.isReady ? reader.hasWorker(for: slot, in: self) : !waitsForHost(live)
     let limit = hasWorker ? policy.startWithin ?? StateMachine.usualWaitLimit : .zero
     (problem.reason, problem.limit) = hasWorker ? (.waitingTooLong, limit) : (.noWorker, nil)
     (problem.begins, problem.grace) = (problem.since + limit, policy.startLimit - limit)

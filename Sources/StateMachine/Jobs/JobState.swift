@@ -32,6 +32,8 @@ struct JobState: Sendable {
   var versions: [Int32] = []
   var live = 0
   var running = 0
+  /// The number of `live` executions that are hosts, items or command steps of a run. It is not stored.
+  var liveParts = 0
   /// The number of references from fixed flows, which keep a deleted job. It is not stored.
   var pins = 0
   /// The ids of the job's schedules, sorted. The list is rebuilt from the schedules on loading.

@@ -58,7 +58,7 @@ extension Rendering {
       job.nextRunSkipped = machine.version >= .v9 && othersSkip && schedule.skipsNextRun
       job.nextRunTime = next
     }
-    job.counts = counts(of: state)
+    job.counts = counts(of: slot, in: machine)
     job.usualDuration = state.counts.statistics.usualDuration
     job.lastSuccess = state.counts.statistics.lastSuccess.message
     job.lastFailure = state.counts.statistics.lastFailure.message
@@ -137,11 +137,13 @@ extension Rendering {
     return "the job runs \(what): apply the module again or update the job to bring the two in sync"
   }
 
-  /// Returns the job's execution counts by state, with the live states first.
-  private static func counts(of state: JobState) -> [Count] {
+  /// Returns the numbers of the job's runs by state, with the live states first.
+  private static func counts(of slot: Int32, in machine: StateMachine) -> [Count] {
+    let (state, live) = (machine.jobs[job: slot], machine.liveRuns(of: slot))
+    let running = min(live, machine.runningRuns(of: slot))
     var counts = [
-      Count(name: "WAITING", count: UInt64(max(0, state.live - state.running))),
-      Count(name: "RUNNING", count: UInt64(max(0, state.running))),
+      Count(name: "WAITING", count: UInt64(max(0, live - running))),
+      Count(name: "RUNNING", count: UInt64(max(0, running))),
     ]
     for ended in ExecutionState.allCases where ended.isTerminal {
       counts.append(Count(name: ended.name, count: state.counts.ended[Int(ended.rawValue)]))

@@ -29,7 +29,7 @@ extension StateMachine {
       new.dedupKey = new.key(under: rule, isShared: true)
     }
     if let rule = rules.approval, !new.options.isOwnPart {
-      askForApproval(of: &live, under: rule, by: new.principal, &output)
+      askForApproval(of: &live, under: rule, by: new.principal, and: new.otherRequesters, &output)
     }
   }
 

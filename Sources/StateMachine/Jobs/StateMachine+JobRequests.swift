@@ -131,7 +131,7 @@ extension StateMachine {
     switch request.liveExecutions {
     case .unspecified, .refuse:
       guard jobs[job: slot].live == 0 else {
-        throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: jobs[job: slot].live)
+        throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))
       }
       deletion = .none
     case .cancel: deletion = .cancelling

@@ -27,7 +27,7 @@ extension StateMachine {
     }
     let pruned = prunedJobs(request)
     for slot in pruned where jobs[job: slot].live > 0 {
-      throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: jobs[job: slot].live)
+      throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))
     }
     let schedules = pruned.reduce(0) { $0 + jobs[job: $1].schedules.count }
     let records = (plans.count * 2 + pruned.count + schedules) * recordsPerJobChange

@@ -13,7 +13,7 @@ extension StateMachine {
     case .moduleDisabled: throw .moduleDisabled(job: text, module: moduleName(of: slot))
     case .omitted where jobs[job: slot].live == 0: throw .notFound(.job, name: text)
     case .omitted, .orphaning, .cancelling, .deletedWithModule:
-      throw .jobDeleted(job: text, live: jobs[job: slot].live)
+      throw .jobDeleted(job: text, live: liveRuns(of: slot))
     }
   }
 

@@ -96,7 +96,8 @@ public struct OperationSpec: Hashable, Sendable {
       selection.keepStates { $0 == .pending || $0 == .delayed || $0 == .blocked }
     case .discard: selection.onlyDeadLetters = true
     case .requeue:
-      selection.keepStates { failedOnly ? $0.isFailure : $0.isTerminal }
+      selection.keepStates { $0.isTerminal && !(failedOnly && $0 == .cancelled) }
+      (selection.requiresFailure, selection.excludesOwnParts) = (failedOnly, true)
       // Repeating the request with the same filter must not run the same work again.
       selection.excludesRequeued = true
     case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }

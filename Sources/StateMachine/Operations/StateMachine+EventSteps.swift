@@ -69,8 +69,8 @@ extension StateMachine {
     for event in events {
       if let refusal = checkCapacity(job) { return wait(&operation, because: refusal) }
       let listener = own ?? Listener(job: id, selecting: event, by: patterns)
-      operation.pass(
-        event.offset, isDone: start(listener, for: event, isReplay: true, &output) != nil)
+      let started = start(listener, for: event, isReplay: true, by: operation.creator, &output)
+      operation.pass(event.offset, isDone: started != nil)
     }
     return true
   }

@@ -14,6 +14,11 @@ struct CleanCommand: Hashable, Sendable {
     var keys: [Bytes] = []
     /// The end time of the oldest execution that is kept.
     var oldest: Instant
+    /// If set, the entries are parts of this removed run, and `series` only names their job.
+    var run = RecordID.none
+
+    /// Encoded in place of the outcome group when a run follows.
+    fileprivate static let runMark: UInt8 = 0xFF
   }
 
   struct Item: Hashable, Sendable {
@@ -64,7 +69,8 @@ struct CleanCommand: Hashable, Sendable {
     record.number(removals.count)
     for removal in removals {
       record.id(removal.series.job)
-      record.byte(removal.series.group.rawValue)
+      record.byte(removal.run == .none ? removal.series.group.rawValue : Removal.runMark)
+      if removal.run != .none { record.id(removal.run) }
       record.number(removal.jobVersion)
       record.time(removal.oldest)
       record.number(removal.entries.count)
@@ -96,9 +102,12 @@ struct CleanCommand: Hashable, Sendable {
     guard record.byte() == 1 else { return nil }
     self.init(revision: record.number(), settings: record.number())
     for _ in 0..<record.items() {
+      let (job, mark) = (record.id(), record.byte())
+      let run = mark == Removal.runMark ? record.id() : RecordID.none
+      guard let group = run == .none ? OutcomeGroup(rawValue: mark) : .completed else { return nil }
       var removal = Removal(
-        series: Ledger.SeriesID(job: record.id(), group: record.value()),
-        jobVersion: record.number(), oldest: record.time())
+        series: Ledger.SeriesID(job: job, group: group), jobVersion: record.number(),
+        oldest: record.time(), run: run)
       removal.entries = (0..<record.items()).map { _ in LedgerEntry(from: &record) }
       removal.keys = (0..<record.items()).map { _ in record.blob() }
       removals.append(removal)

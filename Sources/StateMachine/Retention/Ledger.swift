@@ -81,6 +81,13 @@ struct Ledger: Sendable {
       value: { entry.writeRecord(to: &$0) })
   }
 
+  /// Stores the entry of a run's part outside all series. See `PartSweep`.
+  mutating func add(part entry: LedgerEntry, of run: RecordID, _ output: inout ApplyOutput) {
+    traffic.add(RetentionWork(executions: 1, bytes: entry.logBytes))
+    output.write(
+      .put, key: { $0.append(entry.key(job: run)) }, value: { entry.writeRecord(to: &$0) })
+  }
+
   mutating func remove(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
     guard let index = seriesIndexes[id] else { return }

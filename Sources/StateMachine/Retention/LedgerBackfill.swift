@@ -50,6 +50,7 @@ struct LedgerBackfill: Sendable {
   private let uncounted: Range<UInt64>
   private var candidates: ArraySlice<Candidate> = []
   private var withdrawn: [(position: UInt64, item: CleanCommand.Item)] = []
+  private var removedRuns: [PartSweep.Run] = []
   /// The position after the last record that was read.
   private var end: UInt64 = 0
 
@@ -94,19 +95,24 @@ struct LedgerBackfill: Sendable {
     then next: @escaping RetentionStep.Next
   ) -> QueryStep {
     var seen: Set<LedgerNote> = []
-    let notes = records.compactMap { record in
-      LedgerNote(record.value).flatMap { seen.insert($0).inserted ? (record.position, $0) : nil }
-    }
-    let reads = notes.map { _, note -> StoreRead in
+    var (notes, reads) = ([(UInt64, LedgerNote)](), [StoreRead]())
+    var runs: [PartSweep.Run] = []
+    for (position, value) in records {
+      guard let note = LedgerNote(value), seen.insert(note).inserted else { continue }
       switch note {
-      case .unmeasured(let id): .get(Keys.key(.finished, id))
-      case .deleted(let key): .get(key)
+      case .unmeasured(let id): reads.append(.get(Keys.key(.finished, id)))
+      case .deleted(let key): reads.append(.get(key))
+      case .runRemoved(let id, let job):
+        runs.append(PartSweep.Run(position: position, id: id, job: job))
+        continue
       }
+      notes.append((position, note))
     }
     return .read(
       reads,
-      QueryRun { found in
+      QueryRun { [notes, runs] found in
         var backfill = self
+        backfill.removedRuns = runs
         for ((position, note), records) in zip(notes, found) {
           guard let record = records.first else { continue }
           if case .unmeasured(let id) = note {
@@ -151,7 +157,9 @@ struct LedgerBackfill: Sendable {
     round: Int, bytes: Int, _ step: RetentionStep, then next: @escaping RetentionStep.Next
   ) -> QueryStep {
     guard !candidates.isEmpty, round < LedgerBackfill.maxRounds, bytes < step.budget.bytes else {
-      return next(finish(step))
+      let step = finish(step)
+      let runs = removedRuns.filter { $0.position < step.command.notesEnd }
+      return PartSweep(runs).read(step, then: next)
     }
     var (payloads, scans) = (0, 0)
     let part = candidates.prefix { candidate in

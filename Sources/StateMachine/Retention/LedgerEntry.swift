@@ -170,6 +170,8 @@ enum LedgerNote: Hashable, Sendable {
   case unmeasured(RecordID)
   /// A client deleted an execution. Its ledger entry, if there is one, is under this key.
   case deleted(key: Bytes)
+  /// A run was removed, so its parts must be removed too. Used from machine version 10 on.
+  case runRemoved(RecordID, job: RecordID)
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 32)
@@ -180,6 +182,10 @@ enum LedgerNote: Hashable, Sendable {
     case .deleted(let key):
       record.byte(2)
       record.blob(key)
+    case .runRemoved(let id, let job):
+      record.byte(3)
+      record.id(id)
+      record.id(job)
     }
     return record.bytes
   }
@@ -189,6 +195,7 @@ enum LedgerNote: Hashable, Sendable {
     switch record.byte() {
     case 1: self = .unmeasured(record.id())
     case 2: self = .deleted(key: record.blob())
+    case 3: self = .runRemoved(record.id(), job: record.id())
     default: return nil
     }
     if record.isDamaged { return nil }

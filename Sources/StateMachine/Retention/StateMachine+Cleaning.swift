@@ -19,7 +19,11 @@ extension StateMachine {
       let isOne = footprint.logChunks == 1 && ended.last.number == 1
       parts.insert(isOne ? .oneLogChunk : .logChunks)
     }
-    ledger.add(LedgerEntry(live.id, ended, footprint, parts: parts), job: ended.job, &output)
+    let entry = LedgerEntry(live.id, ended, footprint, parts: parts)
+    guard version >= .v10, let run = run(ofPart: live), flows[run]?.progress.isDeleted == false
+    else { return ledger.add(entry, job: ended.job, &output) }
+    ledger.add(part: entry, of: run, &output)
+    flows.update(run, &output) { $0.partBytes += Int(clamping: entry.bytes) }
   }
 
   mutating func clean(_ command: CleanCommand, _ output: inout ApplyOutput) -> CommandOutcome {
@@ -58,7 +62,11 @@ extension StateMachine {
   private mutating func remove(_ removal: CleanCommand.Removal, _ output: inout ApplyOutput) {
     // Skip the removal if the job has changed, so that a step in progress cannot delete executions
     // whose retention was just extended.
-    guard ledger.contains(removal.series), rule(of: removal.series).jobVersion == removal.jobVersion
+    let isOfParts = version >= .v10 && removal.run != .none
+    guard
+      isOfParts
+        || ledger.contains(removal.series)
+          && rule(of: removal.series).jobVersion == removal.jobVersion
     else { return }
     for key in removal.keys
     where key.first == Keys.Kind.attempt.rawValue || key.first == Keys.Kind.log.rawValue {
@@ -67,7 +75,14 @@ extension StateMachine {
     let job = removal.series.job
     for entry in removal.entries {
       let id = entry.id
-      ledger.remove(entry, job: job, &output)
+      if isOfParts {
+        output.delete(entry.key(job: removal.run))
+      } else {
+        ledger.remove(entry, job: job, &output)
+        if version >= .v10, entry.parts.contains(.flow) {
+          ledger.note(.runRemoved(id, job: job), &output)
+        }
+      }
       output.delete(.finished, id)
       output.delete(.creation, job.rawValue, id)
       output.delete(.requeued, id)
@@ -81,6 +96,6 @@ extension StateMachine {
         output.delete(.correlation, entry.root.rawValue, id)
       }
     }
-    ledger.setOldest(of: removal.series, to: removal.oldest)
+    if !isOfParts { ledger.setOldest(of: removal.series, to: removal.oldest) }
   }
 }

@@ -130,7 +130,11 @@ public struct ScheduleState: Sendable, Hashable {
     public internal(set) var standsFor: UInt64
     /// The payload of a trigger that has its own. Used from machine version 9 on.
     var payload: TriggerPayload?
+    /// The principal that triggered the run, for approvals. Used from machine version 10 on.
+    var requester = ""
 
+    /// Stored before `standsFor` when a requester follows.
+    fileprivate static let requesterMark = UInt64.max - 1
     /// Stored in place of `standsFor` when a payload follows.
     fileprivate static let payloadMark = UInt64.max
   }
@@ -217,6 +221,10 @@ public struct ScheduleState: Sendable, Hashable {
     record.number(buffered.count)
     for waiting in buffered {
       record.time(waiting.due)
+      if !waiting.requester.isEmpty {
+        record.number(Buffered.requesterMark)
+        record.text(waiting.requester)
+      }
       record.number(waiting.payload == nil ? waiting.standsFor : Buffered.payloadMark)
       if let payload = waiting.payload {
         record.blob(payload.bytes)
@@ -280,6 +288,9 @@ public struct ScheduleState: Sendable, Hashable {
     lastExecution = record.id()
     for _ in 0..<record.items() {
       var waiting = Buffered(due: record.time(), standsFor: record.number())
+      if waiting.standsFor == Buffered.requesterMark {
+        (waiting.requester, waiting.standsFor) = (record.text(), record.number())
+      }
       if waiting.standsFor == Buffered.payloadMark {
         waiting.standsFor = 0
         waiting.payload = TriggerPayload(bytes: record.blob(), contentType: record.text())

@@ -197,9 +197,9 @@ extension StateMachine {
     let other = overlap == .allow ? nil : occupant(of: index)
     let isBusy = other != nil || !schedules[index].buffered.isEmpty
     guard isBusy, overlap != .allow else { return start(index, waiting, &output) }
-    // The buffer does not store who triggered a run, so that person could approve their own run.
-    // Skip it instead.
-    if waiting.standsFor == 0, overlap != .terminateOther,
+    // Before machine version 10, the buffer does not store who triggered a run, so that person could
+    // approve their own run. Skip it instead.
+    if version < .v10, waiting.standsFor == 0, overlap != .terminateOther,
       let job = jobs.slot(of: schedules[index].job),
       requestRules(of: job)?.approval?.notSelf == true
     {
@@ -300,7 +300,9 @@ extension StateMachine {
     new.scheduleName = schedules[index].name
     new.standsFor = waiting.standsFor
     new.role = role
-    if waiting.standsFor == 0, tracksRequester(of: job) { new.principal = entry.triggeredBy }
+    if waiting.standsFor == 0, tracksRequester(of: job) {
+      new.principal = version >= .v10 ? waiting.requester : entry.triggeredBy
+    }
     let decision = deduplicate(&new)
     guard decision.creates else { return .overlap }
     let id = carryOut(decision, for: new, &output)
@@ -392,6 +394,7 @@ extension StateMachine {
   ) -> (execution: RecordID, reason: SkipReason?) {
     let own = (schedules[index].payload, schedules[index].contentType)
     var waiting = ScheduleState.Buffered(due: time, standsFor: 0)
+    if version >= .v10 { waiting.requester = entry.triggeredBy }
     if let payload, version >= .v9 {
       waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
     } else if let payload {

@@ -61,6 +61,9 @@ struct ExecutionFilter: Sendable {
   var onlyDeadLetters = false
   var excludesRequeued = false
   var sparesBegunFlows = false
+  var excludesOwnParts = false
+  /// Whether a completed execution matches only if it is a flow with failed parts.
+  var requiresFailure = false
   /// The states in which an execution may match.
   private(set) var states: [ExecutionState]
   /// The jobs that currently have the names used in the filter.
@@ -129,6 +132,8 @@ struct ExecutionFilter: Sendable {
   var parts: Candidate.Parts {
     var parts = filter.terms.reduce(Candidate.Parts()) { $0.union($1.executionField.parts) }
     if !queue.isEmpty || !schedule.isEmpty { parts.insert(.creation) }
+    if excludesOwnParts { parts.insert(.creation) }
+    if requiresFailure { parts.insert(.state) }
     if onlyDeadLetters { parts.insert(.deadLetter) }
     if excludesRequeued { parts.insert(.requeueLink) }
     return parts
@@ -164,6 +169,12 @@ struct ExecutionFilter: Sendable {
     if excludesRequeued, fails(parts.contains(.requeueLink) ? !execution.isRequeued : nil) {
       return false
     }
+    if requiresFailure, execution.state ?? .completed == .completed,
+      fails(execution.ended.map { $0.state.isFailure || $0.hasIgnoredFailures })
+    {
+      return false
+    }
+    if excludesOwnParts, fails(execution.creation.map { !$0.options.isOwnPart }) { return false }
     if fails(filter.verdict { value($0, of: execution) }) { return false }
     return isOpen ? nil : true
   }

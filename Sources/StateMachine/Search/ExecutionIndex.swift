@@ -72,6 +72,9 @@ struct ExecutionIndex: Sendable {
     return ExecutionIndex.hash(host: host)
   }
 
+  /// The pseudo label under which the flows that completed with failed parts are indexed.
+  static let ignoredFailures = hash(key: [0xFE])
+
   // MARK: Keys
 
   static func key(_ state: ExecutionState, _ id: RecordID) -> Bytes {

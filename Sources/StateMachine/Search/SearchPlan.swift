@@ -119,9 +119,12 @@ extension StateMachine {
       live.states = filter.liveStates
     }
     if ended.count < ExecutionState.allCases.count(where: \.isTerminal) {
-      let size = ended.reduce(0) { $0 + counts.ended($1) }
-      choices.append(
-        SearchPlan.Choice(indexes: ended.map { .state($0) }, since: plan.indexedSince, size: size))
+      // Few completed executions have failed parts, so those have an index of their own.
+      let whole = ended.filter { $0 != .completed || !filter.requiresFailure }
+      var indexes: [SearchSource.Index] = whole.map { .state($0) }
+      if whole != ended { indexes.append(.label(ExecutionIndex.ignoredFailures)) }
+      let size = whole.reduce(0) { $0 + counts.ended($1) }
+      choices.append(SearchPlan.Choice(indexes: indexes, since: plan.indexedSince, size: size))
     }
     if !ended.isEmpty { plan.choices = choices.sorted { $0.size < $1.size } }
     addLive(live, to: &plan, maximum: maximum)

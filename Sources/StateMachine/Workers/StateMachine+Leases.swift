@@ -146,7 +146,7 @@ extension StateMachine {
         endLost(slot, record(of: slot, .lost), waits: false, &output)
       } else if !failIfNotRepeatable(slot, record(of: slot, .lost), &output) {
         executions[slot].attempt -= 1
-        returnToQueue(slot, notBefore: time, &output)
+        returnToQueue(slot, notBefore: time, hasStarted: false, &output)
       }
     }
     return .success([])
