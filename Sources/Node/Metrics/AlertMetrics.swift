@@ -10,13 +10,16 @@ struct AlertMetrics {
   var maxNamed = 500
 
   func write(to text: inout MetricsText) {
+    // An alert on a step's own job must fire even if the failure is reported on the flow.
+    var health = report.jobs
+    health.unhealthy += health.reportedByFlows
     for state in [JobHealth.State.healthy, .failing, .overdue, .stuck, .stale] {
-      text.add(Family.jobsByHealth, [label(state)], count: report.jobs.count(state))
+      text.add(Family.jobsByHealth, [label(state)], count: health.count(state))
     }
-    for job in report.jobs.unhealthy.prefix(maxNamed) {
+    for job in health.unhealthy.prefix(maxNamed) {
       text.add(Family.jobUnhealthy, [job.name] + labels(job.health), count: 1)
     }
-    let others = Dictionary(grouping: report.jobs.unhealthy.dropFirst(maxNamed)) {
+    let others = Dictionary(grouping: health.unhealthy.dropFirst(maxNamed)) {
       labels($0.health)
     }
     for (labels, jobs) in others.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {

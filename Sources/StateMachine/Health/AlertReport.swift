@@ -73,6 +73,18 @@ extension StateMachine {
         jobs.order.count { isListed($0, in: "", visibility) } - report.unhealthy.count
     }
     var reader = HealthReader(at: now)
+    let all = report.unhealthy
+    report.unhealthy = []
+    for job in all {
+      if job.health.state == .failing, let slot = jobs.slot(nameOrID: job.name),
+        isReportedByFlow(
+          slot, reader.problems(of: slot, in: self), isListed: { isListed($0, in: "", visibility) })
+      {
+        report.reportedByFlows.append(job)
+      } else {
+        report.unhealthy.append(job)
+      }
+    }
     for index in report.unhealthy.indices.prefix(AlertReport.maxDetailed) {
       guard let slot = jobs.slot(nameOrID: report.unhealthy[index].name) else { continue }
       report.unhealthy[index].health = Rendering.health(

@@ -46,6 +46,8 @@ public struct HealthReport: Sendable {
 
   /// The unhealthy jobs, most urgent first.
   public var unhealthy: [UnhealthyJob] = []
+  /// The jobs that `AlertReport` leaves out of `unhealthy`, because a failed flow stands for them.
+  public var reportedByFlows: [UnhealthyJob] = []
   public var healthy = 0
 
   /// Returns the number of jobs in a state. Each job is counted once, under its most urgent

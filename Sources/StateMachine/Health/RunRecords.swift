@@ -19,6 +19,8 @@ struct LastFailure: Hashable, Sendable {
   /// member.
   var part = RecordID.none
   var step = ""
+  /// Set if the job has failed only as a part of other jobs' flows since its last success.
+  var incident: FlowIncident?
 
   init(_ ended: FinishedExecution, attempt: UInt16, host: String) {
     let isLost = ended.reason == "ATTEMPT_LOST" || ended.reason == "POISONED"
@@ -37,6 +39,8 @@ struct LastFailure: Hashable, Sendable {
     exitCode = Int32(truncatingIfNeeded: record.signed())
     attempt = UInt16(truncatingIfNeeded: record.number())
     (isExcused, part, step) = (record.flag(), record.id(), record.text())
+    guard record.flag() else { return }
+    incident = FlowIncident(job: record.id(), run: record.id(), isAllowed: record.flag())
   }
 
   func write(to record: inout RecordWriter) {
@@ -46,6 +50,11 @@ struct LastFailure: Hashable, Sendable {
     record.flag(isExcused)
     record.id(part)
     record.text(step)
+    record.flag(incident != nil)
+    guard let incident else { return }
+    record.id(incident.job)
+    record.id(incident.run)
+    record.flag(incident.isAllowed)
   }
 
   func describe(in notice: inout JobNotice) {

@@ -142,7 +142,10 @@ extension StateMachine {
       ended.state.isFailure || policy != nil || watch.failure != nil || !watch.misses.isEmpty
         || watch.failedPart != nil
     else { return }
-    let failure = ended.state.isFailure ? failure(of: execution, ended, watch.failedPart) : nil
+    var failure = ended.state.isFailure ? failure(of: execution, ended, watch.failedPart) : nil
+    // A job that is already failing by itself remains an incident of its own.
+    let isOwnIncident = watch.failure != nil && watch.failure?.incident == nil
+    failure?.incident = isOwnIncident ? nil : incident(of: execution)
     if watch.failedPart?.parent == execution.id { watch.failedPart = nil }
     if !execution.options.isOwnPart {
       if ended.state != .cancelled { watch.failure = failure }
@@ -183,22 +186,6 @@ extension StateMachine {
     var failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
     failure.isExcused = ended.state == .expired && isStopped(execution.job, in: execution.queue)
     return failure
-  }
-
-  private mutating func noteFailedPart(
-    _ execution: LiveExecution, _ failure: LastFailure, _ output: inout ApplyOutput
-  ) {
-    guard failure.attempt > 0, let options = execution.options.flow,
-      let parent = executions.slot(of: options.parent), let index = options.memberIndex,
-      flows[options.parent]?.members[index].rule.allowsFailure == false
-    else { return }
-    let job = jobs[job: executions[parent].job].id
-    var (watch, failure) = (noticeState.watches[job], failure)
-    guard watch.failedPart?.parent != options.parent else { return }
-    if failure.part == .none { failure.part = execution.id }
-    if !options.step.isEmpty { failure.step = options.step }
-    watch.failedPart = PartFailure(parent: options.parent, failure: failure)
-    noticeState.watches.set(watch, of: job, &output)
   }
 
   /// Also asks the recipients of a flow to approve one of its steps, because the flow cannot

@@ -28,6 +28,8 @@ struct JobSummaryKey {
   let isDisabled: Bool
   /// The job's problems, most urgent first.
   let problems: [JobProblem]
+  /// Whether the job failed as a part of a flow, whose job is counted instead.
+  var isReportedByFlow = false
 
   init(_ slot: Int32, _ problems: [JobProblem], in machine: StateMachine) {
     self.slot = slot
@@ -40,12 +42,12 @@ struct JobSummaryKey {
   func isIn(_ group: Group) -> Bool {
     switch group {
     case .jobs: true
-    case .failing: failingSince != nil
+    case .failing: failingSince != nil && !isReportedByFlow
     case .stuck: problems.contains { $0.state == .stuck }
     case .overdue: problems.contains { $0.state == .overdue }
     case .stale: problems.contains { $0.state == .stale }
-    case .unhealthy: !problems.isEmpty
-    case .needsAttention: !problems.isEmpty || deadLetters > 0
+    case .unhealthy: !problems.isEmpty && !isReportedByFlow
+    case .needsAttention: isIn(.unhealthy) || deadLetters > 0
     case .disabled: isDisabled
     }
   }

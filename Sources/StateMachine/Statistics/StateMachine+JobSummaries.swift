@@ -77,7 +77,11 @@ extension StateMachine {
       let size = jobs[version: jobs[job: slot].current].definition.resource.count
       work += (decodes + min(words.count, 1)) * Filter.work(toDecode: size)
       if filter.matches(work: &work, { value(ofJob: slot, $0) }), has(slot, words, work: &work) {
-        found.append(JobSummaryKey(slot, reader.problems(of: slot, in: self), in: self))
+        var key = JobSummaryKey(slot, reader.problems(of: slot, in: self), in: self)
+        key.isReportedByFlow = isReportedByFlow(slot, key.problems) {
+          isListed($0, in: request.module, visibility)
+        }
+        found.append(key)
       }
     }
     return (found, nil)
