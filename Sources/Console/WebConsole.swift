@@ -228,14 +228,15 @@ package final class WebConsole: Pages {
         .field("Content-Type", .fieldInvalid, "this URL accepts only form submissions"))
     }
     return try await access.withBody(of: request, maximum: maximum) { body in
-      let posted = try Parameters(RequestTarget.parameters(body[...]))
+      let posted = try Parameters(
+        RequestTarget.parameters(body[...], maxCount: Parameters.maxPosted))
       var input = here.query
       // Browsers do not send an unchecked checkbox, and it must not take its value from the URL.
       for pair in here.query.pairs where posted.value(FormValues.fingerprintName(pair.name)) != nil
       {
         input.set(pair.name, nil)
       }
-      for pair in posted.pairs { input.set(pair.name, pair.value) }
+      input.merge(posted.pairs)
       return input
     }
   }

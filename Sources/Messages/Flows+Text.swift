@@ -53,9 +53,12 @@ extension FlowNode {
   public enum Phase: String, CaseIterable, Sendable {
     case completed = "COMPLETED"
     case failed = "FAILED"
+    /// The node is a step that has failed and is allowed to.
+    case failedAllowed = "FAILED_ALLOWED"
     case away = "AWAY"
     case cancelled = "CANCELLED"
     case running = "RUNNING"
+    case paused = "PAUSED"
     case waiting = "WAITING"
     case planned = "PLANNED"
     case skipped = "SKIPPED"
@@ -67,11 +70,13 @@ extension FlowNode {
     case .completed: return .completed
     case .running: return .running
     case .cancelled: return .cancelled
-    case .failed, .timeout: return .failed
+    case .failed, .timeout: return allowFailure ? .failedAllowed : .failed
+    case .expired where allowFailure && execution.endReason != "APPROVAL_EXPIRED":
+      return .failedAllowed
     case .expired: return away ? .away : .failed
     case _ where away: return .away
     case _ where execution.id.isEmpty: return .planned
-    default: return execution.waiting?.reason == .children ? .running : .waiting
+    default: return execution.isPausedFlow ? .paused : execution.isRunningFlow ? .running : .waiting
     }
   }
 
@@ -81,8 +86,50 @@ extension FlowNode {
     [.failed, .waiting].contains(phase) ? execution?.state.protoName ?? "" : phase.rawValue
   }
 
-  /// The name to display: the node's host, step or job.
+  /// The name to display: the node's item, step, host or job.
   public var title: String {
-    [host, step, execution?.job ?? ""].first { !$0.isEmpty } ?? "(hidden)"
+    guard itemNumber == 0 else { return label.isEmpty ? "item \(itemNumber)" : label }
+    return [step, host, execution?.job ?? ""].first { !$0.isEmpty } ?? "(hidden)"
+  }
+
+  /// The words for the conditions of a step, such as `always` and `may fail`.
+  public var conditions: [String] {
+    [(runsAlways, "always"), (runsOnFailure, "on failure"), (allowFailure, "may fail")]
+      .filter(\.0).map(\.1)
+  }
+}
+
+extension [FlowNode] {
+  /// The members of one flow that did not succeed. A step that was skipped because nothing failed, and
+  /// a failure that is allowed, count as successes.
+  public var unfinished: [FlowNode] {
+    var idle = Set<String>()
+    return filter { node in
+      guard node.skipped, node.runsOnFailure || node.needs.contains(where: idle.contains) else {
+        return node.phase != .completed && node.phase != .failedAllowed
+      }
+      idle.insert(node.step)
+      return false
+    }
+  }
+}
+
+extension Execution {
+  /// Whether the execution is a parent whose steps, hosts or children are in progress. Its state is
+  /// BLOCKED, because it has no attempt of its own.
+  public var isRunningFlow: Bool {
+    state == .blocked && (waiting.map { $0.reason == .children } ?? (startTime != nil))
+  }
+
+  /// Whether the execution is a flow that has begun, and whose job is now disabled or frozen.
+  public var isPausedFlow: Bool {
+    state == .blocked && startTime != nil && [.jobDisabled, .frozen].contains(waiting?.reason)
+  }
+}
+
+extension FailedPart {
+  /// The part and the cause of its failure, such as `web1/check: exit code 1`.
+  public var text: String {
+    "\(path): " + ([error, endReason].first { !$0.isEmpty } ?? state.protoName ?? "")
   }
 }

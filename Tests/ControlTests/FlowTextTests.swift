@@ -58,6 +58,15 @@ import Units
     )
   }
 
+  @Test func cleanupThatWasNotNeededAndAllowedFailureAreNotRunAgain() {
+    var lint = FlowNode(execution: Execution(id: "L", state: .failed), depth: 1, step: "lint")
+    var undo = FlowNode(depth: 1, step: "undo", needs: ["lint"], skipped: true)
+    (lint.allowFailure, undo.runsOnFailure) = (true, true)
+    let top = FlowNode(execution: Execution(id: "P", state: .completed))
+    #expect(
+      FlowText.summary([top, lint, undo]) == "0 of 2 COMPLETED, 1 FAILED_ALLOWED: lint, 1 SKIPPED")
+  }
+
   @Test func aThousandHostsFitALineAndAPage() {
     let nodes = (0..<1_000).map { (place: UInt32) in
       host(

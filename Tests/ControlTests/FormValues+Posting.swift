@@ -5,9 +5,11 @@ import Units
 @testable import Control
 
 extension EveryField {
-  /// Like `sample`, but with a decimal number for the fields that the API stores in thousandths.
+  /// Like `sample`, but with a decimal number for the fields that the API stores in thousandths, and
+  /// with the step editor's form of a step.
   static func formSample(for leaf: MessageType.Leaf) -> (text: String, json: JSON) {
-    leaf.path.hasSuffix("_permille") ? ("7.0", .number("7000")) : sample(for: leaf)
+    if leaf.path == "steps" { return (#"{"name":"a","job":"b"}"#, sample(for: leaf).json) }
+    return leaf.path.hasSuffix("_permille") ? ("7.0", .number("7000")) : sample(for: leaf)
   }
 }
 

@@ -4,21 +4,28 @@ import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
 import { placeMoments } from "./moments.js";
 import { showOffers } from "./offers.js";
+import { enhanceSteps, showStepProblems } from "./steps.js";
 import { localize, zone } from "./time.js";
 
 const form = document.querySelector("[data-form]");
 let timer;
 let latest = 0;
 
-async function preview() {
+async function post(purpose) {
   const body = new URLSearchParams(new FormData(form));
-  body.set("_preview", "1");
+  body.set("_preview", purpose);
   for (const { name } of form.querySelectorAll("[data-secret]")) body.delete(name);
+  return (await fetch(form.getAttribute("action"), { method: "POST", body })).text();
+}
+
+async function preview() {
   const number = (latest += 1);
   try {
-    const response = await fetch(form.getAttribute("action"), { method: "POST", body });
-    const fresh = localize(parse(await response.text())).getElementById("derived");
-    if (fresh && number === latest) patch(document.getElementById("derived"), fresh);
+    const page = localize(parse(await post("1")));
+    const fresh = page.getElementById("derived");
+    if (!fresh || number !== latest) return;
+    patch(document.getElementById("derived"), fresh);
+    showStepProblems(page);
   } catch {
     // The preview is optional. Submitting the form reports the error.
   }
@@ -47,7 +54,15 @@ async function upload(input) {
 }
 
 form.querySelectorAll("[data-cron]").forEach(buildCron);
-form.querySelectorAll("datalist[data-separator]").forEach(showOffers);
+form.querySelectorAll("datalist[data-separator]:not(#step-jobs)").forEach(showOffers);
+if (document.getElementById("steps")) {
+  enhanceSteps(form, (action) => {
+    // A preview that is under way describes the cards in their old order.
+    clearTimeout(timer);
+    latest += 1;
+    return post(action);
+  });
+}
 if (placeMoments(form)) preview();
 for (const input of form.querySelectorAll("[data-suggests=zones]")) {
   const zones = new Set([zone(), "UTC", ...Intl.supportedValuesOf("timeZone")]);

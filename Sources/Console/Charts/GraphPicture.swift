@@ -4,8 +4,8 @@ enum GraphPicture {
 
   /// The sizes of a box and of the grid, in pixels. Five columns fit a page that is 1,280 pixels
   /// wide.
-  private static let width = 204
-  private static let height = 40
+  static let width = 204
+  static let height = 40
   private static let columnStep = 244
   private static let rowStep = 52
   private static let margin = 20

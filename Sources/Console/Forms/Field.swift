@@ -20,6 +20,8 @@ struct Field: Sendable {
     /// A file that is uploaded to this URL as soon as it is chosen. The response fills in other
     /// fields.
     case file(Link)
+    /// The cards of `StepEditor`.
+    case steps
     case hidden
   }
 
@@ -38,6 +40,8 @@ struct Field: Sendable {
   var opensGroup = false
   var placeholder = ""
   var offers = Suggestions()
+  /// The ID of a list of suggestions that several fields share.
+  var sharedOffers = ""
   /// The name of a list of suggestions that `forms.js` knows.
   var suggests = ""
   /// Set if passwords were removed from `initial`.
@@ -70,6 +74,8 @@ struct Field: Sendable {
 
   var isSecret: Bool { if case .secret = kind { true } else { false } }
 
+  var isSteps: Bool { if case .steps = kind { true } else { false } }
+
   private func with(_ change: (inout Field) -> Void) -> Field {
     var field = self
     change(&field)
@@ -89,13 +95,14 @@ struct Field: Sendable {
     attributes += "\(if: isRequired, " required")\(if: isWrong, #" aria-invalid="true""#)"
     if !suggests.isEmpty { attributes += #" data-suggests="\#(suggests)""# }
     if !placeholder.isEmpty { attributes += #" placeholder="\#(placeholder)""# }
-    let list: HTML = offers.items.isEmpty ? "" : #" list="\#(id)-offers" autocomplete="off""#
+    let listID = offers.items.isEmpty ? sharedOffers : id + "-offers"
+    let list: HTML = listID.isEmpty ? "" : #" list="\#(listID)" autocomplete="off""#
     let plain: HTML = #"value="\#(value: value)" spellcheck="false" autocapitalize="off""#
     let mark: HTML = isRequired ? #" <span class="muted">required</span>"# : ""
     var title: HTML = #"<label for="\#(id)">\#(label)\#(mark)</label>"#
     let control: HTML
     switch kind {
-    case .hidden: return Form.hidden([Parameters.Pair(name: name, value: value)])
+    case .hidden, .steps: return Form.hidden([Parameters.Pair(name: name, value: value)])
     case .text: control = "<input \(attributes) \(plain)\(list)>"
     case .secret:
       control = #"<input type="password" \#(attributes) autocomplete="new-password" data-secret>"#

@@ -36,15 +36,16 @@ struct Form: Sendable {
   var version: UInt64 = 0
   /// Whether the action cannot be undone.
   var destroys = false
-  /// The message of the error that `preview` already shows.
-  private var foreseen: String?
+  /// The error that `preview` already shows.
+  private var foreseen: Failure?
   private var button = ""
   private var action: (@Sendable (FormValues) async throws -> Outcome)?
 
   /// - Parameter back: the target of the Back link, unless the request names another page.
   init(_ title: String, _ fields: [Field] = [], _ visit: RequestContext, back: Link) {
     self.title = title
-    values = FormValues(fields: fields, input: visit.input, isPosted: visit.purpose != .view)
+    let input = fields.contains(where: \.isSteps) ? StepInput.gathering(visit.input) : visit.input
+    values = FormValues(fields: fields, input: input, isPosted: visit.purpose != .view)
     here = visit.here
     origin = back
   }
@@ -84,7 +85,7 @@ struct Form: Sendable {
       let failure = try HTTPProblem(any: error).failure
       preview =
         #"<div class="problem">\#(HTML.failure(failure, in: values.filter, fields: values.fields))</div>"#
-      foreseen = failure.message
+      foreseen = failure
     }
   }
 
@@ -122,7 +123,10 @@ struct Form: Sendable {
 
   func page(_ problem: HTTPProblem? = nil) -> Page {
     let failure = problem?.failure
-    let preview = failure != nil && failure?.message == foreseen ? "" : preview
+    let preview = failure != nil && failure?.message == foreseen?.message ? "" : preview
+    let steps = values.fields.first(where: \.isSteps).map {
+      StepEditor($0, values, failure: failure ?? foreseen, here: here)
+    }
 
     var state = [
       Parameters.Pair(name: Form.keyName, value: Client.newIdempotencyKey()),
@@ -145,14 +149,15 @@ struct Form: Sendable {
     let command =
       values.fields.contains { $0.hiddenText != nil && values.typed($0) != nil } ? nil : command
     let derived = """
-      <div id="derived">\(preview.map { #"<div class="preview">\#($0)</div>"# as HTML })\
+      <div id="derived">\(steps?.preview)\
+      \(preview.map { #"<div class="preview">\#($0)</div>"# as HTML })\
       \(command?.html)</div>
       """ as HTML
     let submit: HTML = #"<button class="\#(destroys ? "danger" : "main")">\#(button)</button>"#
     let again: HTML =
       #"<button class="scriptless" name="\#(Form.previewName)" formnovalidate>Preview</button>"#
     let hasColumns = values.fields.contains { if case .hidden = $0.kind { false } else { true } }
-    let inputs = fields(failure)
+    let inputs = fields(failure, steps)
     let form: HTML = """
       <form class="form\(if: hasColumns, " split")" method="post" action="\(here)" data-form>\
       \(Form.hidden(state))<h1>\(title)</h1>\(if: !about.isEmpty, "<p>\(about)</p>")\
@@ -165,12 +170,13 @@ struct Form: Sendable {
     return page
   }
 
-  private func fields(_ failure: Failure?) -> HTML {
+  private func fields(_ failure: Failure?, _ steps: StepEditor?) -> HTML {
     var groups: [(title: String, content: HTML, isOpen: Bool)] = []
     for (index, field) in values.fields.enumerated() {
       let violations = failure?.violations.filter { field.covers($0.field) } ?? []
       var remark = HTML()
-      if let failure {
+      // The step editor shows each error in its card.
+      if let failure, !field.isSteps {
         for violation in violations {
           let text = DisplayName.description(
             violation.description, of: failure, fields: values.fields)
@@ -187,10 +193,12 @@ struct Form: Sendable {
         remark += "<p>Another user has changed this field to:</p><pre>\(field.initial)</pre>"
       }
       if groups.last?.title != field.group { groups.append((field.group, "", false)) }
-      groups[groups.count - 1].content += field.html(
-        "field-\(index)", value: values[field.name], offset: values.input[field.name + ".offset"],
-        remark: remark, isWrong: !violations.isEmpty)
-      if field.opensGroup || !remark.isEmpty || values.typed(field) != nil {
+      groups[groups.count - 1].content +=
+        (field.isSteps ? steps?.html(remark: remark) : nil)
+        ?? field.html(
+          "field-\(index)", value: values[field.name], offset: values.input[field.name + ".offset"],
+          remark: remark, isWrong: !violations.isEmpty)
+      if field.opensGroup || !remark.isEmpty || !violations.isEmpty || values.typed(field) != nil {
         groups[groups.count - 1].isOpen = true
       }
     }

@@ -778,6 +778,76 @@ follow(stream, {
 .squares b { min-width: 24px; text-align: center }
 .squares :is(a, i) { width: 24px; padding: 0 5px }
 .table + [data-key=view] { margin-top: 8px }
+.flow .step:is(.warning, .paused) rect { stroke: var(--tone) }
+.hosts .paused::before { clip-path: path("M3 2h2v8H3zM7 2h2v8H7z") }
+
+/* The steps on each host */
+.matrix { margin-top: 8px; overflow-x: auto; position: relative }
+.matrix table { display: table; width: auto; min-width: 100% }
+.matrix thead { display: table-header-group }
+.matrix tbody { display: table-row-group }
+.matrix :is(thead, tbody) tr { display: table-row }
+.matrix table :is(th, td) {
+  display: table-cell; position: static; width: auto; height: 32px; padding: 0 12px; opacity: 1;
+  max-width: 200px; overflow: hidden; text-overflow: ellipsis;
+}
+.matrix tbody :is(th, td) { border-top: 1px solid var(--line) }
+.matrix tbody th { font: 12px/18px var(--mono) }
+.matrix td a { display: inline-block; padding-block: 2px; text-decoration: none }
+
+/* The timeline of a run */
+.timeline {
+  display: grid; grid-template-columns: fit-content(min(30%, 240px)) minmax(0, 1fr) max-content;
+  gap: 0 12px; margin-top: 8px; font-size: 12px; line-height: 24px;
+}
+.timeline > .lane { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid }
+.timeline .lane:hover { background: var(--panel) }
+.lane > :first-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
+.lane > :last-child { color: var(--muted); text-align: right }
+.lane.inner > :first-child { padding-left: 12px }
+.lane > svg {
+  width: 100%; height: 24px; padding-block: 5px;
+  background: linear-gradient(to right, var(--line) 1px, transparent 1px) 0 0 / 25% 100%;
+}
+.lane.inner > svg { padding-block: 8px }
+.lane path { fill: var(--tone) }
+.timeline .wait { --tone: color-mix(in srgb, var(--edge) 45%, var(--page)) }
+.timeline .x-axis { color: var(--muted); line-height: 16px }
+.timeline .keys { grid-column: 1 / -1 }
+
+/* The step editor */
+#steps { gap: 8px }
+#steps > .problem:empty, .step-card .offers:empty { display: none }
+.step-card {
+  display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding: 8px 12px;
+  border: 1px solid var(--line); border-radius: var(--radius); background: var(--canvas);
+  scroll-margin-top: 16px;
+}
+.step-card:target, .step-card:focus-within { border-color: var(--edge) }
+.step-card:has([aria-invalid]) { border-color: var(--failed) }
+.form .step-card .actions { gap: 4px }
+.step-card .actions button { padding: 1px 8px; font-size: 12px }
+.step-card summary { font-weight: 400 }
+.parts { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px 12px }
+.form .step-card .field { margin: 0; gap: 2px }
+.step-card .field :is(select, .short) { justify-self: stretch; min-width: 0 }
+.parts > :is([data-part=command], [data-part=job], [data-part=payload], [data-part=allow_failure]) {
+  grid-column: 1 / -1;
+}
+.step-card:has([data-part=runs] [value=command]:checked) [data-part=job],
+.step-card:has([data-part=runs] [value=""]:checked) [data-part=command] { display: none }
+#step-graph {
+  max-height: 60vh; margin: 0 0 16px; overflow: auto;
+  border: 1px solid var(--line); border-radius: var(--radius); background: var(--page);
+}
+#step-graph svg { margin-inline: auto }
+#steps td .document { margin: 0; padding: 4px 8px }
+@media (pointer: fine) {
+  .step-card .actions button { min-height: 24px }
+}
+@media (max-width: 600px) {
+  .parts { grid-template-columns: minmax(0, 1fr) }
+}
 
 """###),
 ("forms.css", ###"""
@@ -831,21 +901,28 @@ import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
 import { placeMoments } from "./moments.js";
 import { showOffers } from "./offers.js";
+import { enhanceSteps, showStepProblems } from "./steps.js";
 import { localize, zone } from "./time.js";
 
 const form = document.querySelector("[data-form]");
 let timer;
 let latest = 0;
 
-async function preview() {
+async function post(purpose) {
   const body = new URLSearchParams(new FormData(form));
-  body.set("_preview", "1");
+  body.set("_preview", purpose);
   for (const { name } of form.querySelectorAll("[data-secret]")) body.delete(name);
+  return (await fetch(form.getAttribute("action"), { method: "POST", body })).text();
+}
+
+async function preview() {
   const number = (latest += 1);
   try {
-    const response = await fetch(form.getAttribute("action"), { method: "POST", body });
-    const fresh = localize(parse(await response.text())).getElementById("derived");
-    if (fresh && number === latest) patch(document.getElementById("derived"), fresh);
+    const page = localize(parse(await post("1")));
+    const fresh = page.getElementById("derived");
+    if (!fresh || number !== latest) return;
+    patch(document.getElementById("derived"), fresh);
+    showStepProblems(page);
   } catch {
     // The preview is optional. Submitting the form reports the error.
   }
@@ -874,7 +951,15 @@ async function upload(input) {
 }
 
 form.querySelectorAll("[data-cron]").forEach(buildCron);
-form.querySelectorAll("datalist[data-separator]").forEach(showOffers);
+form.querySelectorAll("datalist[data-separator]:not(#step-jobs)").forEach(showOffers);
+if (document.getElementById("steps")) {
+  enhanceSteps(form, (action) => {
+    // A preview that is under way describes the cards in their old order.
+    clearTimeout(timer);
+    latest += 1;
+    return post(action);
+  });
+}
 if (placeMoments(form)) preview();
 for (const input of form.querySelectorAll("[data-suggests=zones]")) {
   const zones = new Set([zone(), "UTC", ...Intl.supportedValuesOf("timeZone")]);
@@ -1866,6 +1951,111 @@ job.addEventListener("input", () => {
   clearTimeout(timer);
   timer = setTimeout(suggest, 150);
 });
+
+"""###),
+("steps.js", ###"""
+// Enhances the step editor. The node still edits the list of steps, but the page is not reloaded.
+
+import { announce, element, parse, patchChildren } from "./dom.js";
+
+const nameOf = (card) => card.querySelector("[data-part=name] input").value.trim();
+const needsField = (card) => card.querySelector("[data-part=needs] input");
+const needsOf = (card) => needsField(card).value.split(/[\s,]+/).filter(Boolean);
+const cards = () => [...document.querySelectorAll(".step-card")];
+// With more steps, their names are typed instead.
+const maxButtons = 24;
+
+// Shows the other steps as buttons below each "Depends on" field.
+function offerNeeds() {
+  const all = cards();
+  const names = all.length > maxButtons ? [] : [...new Set(all.map(nameOf).filter(Boolean))];
+  for (const card of all) {
+    const buttons = names
+      .filter((name) => name !== nameOf(card))
+      .map((name) => {
+        const button = element("button", { type: "button", value: name }, name);
+        button.dataset.key = name;
+        button.ariaPressed = needsOf(card).includes(name);
+        return button;
+      });
+    const fresh = element("div", { className: "offers" }, ...buttons);
+    const row = card.querySelector(".offers");
+    if (row) patchChildren(row, fresh);
+    else needsField(card).after(fresh);
+  }
+}
+
+function toggleNeed(card, name) {
+  const others = needsOf(card).filter((one) => one !== name);
+  needsField(card).value = (needsOf(card).includes(name) ? others : [...others, name]).join(", ");
+  needsField(card).dispatchEvent(new Event("input", { bubbles: true }));
+}
+
+// Shows the effect of a rename in the other cards. The node would make the same change.
+function followRename(card) {
+  const shown = card.querySelector("[name$='.shown']");
+  const [old, name] = [shown.value, nameOf(card)];
+  if (!name) return;
+  shown.value = name;
+  if (!old || cards().map(nameOf).includes(old)) return;
+  for (const other of cards()) {
+    const renamed = needsOf(other).map((need) => (need === old ? name : need));
+    if (needsOf(other).includes(old)) needsField(other).value = renamed.join(", ");
+    const list = other.querySelector("[data-part=for_each] input");
+    const [, root, step, ...rest] = list.value.trim().split("/");
+    if (root === "results" && step === old) list.value = ["", root, name, ...rest].join("/");
+  }
+  offerNeeds();
+}
+
+// Copies the errors of a preview into the cards, without touching what the user is typing.
+export function showStepProblems(page) {
+  for (const fresh of page.querySelectorAll("#steps-problem, .step-card [id$=-about]")) {
+    const old = document.getElementById(fresh.id);
+    if (!old) continue;
+    const isWrong = Boolean(fresh.querySelector(".problem"));
+    patchChildren(old, fresh);
+    const control = fresh.id.endsWith("-about") && document.getElementById(fresh.id.slice(0, -6));
+    if (control) control.ariaInvalid = isWrong ? "true" : null;
+    if (isWrong) old.closest("details")?.toggleAttribute("open", true);
+  }
+}
+
+// `post` sends the form as a preview and returns the text of the response.
+export function enhanceSteps(form, post) {
+  let isBusy = false;
+  async function press(button) {
+    const editor = document.getElementById("steps");
+    // Anything typed before the response arrives would be lost.
+    isBusy = editor.inert = true;
+    const fresh = parse(await post(button.value).catch(() => "")).getElementById("steps");
+    isBusy = editor.inert = false;
+    // An ordinary submission shows why the request failed, and keeps the input.
+    if (!fresh) return form.requestSubmit(button);
+    editor.replaceWith(fresh);
+    offerNeeds();
+    const card = document.getElementById(`step-${button.dataset.step}`) ?? fresh;
+    const [action] = button.value.split(" ");
+    const again = ["up", "down"].includes(action) && card.querySelector(`[value^="${action} "]`);
+    (again || card.querySelector("[data-part=name] input, [data-step]")).focus();
+    announce({ add: "Step added.", remove: "Step removed." }[action] ?? "Step moved.");
+    form.dispatchEvent(new Event("input"));
+  }
+  form.addEventListener("click", (event) => {
+    const { target } = event;
+    if (target.closest(".step-card .offers button")) {
+      toggleNeed(target.closest(".step-card"), target.value);
+    }
+    if (!target.matches("#steps [data-step]")) return;
+    event.preventDefault();
+    if (!isBusy) press(target);
+  });
+  form.addEventListener("input", ({ target }) => target.closest(".step-card") && offerNeeds());
+  form.addEventListener("change", ({ target }) => {
+    if (target.matches("[data-part=name] input")) followRename(target.closest(".step-card"));
+  });
+  offerNeeds();
+}
 
 """###),
 ("stream.js", ###"""

@@ -8,7 +8,7 @@ enum DisplayName {
   private static let labels = [
     // States
     "AWAY": "Offline", "DUE": "Scheduled", "MEMORY": "Out of memory", "REFUSED": "Rejected",
-    "TIMEOUT": "Timed out",
+    "TIMEOUT": "Timed out", "FAILED_ALLOWED": "Failed (allowed)",
     // Why an execution or a consumer is waiting
     "APPROVAL": "Approval required", "BEHIND": "Queued", "CHILDREN": "Waiting for children",
     "HELD": "On hold", "JOB_LIMIT": "Job concurrency limit", "KEY_LIMIT": "Key concurrency limit",
@@ -21,6 +21,7 @@ enum DisplayName {
     "ATTEMPT_LOST": "Attempt lost and not retried", "CHILD_FAILED": "A step, host or child failed",
     "FINAL_EXIT_CODE": "Non-retryable exit code", "FLOW_ENDED": "Parent ended",
     "HOST_AWAY": "Host offline", "NOT_TO_BE_RETRIED": "Non-retryable error",
+    "LIST_TOO_LONG": "List too long", "NOT_A_LIST": "Not a list",
     "NO_HOSTS": "Not enough matching hosts", "OUTPUT_LIMIT": "Output limit exceeded",
     "POISONED": "Too many attempts were lost or ran out of memory",
     "STOPPED": "Stopped after too many failures", "TOTAL_TIMEOUT": "Total timeout exceeded",

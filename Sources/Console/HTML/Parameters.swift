@@ -10,6 +10,8 @@ struct Parameters: Hashable, Sendable {
   }
 
   static let maxNameBytes = 256
+  /// The maximum number of fields in a posted form, which is enough for a job with 100 steps.
+  static let maxPosted = 2_048
 
   private(set) var pairs: [Pair] = []
 
@@ -25,9 +27,18 @@ struct Parameters: Hashable, Sendable {
           "query", .fieldInvalid, "a parameter name is longer than \(Parameters.maxNameBytes) bytes"
         )
       }
-      set(parameter.name, parameter.value.withPlainLineEnds)
     }
+    merge(parameters.map { Pair(name: $0.name, value: $0.value.withPlainLineEnds) })
   }
+
+  /// Sets many parameters in linear time. The last value of a name wins.
+  mutating func merge(_ others: [Pair]) {
+    var seen = Set<Bytes>()
+    pairs = (pairs + others).reversed().filter { seen.insert(Bytes($0.name.utf8)).inserted }
+    pairs.reverse()
+  }
+
+  mutating func removeAll(where isRemoved: (Pair) -> Bool) { pairs.removeAll(where: isRemoved) }
 
   func value(_ name: String) -> String? {
     pairs.first { $0.name.utf8.elementsEqual(name.utf8) }?.value

@@ -139,17 +139,27 @@ struct FailingJobsTable {
         + rights.button("Dismiss…", all("discard"))
     }
     let shown = failing == nil ? dead : last
+    if let shown, shown.failedPart != nil, shown.parent.isEmpty, shown.requeuedAs.isEmpty {
+      let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
+      actions =
+        rights.button("Run failed parts again…", Link.execution(shown.id) / "requeue")
+        + (job.deadLetters > 0 ? rights.button("Dismiss…", dismiss) : "")
+    }
     let resolved =
       job.lastSuccess == nil ? Badge.html("Unacknowledged", .quiet) : Badge.html("Recovered", .done)
+    // The failed part of a flow says more than the message of its health.
+    let message = shown?.failedPart == nil ? failing : nil
     let details = HTML.line(
       job.disabled ? Badge.html(state: "DISABLED") : nil,
-      failing == nil ? shown?.why : failing?.details(of: shown),
+      message == nil ? shown?.why : message?.details(of: shown),
+      message == nil && job.failuresInARow > 1
+        ? "\(job.failuresInARow.grouped) failures in a row" : nil,
       failing != nil && job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink
     )
     return [
       failing?.badge ?? resolved,
       .job(job.name), .execution(shown?.id ?? ""),
-      failing?.problem(details) ?? details, bars(job),
+      message?.problem(details) ?? details, bars(job),
       .time(job.failingSince ?? shown?.endTime), actions,
     ]
   }

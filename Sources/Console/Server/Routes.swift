@@ -44,6 +44,7 @@ enum Routes {
     ("jobs/-/enable", .form(TickedJobs.enable.form)),
     ("jobs/-/disable", .form(TickedJobs.disable.form)),
     ("jobs/-/new", .form(JobEditor.create)),
+    ("jobs/-/new-flow", .form(JobEditor.createFlow)),
     ("jobs/*", .page(JobPages.one)),
     ("jobs/*/edit", .form(JobEditor.edit)),
     ("jobs/*/copy", .form(JobEditor.copy)),

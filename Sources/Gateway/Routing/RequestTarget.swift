@@ -8,7 +8,7 @@ package struct RequestTarget {
     package var value: String
   }
 
-  static let maxParameters = 256
+  package static let maxParameters = 256
 
   /// The path, which is still percent-encoded.
   let path: ArraySlice<UInt8>
@@ -29,12 +29,14 @@ package struct RequestTarget {
   }
 
   /// Parses a query string or the body of a form.
-  package static func parameters(_ query: ArraySlice<UInt8>) throws(Failure) -> [Parameter] {
-    let pairs = query.split(separator: UInt8(ascii: "&"), maxSplits: 4 * maxParameters)
-    guard pairs.count <= RequestTarget.maxParameters else {
+  package static func parameters(_ query: ArraySlice<UInt8>, maxCount: Int = maxParameters)
+    throws(Failure) -> [Parameter]
+  {
+    let pairs = query.split(separator: UInt8(ascii: "&"), maxSplits: 4 * maxCount)
+    guard pairs.count <= maxCount else {
       throw .field(
         "query", .fieldInvalid,
-        "too many parameters: the limit is \(RequestTarget.maxParameters)")
+        "too many parameters: the limit is \(maxCount)")
     }
     var parameters: [Parameter] = []
     for pair in pairs {

@@ -1,12 +1,20 @@
-"""The graph of a flow and the grid of its hosts."""
+"""The step editor, and the graph, the grids and the timeline of a run."""
 
+import re
+
+from api_names import api_names_on
 from browser import PHONE, WIDE, ConsoleTest, expect, overflow, photograph, violations
 
 
 class Flows(ConsoleTest):
-    def join(self, host):
+    def join(self, host, role="fleet"):
         """A worker that is only a session."""
-        hello = {"name": host, "labels": {"host": host}, "queues": ["fleet"], "capacity": 1}
+        hello = {
+            "name": host,
+            "labels": {"host": host, "role": role},
+            "queues": [role],
+            "capacity": 1,
+        }
         return self.site.post("/sessions", **hello, handlers=[{"name": "patch"}])["welcome"][
             "session"
         ]
@@ -17,12 +25,151 @@ class Flows(ConsoleTest):
         self.site.post(f"/sessions/{session}:{how}", lastGrant=lease["grant"], **{how: report})
 
     def look(self, name):
-        self.assertEqual(violations(self.page), [])
+        self.assertEqual(violations(self.page) + api_names_on(self.page), [])
         photograph(self.page, name)
         self.page.set_viewport_size(PHONE)
         self.assertEqual(overflow(self.page), 0)
         photograph(self.page, name + "-phone")
         self.page.set_viewport_size(WIDE)
+
+    def card(self, number):
+        return self.main.get_by_role("group", name=f"Step {number}", exact=True)
+
+    def fill_step(self, number, **values):
+        for part, value in values.items():
+            control = self.card(number).locator(f"[name$='].{part}']")
+            if not control.is_visible():
+                self.card(number).locator("summary").click()
+            if part in ("runs", "when"):
+                control.select_option(label=value)
+            else:
+                control.check() if value is True else control.fill(value)
+
+    def add_step(self, **values):
+        count = self.main.locator(".step-card").count()
+        self.control("Add step").click()
+        expect(self.main.locator(".step-card")).to_have_count(count + 1)
+        self.fill_step(count + 1, **values)
+
+    def section(self, title):
+        return self.main.locator(f'section[data-key="{title}"]')
+
+    def test_every_field_of_a_step_is_edited_and_kept(self):
+        self.open("/jobs")
+        self.press("New flow…")
+        self.fill({"Name": "thumbnails"})
+        self.fill_step(
+            1, name="list", command="""echo '["a.png", "b.png"]' >&3 # a://u:hunter2@h"""
+        )
+        self.add_step(name="resize", command='test "$CARILLON_ITEM" = a.png', allow_failure=True)
+        self.fill_step(2, for_each="/results/list", parallel="1", on="rack = a1", retries="0")
+        self.add_step(name="undo", runs="Another job", job="rotate-keys", timeout="soon")
+        self.fill_step(3, when="Only after a failure", payload='{"why": "<b>"}')
+        graph = self.main.locator("#step-graph")
+        expect(graph.locator(".step.failed")).to_contain_text("undo")
+        expect(graph.locator(".arrow")).to_have_count(2)
+        self.sees("is not a valid duration", within=self.card(3))
+        self.fill_step(3, timeout="90s", needs="nothing")
+        self.sees("unknown step 'nothing'", within=self.card(3))
+        self.look("step-editor")
+        self.fill_step(3, needs="")
+        expect(self.main.locator("[aria-invalid]")).to_have_count(0)
+        with self.page.expect_navigation():
+            self.field("Name").press("Enter")
+        self.sees("for each item of /results/list", "allowed to fail", within=self.row("test "))
+        self.sees("on failure", "timeout 1m30s", within=self.row("rotate-keys"))
+        self.assertNotIn("hunter2", self.page.content())
+        self.look("job-step-commands")
+        stored = self.site.get("/jobs/thumbnails")["steps"]
+        resize = {"forEach": "/results/list", "parallel": 1, "on": "rack = a1", "retries": 0}
+        self.assertEqual(stored[1], stored[1] | resize | {"allowFailure": True})
+        undo = {"job": "rotate-keys", "when": "FAILURE", "payload": {"why": "<b>"}}
+        self.assertEqual(stored[2], undo | {"name": "undo", "timeout": "90s"})
+
+        self.press("Edit…")
+        self.assertNotIn("hunter2", self.page.content())
+        self.fill({"Description": "Makes thumbnails"})
+        self.press("Save", "Edit…")
+        self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], stored)
+        self.fill_step(1, name="find")
+        self.control("Move down", self.card(1)).click()
+        expect(self.card(2).get_by_label("Step name")).to_have_value("find")
+        self.press("Save")
+        moved = [stored[1] | {"forEach": "/results/find"}, stored[0] | {"name": "find"}, stored[2]]
+        self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], moved)
+
+        self.press("Run…", "Run")
+        self.page.mouse.move(0, 0)
+        self.sees("Failed (allowed)", "b.png", within=self.row("may fail"))
+        self.sees("Skipped", within=self.row("Runs only after a failure"))
+        expect(self.section("Items of resize").locator(".hosts .done")).to_have_text("a.png")
+        expect(self.section("Timeline").locator(".inner path.failed")).to_have_count(1)
+        expect(self.control("Run again…")).to_be_visible()
+        self.look("flow-items")
+        tree = self.site.ctl("execution", "flow", self.last_name)
+        self.assertRegex(tree, r"resize +FAILED_ALLOWED .* after find, may fail +b.png: ")
+        self.assertRegex(tree, r"\n +a.png +COMPLETED")
+
+    def test_a_hundred_steps_are_edited_without_javascript(self):
+        steps = [{"name": f"s{n}", "command": "true", "needs": [f"s{n - 1}"]} for n in range(100)]
+        del steps[0]["needs"]
+        self.site.post("/jobs", name="long", steps=steps)
+        self.page = self.profile(java_script_enabled=False).new_page()
+        self.page.goto(self.site.url + "/jobs/long/edit")
+        expect(self.control("Add step")).to_have_count(0)
+        self.main.locator("#step-0-name").fill("first")
+        self.main.locator("[value='remove 2']").click()
+        expect(self.main.locator("#step-1-needs")).to_have_value("first")
+        self.main.locator("[value='add 99']").click()
+        self.main.locator("#step-99-name").fill("last")
+        self.main.locator("#step-99-command").fill("date")
+        self.main.locator("button.main").click()
+        self.is_told("Saved.")
+        saved = self.site.get("/jobs/long")["steps"]
+        self.assertEqual(saved[2:], [steps[3] | {"needs": ["s1"]}, *steps[4:], saved[-1]])
+        self.assertEqual(
+            (saved[0]["name"], saved[-1]), ("first", {"name": "last", "command": "date"})
+        )
+
+    def test_a_flow_that_runs_host_by_host(self):
+        self.site.ctl("settings", "set", "session_ttl=5m")
+        sessions = [self.join(f"web{number}", "web") for number in range(1, 4)]
+        retry = {"retries": 0}
+        self.site.post("/jobs", name="restart", handler="patch", queue="web", retry=retry)
+        self.open("/jobs/-/new-flow")
+        self.fill({"Name": "roll", "How many hosts": "all", "Canary hosts": "1"})
+        self.fill({"Percent of hosts in a wave": "100"})
+        self.field("Hosts").fill("role = web")
+        self.fill_step(1, name="restart", runs="Another job")
+        self.add_step(name="restore", runs="Another job", job="restart", when="Always")
+        self.press("Create")
+        self.sees("1 canary host first", "in waves of 100%")
+        self.press("Run…", "Run")
+        run, verdict = self.last_name, self.main.locator(".verdict")
+        self.page.mouse.move(0, 0)
+        self.sees("Running", within=verdict)
+        self.sees("web1", within=self.main.locator(".hosts p", has_text="Canary"))
+        self.site.ctl("job", "disable", "roll")
+        self.end(sessions[0], "complete")
+        self.sees("Paused", within=verdict)
+        self.press("Enable job")
+        self.page.mouse.move(0, 0)
+        self.end(sessions[0], "complete")
+        self.end(sessions[1], "fail", error="port 80 is in use")
+        self.end(sessions[2], "complete")
+        for session in sessions[1:]:
+            self.end(session, "complete")
+        self.sees("Failed at web2/restart: port 80 is in use")
+        matrix = self.section("Steps on each host")
+        expect(matrix.locator("thead th")).to_have_text(["Host", "restart", "restore"])
+        expect(matrix.locator("[data-key=web2] td")).to_have_text(["Failed", "Completed"])
+        expect(self.section("Timeline").locator(".lane")).to_have_count(9)
+        self.look("flow-by-host")
+        self.assertRegex(self.site.ctl("execution", "flow", run), r"web1 +COMPLETED .* canary")
+        failed = re.escape("failed   web2/restart: port 80 is in use")
+        self.assertRegex(self.site.ctl("execution", "get", run), failed)
+        self.press("web2/restart", within=self.main.locator(".callout"))
+        self.sees("for host web2")
 
     def test_a_flow_from_its_form_to_the_hosts_where_it_failed(self):
         self.site.ctl("settings", "set", "session_ttl=5m")
@@ -38,14 +185,19 @@ class Flows(ConsoleTest):
 
         self.open("/jobs/-/new")
         self.unfold("Steps and children")
-        self.fill({"Name": "rollout", "Steps": "a=patch:b\nb=patch:a"})
+        self.fill({"Name": "rollout"})
+        job = {"runs": "Another job"}
+        self.add_step(name="keys", **job, job="rotate-keys", needs="check")
+        self.fill_step(1, payload='{"password": "s3cr3t7"}')
+        self.add_step(name="backup-database", **job)
+        self.add_step(name="patch", **job, needs="keys, backup-database")
+        self.add_step(name="check", **job, job="rotate-keys", needs="keys")
+        self.control("patch", self.card(4)).click()
         self.tolerate(400, 422)
         self.press("Create")
-        self.sees("dependency cycle")
-        steps = (
-            'keys=rotate-keys {"password":"s3cr3t7"}\nbackup-database\npatch:keys,backup-database'
-        )
-        self.fill({"Steps": steps + "\ncheck=rotate-keys:patch,keys"})
+        self.is_refused("dependency cycle")
+        self.sees("part of a dependency cycle", within=self.card(3))
+        self.control("check", self.card(1)).click()
         self.press("Create")
         self.assertNotIn("s3cr3t7", self.page.content())
         self.look("job-steps")

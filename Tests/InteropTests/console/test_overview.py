@@ -4,7 +4,7 @@ import datetime
 import re
 from urllib.parse import quote
 
-from browser import ConsoleTest
+from browser import ConsoleTest, photograph
 from estate_case import EstateTest
 from playwright.sync_api import expect
 
@@ -165,3 +165,21 @@ class TickedJobs(ConsoleTest):
         for more in [], ["--filter", "name = belt-a OR name = belt-b"]:
             listed = self.site.ctl("job", "list", "--failing", "-o", "name", *more)
             self.assertEqual(listed.split(), ["belt-b"])
+
+    def test_a_failed_flow_is_one_incident(self):
+        self.site.job("valve", "complain.sh")
+        steps = [{"name": "drain", "job": "rotate-keys"}, {"name": "valve", "needs": ["drain"]}]
+        self.site.post("/jobs", name="flush", steps=steps)
+        self.site.enqueue("flush", "FAILED", payload="jammed")
+        self.open("/")
+        row = self.row("valve", "#attention")
+        expect(row).to_have_attribute("data-key", "failing flush")
+        self.sees("Failed at valve", "jammed", within=row)
+        rows = self.main.locator("#attention tbody tr").count()
+        self.sees(f"Failing {rows}", within=self.main.locator("#tiles"))
+        photograph(self.page, "overview-flow")
+        status = self.site.ctl("status")
+        self.assertIn("flush: The last run failed in step 'valve'", status)
+        self.assertIn(f"{rows} unhealthy job", status)
+        self.press("Run failed parts again…", within=row)
+        self.sees("1 of 2 will run again: valve")

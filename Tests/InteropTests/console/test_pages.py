@@ -70,6 +70,7 @@ FORMS = [
     ("execution-delete", "/executions/{failed}/delete", "clusterctl execution delete"),
     ("operation-stop", "/operations/{operation}/stop", "clusterctl operation cancel"),
     ("job-new", "/jobs/-/new", "clusterctl job create"),
+    ("flow-new", "/jobs/-/new-flow", "Step name"),
     ("job-edit", "/jobs/create-vm/edit", "clusterctl job update create-vm"),
     ("job-copy", "/jobs/report/copy", "named schedule"),
     ("job-run", "/jobs/create-vm/run", "Host name"),

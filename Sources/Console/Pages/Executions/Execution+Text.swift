@@ -28,26 +28,33 @@ extension Waiting {
 
 extension Execution {
   var badge: HTML {
-    cancelling && state == .running ? Badge.html("CANCELLING", .waiting) : Badge.html(state)
+    cancelling && state == .running
+      ? Badge.html("CANCELLING", .waiting) : Badge.html(state: shownState)
   }
+
+  /// The name of the state to show. A flow in progress is BLOCKED in the API.
+  var shownState: String { isPausedFlow ? "PAUSED" : isRunningFlow ? "RUNNING" : state.word }
 
   /// Returns how long the execution ran, has been running, or has been waiting.
   func age(at now: Instant) -> TimeSpan? {
     if state.hasEnded { return duration }
-    return (state == .running ? startTime : state == .pending ? dueTime : nil).map { now - $0 }
+    let hasStarted = state == .running || state == .blocked
+    return (hasStarted ? startTime : state == .pending ? dueTime : nil).map { now - $0 }
   }
 
   /// The reason for the execution's state, short enough for a table row.
   var why: HTML {
     if let waiting {
-      return waiting.html(bytes: 160)
+      return isRunningFlow
+        ? .excerpt(DisplayName.message(waiting.detail)) : waiting.html(bytes: 160)
     }
     if workerLostTime != nil { return "Worker is not responding" }
     if state == .running, let progress {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
     }
     let next: HTML? = requeuedAs.isEmpty ? nil : "run again as \(HTML.execution(requeuedAs))"
-    return .line(state == .completed ? nil : ending(bytes: 160), next)
+    return .line(
+      state == .completed ? nil : failedPart?.html(bytes: 160) ?? ending(bytes: 160), next)
   }
 
   /// Returns the reason why the execution ended, followed by the last attempt's error.

@@ -20,17 +20,18 @@ enum ExecutionPage {
     }
     let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
-      "\(execution.job): \(DisplayName.of(execution.state.word))",
+      "\(execution.job): \(DisplayName.of(execution.shownState))",
       refresh: (execution.state.hasEnded ? 2 : 1)
         * (flow.members.count > HostGrid.maxCells ? 5 : 1),
       [
         .heading(title, actions: actions), verdict(execution, visit.now),
         #"<p class="about">\#(story(execution))</p>"#,
-        try await WaitRemedy.callout(execution, visit),
+        execution.failedPart?.callout ?? "", try await WaitRemedy.callout(execution, visit),
         AbandonForm.callout(execution, visit), try await flow.html(),
         attempts(execution, shown: attempt, visit),
         hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
         .fold("Payload", Payload(payload).html(download: link / "payload")),
+        .fold("Item", Payload(Passwords().hiding(in: execution.item)).html()),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
         .fold("Causes and effects", try await Trace.html(of: execution.id, visit)),
         .fold("Details", details(execution, visit)),
@@ -59,7 +60,10 @@ enum ExecutionPage {
       case .running: "for \(age) \(execution.why)"
       case .pending: "for \(age)"
       case .blocked where execution.children > 0:
-        "with \(execution.childrenOpen.grouped) of \(execution.children.grouped) remaining"
+        """
+        \(if: execution.isRunningFlow && !age.isEmpty, "for \(age), ")with \
+        \(execution.childrenOpen.grouped) of \(execution.children.grouped) remaining
+        """
       case .blocked: "since \(HTML.time(execution.createTime))"
       case .delayed: execution.why
       case _ where execution.isOnlyParent:

@@ -7,6 +7,7 @@ enum WaitRemedy {
 
   static func callout(_ execution: Execution, _ visit: RequestContext) async throws -> HTML {
     guard let waiting = execution.waiting, waiting.reason != .notBefore else { return "" }
+    guard !execution.isRunningFlow else { return .callout(.running, execution.why) }
     let details = try await details(waiting.reason, execution, visit)
     return .callout(
       .waiting, "<p>\(waiting.html(bytes: 2_000))</p>\(details)",
@@ -25,6 +26,11 @@ enum WaitRemedy {
     case .jobDisabled where !execution.module.isEmpty && execution.waiting?.subject == .module:
       return visit.over(module: execution.module).button(
         "View module", .module(execution.module), for: .viewer)
+    // The job that pauses a run may be that of an enclosing flow.
+    case .jobDisabled where execution.isPausedFlow:
+      let name = execution.waiting?.on.first ?? execution.job
+      return visit.over(module: nil, queue: nil, name: name).post(
+        "Enable job", .job(name) / "enable")
     case .jobDisabled: return overJob.post("Enable job", job / "enable")
     case .jobLimit: return overJob.button("Change limit…", job / "edit")
     case .queueLimit: return overQueue.button("Change limit…", queue / "edit")

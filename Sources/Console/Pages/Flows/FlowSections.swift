@@ -5,7 +5,7 @@ import Units
 struct FlowSections {
   /// The maximum number of children in a graph. More children are shown as a grid.
   private static let maxDrawnChildren = 12
-  private static let maxInnerGrids = 3
+  private static let maxInnerFlows = 4
   /// Enough pages for the largest allowed `flow_width`.
   private static let maxPages = 11
 
@@ -15,20 +15,25 @@ struct FlowSections {
 
   init(_ execution: Execution, _ visit: RequestContext) async throws {
     (self.execution, self.visit) = (execution, visit)
-    var members: [FlowNode] = []
-    var request = GetFlowRequest(execution: execution.id, depth: 1)
-    for _ in 0..<Self.maxPages where execution.children > 0 || execution.state == .blocked {
-      let page: GetFlowResponse? = try await visit.readIfServed(
-        Methods.ExecutionService.getFlow, request)
-      members += page?.nodes.filter { $0.depth == 1 } ?? []
-      request.pageToken = page?.nextPageToken ?? ""
-      if request.pageToken.isEmpty { break }
-    }
-    self.members = members
+    let isParent = execution.children > 0 || execution.state == .blocked
+    members = isParent ? try await visit.members(of: execution.id, maxPages: Self.maxPages) : []
   }
 
-  /// The members that did not complete. If there are any, a rerun repeats only these.
-  var unfinished: [FlowNode] { members.filter { $0.phase != .completed } }
+  /// The members that a rerun repeats. If there are none, it repeats the whole flow.
+  private var unfinished: [FlowNode] {
+    let failed = members.unfinished
+    guard hasSteps, !failed.isEmpty else { return failed }
+    var again = Set(failed.map(\.step))
+    // A cleanup step that ran after a failure may have undone the work of the steps before it.
+    for step in members where (step.runsAlways || step.runsOnFailure) && !step.id.isEmpty {
+      let before = members.reversed().reduce(into: Set(step.needs)) {
+        if $0.contains($1.step) { $0.formUnion($1.needs) }
+      }
+      if failed.contains(where: { before.contains($0.step) }) { again.formUnion(before) }
+    }
+    for step in members where step.needs.contains(where: again.contains) { again.insert(step.step) }
+    return members.filter { again.contains($0.step) }
+  }
 
   private var hasHosts: Bool { members.first?.host.isEmpty == false }
   private var hasSteps: Bool { members.first?.step.isEmpty == false }
@@ -52,7 +57,7 @@ struct FlowSections {
     let names = HTML(again.prefix(30).map { .excerpt($0.title) }, separator: ", ")
     return """
        <b>\(again.count.grouped) of \(members.count.grouped) will run again:</b> \
-      \(names)\(if: again.count > 30, " and more"). Completed parts are reused, unless you \
+      \(names)\(if: again.count > 30, " and more"). The other parts are reused, unless you \
       change the payload.
       """
   }
@@ -61,29 +66,48 @@ struct FlowSections {
     guard !members.isEmpty else { return "" }
     let list = HTML.link(
       "View as list", .executions(where: FilterText.term("parent", execution.id)))
-    let title = hasHosts ? "Hosts" : hasSteps ? "Steps" : "Children"
-    guard hasSteps || !hasHosts && members.count <= Self.maxDrawnChildren else {
+    let title = Self.title(of: members)
+    guard hasSteps || title == "Children" && members.count <= Self.maxDrawnChildren else {
       let grid = HostGrid(parent: execution.id, nodes: members, input: visit.input)
-      return .section(title, aside: .line(.muted(execution.target?.html ?? ""), list), grid.html)
+      let matrix = hasHosts ? try await HostMatrix(execution.id, members, visit) : nil
+      return HTML([
+        .section(title, aside: .line(.muted(execution.target?.html ?? ""), list), grid.html),
+        matrix?.html ?? "", RunTimeline(members, inner: matrix?.steps ?? [:], now: visit.now).html,
+      ])
     }
-    return .section(title, aside: list, graph.html(named: title) + table) + (try await innerGrids())
+    let inner = try await innerMembers()
+    return .section(title, aside: list, graph.html(named: title) + table) + grids(inner)
+      + RunTimeline(members, inner: inner, now: visit.now).html
   }
 
-  /// Returns the host grids of the steps that run on several hosts. Unfinished steps come first.
-  private func innerGrids() async throws -> HTML {
-    let parents = members.filter { hasSteps && $0.moreChildren && !$0.id.isEmpty }
-    let ordered =
-      parents.filter { $0.phase != .completed } + parents.filter { $0.phase == .completed }
-    var html = HTML()
-    for node in ordered.prefix(Self.maxInnerGrids) {
-      let inner = try await FlowSections(node.execution ?? Execution(), visit)
-      guard inner.hasHosts else { continue }
-      let grid = HostGrid(parent: node.id, nodes: inner.members)
-      html += .section(
-        "Hosts of \(node.title)", aside: .execution(node.id),
-        inner.members.count <= HostGrid.maxNamedCells ? grid.html : grid.summary)
+  private static func title(of members: [FlowNode]) -> String {
+    let noun = members.first?.noun ?? "Part"
+    return noun == "Part" ? "Children" : noun + "s"
+  }
+
+  /// Reads the parts of a few members, by the member's ID. Unfinished members are preferred.
+  private func innerMembers() async throws -> [String: [FlowNode]] {
+    let parents = members.filter { $0.moreChildren && !$0.id.isEmpty }
+    var inner: [String: [FlowNode]] = [:]
+    for node in parents.sorted(by: { $0.phase.urgency < $1.phase.urgency }).prefix(
+      Self.maxInnerFlows)
+    {
+      inner[node.id] = try await visit.members(of: node.id, maxPages: Self.maxPages)
     }
-    return html
+    return inner
+  }
+
+  /// Returns the grids of the steps that run on several hosts or for several items.
+  private func grids(_ inner: [String: [FlowNode]]) -> HTML {
+    HTML(
+      members.map { node in
+        let parts = inner[node.id] ?? []
+        let (title, grid) = (Self.title(of: parts), HostGrid(parent: node.id, nodes: parts))
+        guard hasSteps, ["Hosts", "Items"].contains(title) else { return "" }
+        return .section(
+          "\(title) of \(node.title)", aside: .execution(node.id),
+          parts.count <= HostGrid.maxNamedCells ? grid.html : grid.summary)
+      })
   }
 
   private var graph: FlowGraph {
@@ -91,7 +115,9 @@ struct FlowSections {
       let one = node.execution ?? Execution()
       let progress = "\(one.children - min(one.children, one.childrenOpen)) of \(one.children)"
       let detail =
-        node.kept ? "reused" : one.childrenOpen > 0 ? progress : one.age(at: visit.now)?.brief
+        node.kept
+        ? "reused"
+        : one.childrenOpen > 0 ? progress : one.age(at: visit.now)?.brief ?? node.conditions.first
       return FlowGraph.Box(
         key: key, needs: needs, title: node.title,
         about: node.stateLabel + (detail.map { " · " + $0 } ?? ""),
@@ -108,40 +134,39 @@ struct FlowSections {
     var table = Table(
       "members",
       [
-        "State", "Name", .init("Depends on", .named), .init("Details", .wide),
+        "State", "Name", .init("Depends on", .named), .init("Condition", .named),
+        .init("Details", .wide),
         .init("Duration", .number),
       ])
     for (index, node) in members.enumerated() {
       table.add(
         String(index),
         [
-          node.badge, node.linkedTitle, Self.list(node.needs), node.why,
+          node.badge, node.linkedTitle, Self.list(node.needs), Self.list(node.conditions), node.why,
           .duration(node.execution?.age(at: visit.now)),
         ])
     }
     return table.html
   }
 
-  static func steps(of job: Job) -> HTML {
-    guard !job.steps.isEmpty else { return "" }
-    var table = Table(
-      "steps", ["Step", .init("Job", .named), .init("Depends on", .named), .init("Payload", .wide)])
-    var boxes: [FlowGraph.Box] = []
-    for step in job.steps {
-      let name = step.job.isEmpty ? step.name : step.job
-      let payload = String(decoding: step.withoutPasswords.payload, as: UTF8.self)
-      table.add(
-        step.name, [.text(step.name), .link(name, .job(name)), list(step.needs), .excerpt(payload)])
-      boxes.append(
-        FlowGraph.Box(
-          key: step.name, needs: step.needs, title: step.name, about: "job \(name)",
-          link: .job(name)))
-    }
-    return .section(
-      "Steps", FlowGraph(boxes).html(named: "Steps") + .fold("View as table", table.html))
-  }
-
-  private static func list(_ needs: [String]) -> HTML {
+  static func list(_ needs: [String]) -> HTML {
     needs.isEmpty ? "" : #"<div class="names">\#(needs.joined(separator: ", "))</div>"#
+  }
+}
+
+extension RequestContext {
+  /// Reads the steps, hosts, items or children directly below an execution.
+  func members(of id: String, maxPages: Int) async throws -> [FlowNode] {
+    var (request, members) = (GetFlowRequest(execution: id, depth: 1), [FlowNode]())
+    for _ in 0..<maxPages {
+      let page: GetFlowResponse? = try await readIfServed(Methods.ExecutionService.getFlow, request)
+      members += page?.nodes.filter { $0.depth == 1 } ?? []
+      request.pageToken = page?.nextPageToken ?? ""
+      if request.pageToken.isEmpty { break }
+    }
+    for index in members.indices where members[index].itemNumber > 0 {
+      members[index].label = Passwords.hiding(inText: members[index].label)
+    }
+    return members
   }
 }

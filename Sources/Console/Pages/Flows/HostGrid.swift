@@ -64,7 +64,7 @@ struct HostGrid {
   /// Returns one row for each cause, because many hosts usually fail for the same few reasons.
   private static func alerts(_ nodes: [FlowNode], of parent: String) -> HTML {
     let causes = Dictionary(grouping: nodes.filter { [.failed, .away].contains($0.phase) }) {
-      $0.away ? "" : $0.stateText + ($0.execution?.error ?? "")
+      $0.away ? "" : $0.stateText + ($0.execution?.failedPart?.text ?? $0.execution?.error ?? "")
     }.sorted {
       ($0.key.isEmpty ? 0 : 1, $1.value.count, $0.key) < (
         $1.key.isEmpty ? 0 : 1, $0.value.count, $1.key
@@ -104,9 +104,8 @@ struct HostGrid {
       !hasWaves
       ? ["<p>\(group(shown))</p>"]
       : waves.map {
-        """
-        <p><b>\($0 == 0 ? "Reused" : asSquares ? String($0) : "Wave " + String($0))</b>\(group($1))</p>
-        """
+        let isNumber = asSquares && $0 > 0 && !$1[0].canary
+        return "<p><b>\(isNumber ? String($0) : $1[0].waveName)</b>\(group($1))</p>"
       }
     return #"<div class="hosts\#(if: asSquares, " squares")" data-key="hosts">\#(groups)</div>"#
   }

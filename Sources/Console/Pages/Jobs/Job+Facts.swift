@@ -13,7 +13,7 @@ extension Job {
     "retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent",
     "retry.multiplier_permille", "rate", "rate.burst", "rate.key_pointer", "target", "target.wave",
     "target.wave_pause", "target.stop_after", "target.wait_for_host", "target.seen_within",
-    "retention.keep_last",
+    "target.wave_percent", "target.canary", "retention.keep_last",
   ]
 
   private static let derivedRows = JobRow.all.filter { row in
@@ -29,8 +29,8 @@ extension Job {
       ("Module", visit.link(module: module)),
       ("Queue", "\(visit.link(queue: queue)), priority \(priority)"),
     ]
-    // A job with steps has no attempts, so these defaults would mislead.
-    if steps.isEmpty {
+    // A job whose steps all run other jobs has no attempts, so these defaults would mislead.
+    if steps.isEmpty || hasStepCommands {
       facts += [
         ("Attempt timeout", timeouts?.attempt.map { .duration($0) } ?? "none"),
         ("Retries", "\(retry?.retries ?? 0)"), ("Retry delay", waits),

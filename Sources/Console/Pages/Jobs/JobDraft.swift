@@ -19,7 +19,8 @@ struct JobDraft: Sendable {
 
   private var isNew: Bool { base.id.isEmpty }
   private var hasWork: Bool {
-    ["command", "handler", "steps"].contains { !values.text($0).isEmpty }
+    ["command", "handler"].contains { !values.text($0).isEmpty }
+      || ![StepCard](text: values["steps"]).filled.isEmpty
   }
   var changesNothing: Bool { !isNew && values.changed.isEmpty && secret == nil }
 
@@ -30,6 +31,7 @@ struct JobDraft: Sendable {
     var kept = Job(
       name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
     kept.target = base.target
+    if values.changed.contains("steps") { kept.steps = base.steps }
     job = try JobEditor.read(values, into: base.id.isEmpty ? base : kept)
     self.schedules = schedules.filter { $0.name != "default" && form.flag("named_schedules") }
     if isNew { job.name = form.text("name") }
@@ -64,6 +66,9 @@ struct JobDraft: Sendable {
 
   func save() async throws -> Job {
     guard hasWork else {
+      if values.fields.contains(where: { $0.isSteps && $0.group.isEmpty }) {
+        throw Failure.field("steps", .fieldInvalid, "enter at least one step")
+      }
       throw Failure.field("command", .fieldInvalid, "enter a command, a handler or steps")
     }
     try await secret?.check(visit)

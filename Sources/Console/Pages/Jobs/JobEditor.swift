@@ -12,11 +12,19 @@ enum JobEditor {
   private static let blank = Job(queue: "default")
 
   static func create(_ visit: RequestContext) async throws -> Form {
+    try await create(asFlow: false, visit)
+  }
+
+  static func createFlow(_ visit: RequestContext) async throws -> Form {
+    try await create(asFlow: true, visit)
+  }
+
+  private static func create(asFlow: Bool, _ visit: RequestContext) async throws -> Form {
     let own = visit.ownModules
     var start = blank
     start.module = own.contains(visit.module) ? visit.module : own.first ?? ""
-    var form = Form(
-      "New job", try await JobLayout.fields(start, isNew: true, visit), visit, back: .jobs)
+    let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, visit)
+    var form = Form(asFlow ? "New flow" : "New job", fields, visit, back: .jobs)
     form.command = creation(form.values)
     try await JobDraft.preview(in: &form, from: start, visit)
     return form.submits("Create") { [start] values in
@@ -66,6 +74,7 @@ enum JobEditor {
     form.version = job.version
     form.command = command(CLICommand("job update", job.name), JobDraft.jobValues(form.values))
       .after(NewSecret(form.values)?.command)
+    if form.values.changed.contains("steps"), !canSpellSteps(form.values) { form.command = nil }
     try await JobDraft.preview(in: &form, from: job, visit)
     return form.submits("Save") { values in
       let draft = try JobDraft(values, from: job, visit)
@@ -75,11 +84,16 @@ enum JobEditor {
   }
 
   /// Returns the command that creates the job, including the form's prefilled values.
-  private static func creation(_ values: FormValues) -> CLICommand {
+  private static func creation(_ values: FormValues) -> CLICommand? {
+    guard canSpellSteps(values) else { return nil }
     let shown = JobDraft.jobValues(values)
     var all = FormValues(fields: fields(blank), input: Parameters(), isPosted: false)
     for field in shown.fields { all.input.set(field.name, shown[field.name]) }
     return command(CLICommand("job create", values["name"]), all).after(NewSecret(values)?.command)
+  }
+
+  private static func canSpellSteps(_ values: FormValues) -> Bool {
+    [StepCard](text: values["steps"]).flagValues != nil
   }
 
   static func fields(_ job: Job) -> [Field] {

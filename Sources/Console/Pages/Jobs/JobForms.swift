@@ -17,7 +17,7 @@ enum JobForms {
     ]
     let force =
       job.deduplication == nil ? [] : [Field("force", "Run even if this is a duplicate", .checkbox)]
-    let target = job.steps.isEmpty ? JobRow.target : []
+    let target = JobRow.target
     let folded =
       options.map { $0.under("Priority, labels and hosts") } + target.map { $0.field(job) }
     let whole = Field("payload", "Payload", .lines(6), hint: "Optional JSON.")

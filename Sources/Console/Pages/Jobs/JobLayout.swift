@@ -8,7 +8,9 @@ enum JobLayout {
     "placement.required": "Any host", "notify.to": "No one", "secrets": "None",
   ]
 
-  static func fields(_ job: Job, isNew: Bool, _ visit: RequestContext) async throws -> [Field] {
+  static func fields(_ job: Job, isNew: Bool, asFlow: Bool = false, _ visit: RequestContext)
+    async throws -> [Field]
+  {
     var rest = JobEditor.fields(job)
     func take(_ name: String) -> [Field] {
       rest.firstIndex { $0.name == name }.map { [rest.remove(at: $0).under("")] } ?? []
@@ -23,8 +25,11 @@ enum JobLayout {
       first += take("handler")
       folded += take("command").map { $0.under("A command instead of a handler") }
     }
-    if !job.steps.isEmpty {
-      first += take("steps")
+    if asFlow || !job.steps.isEmpty {
+      first += [
+        "steps", "placement.required", "target", "target.wave", "target.wave_percent",
+        "target.canary",
+      ].flatMap(take)
       folded += take("command").map { $0.under("A command instead of steps") }
     }
     rest.insert(contentsOf: folded, at: rest.prefix(while: \.group.isEmpty).count)
@@ -59,6 +64,11 @@ enum JobLayout {
       }
       all["module"] = Suggestions(usable.map(\.name), isCut: !list.nextPageToken.isEmpty)
       all["handler"] = Suggestions(items: handlers)
+    }
+    if let list: SummarizeJobsResponse = try await visit.readIfServed(
+      Methods.JobService.summarizeJobs, SummarizeJobsRequest(pageSize: size))
+    {
+      all["steps"] = Suggestions(list.jobs.map(\.name), isCut: list.total > list.jobs.count)
     }
     if let list: ListQueuesResponse = try await visit.readIfServed(
       Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size))

@@ -44,7 +44,7 @@ enum JobPages {
       [
         .heading(.text(job.name), about: about, actions: actions),
         try await alerts(job, summary, visit), .warnings(job.warnings), statistics(job, summary),
-        .section("Command", job.commandBlock), FlowSections.steps(of: job),
+        .section("Command", job.commandBlock), StepsSection.html(job),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: scope)),
           ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(

@@ -74,11 +74,7 @@ extension FormRow<Job> {
       lines(
         for: info, \.pools, syntax: "NAME or NAME=UNITS", text: { $0.text },
         parse: { PoolClaim(text: $0.trimmed) })
-    case "steps":
-      lines(
-        for: info, \.steps, syntax: "NAME[=JOB][:NEED,NEED] [PAYLOAD], such as test:build",
-        text: { $0.text }, parse: { FlowStep(text: $0) }
-      ).with { $0.hiding(FlowStep.hidingPasswords) }
+    case "steps": steps(flag: info.flag, label: info.label, clearFlag: info.clearFlag ?? "")
     case "retry.multiplier_permille": multiplier(info.path, \.retry.orEmpty.multiplierPermille)
     case "resources.cpu_permille":
       decimal(
@@ -145,18 +141,5 @@ extension Job {
   fileprivate var indexedPointers: [Label] {
     get { indexedLabels.map { Label($0.key, $0.pointer) } }
     set { indexedLabels = newValue.map { IndexedLabel(key: $0.key, pointer: $0.value) } }
-  }
-}
-
-extension FlowStep {
-  var withoutPasswords: FlowStep {
-    FlowStep(name: name, job: job, needs: needs, payload: Passwords().hiding(in: payload))
-  }
-
-  fileprivate static func hidingPasswords(inLines text: String) -> String {
-    text.split(separator: "\n").map {
-      FlowStep(text: String($0))?.withoutPasswords.text ?? String($0)
-    }
-    .joined(separator: "\n")
   }
 }

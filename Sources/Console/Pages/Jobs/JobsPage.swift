@@ -39,7 +39,12 @@ enum JobsPage {
     return Page(
       "Jobs", refresh: list.note == nil ? 1 : Page.slowRefresh,
       [
-        .heading("Jobs", actions: [visit.button("New job…", .jobs / "-" / "new", isMain: true)]),
+        .heading(
+          "Jobs",
+          actions: [
+            visit.button("New job…", .jobs / "-" / "new", isMain: true),
+            visit.button("New flow…", .jobs / "-" / "new-flow"),
+          ]),
         .tabs("Views", tabs),
         listing.box(example: #"Search, or filter: queue = "backups""#),
         list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, visit)),

@@ -6,8 +6,8 @@ struct ExecutionFlow: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "flow", abstract: "Show the steps, hosts or children of an execution.",
     discussion: """
-      Prints a tree with the state of each step of a flow, each host of a multi-host run, or \
-      each child execution.
+      Prints a tree with the state of each step of a flow, each host of a multi-host run, each \
+      item of a step that fans out, or each child execution.
 
       Examples:
         clusterctl execution flow 0000000D80001
@@ -37,7 +37,7 @@ struct ExecutionFlow: ClusterCommand {
       cluster: cluster, id: try await ExecutionID.resolve(execution, on: cluster))
     if follow { return try await flow.wait(mayBeFlow: true) }
     let nodes = try await flow.read(depth: depth)
-    var shown = nodes.filter { !failed || [.failed, .away].contains($0.phase) }
+    var shown = nodes.filter { !failed || [.failed, .failedAllowed, .away].contains($0.phase) }
     if cluster.output == .name { shown.removeAll { $0.execution?.id ?? "" == "" } }
     Printer(format: cluster.output).list(shown, names: { $0.execution?.id ?? "" }) { shown, _ in
       FlowText.table(shown, now: TimeText.now())

@@ -42,7 +42,8 @@ struct FlowProgress {
     for (number, wave) in waves where !wave.allSatisfy(\.skipped) {
       let key = "\(parent) wave \(number)"
       if reported.contains(key) { continue }
-      let line = "\(path)wave \(number) of \(waves.count)  \(FlowText.hosts(wave))"
+      let mark = wave[0].canary ? " (canary)" : ""
+      let line = "\(path)wave \(number) of \(waves.count)\(mark)  \(FlowText.hosts(wave))"
       guard wave.allSatisfy(Self.hasEnded) else {
         open.append(line)
         for host in wave { reportWait(of: host, key, path: path) }

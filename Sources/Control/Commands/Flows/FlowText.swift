@@ -12,10 +12,11 @@ enum FlowText {
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for node in nodes {
       let execution = node.execution ?? Execution()
-      let order =
+      let place =
         node.wave > 0
-        ? "wave \(node.wave)"
+        ? node.canary ? "canary" : "wave \(node.wave)"
         : node.needs.isEmpty ? "" : "after " + node.needs.joined(separator: ",")
+      let order = ([place].filter { !$0.isEmpty } + node.conditions).joined(separator: ", ")
       table.add([
         String(repeating: "  ", count: Int(node.depth)) + node.title
           + (node.moreChildren ? " …" : ""),
@@ -32,7 +33,8 @@ enum FlowText {
     let note =
       switch node.phase {
       case .failed: Table.cut(why(node), to: 100)
-      case .away, .cancelled, .skipped: node.phase.rawValue.lowercased()
+      case .failedAllowed: "failed (allowed): " + Table.cut(why(node), to: 100)
+      case .away, .cancelled, .skipped, .paused: node.phase.rawValue.lowercased()
       default: node.kept ? "kept" : ""
       }
     return LogText.printable(
@@ -59,12 +61,12 @@ enum FlowText {
     let parts = FlowNode.Phase.allCases.compactMap { phase -> String? in
       let some = members.filter { $0.phase == phase }
       if phase == .completed { return "\(some.count) of \(members.count) COMPLETED" }
-      let list = [.failed, .away].contains(phase) ? ": " + names(some) : ""
+      let list = [.failed, .failedAllowed, .away].contains(phase) ? ": " + names(some) : ""
       return some.isEmpty ? nil : "\(some.count) \(phase.rawValue)\(list)"
     }
     let line = parts.joined(separator: ", ")
     guard ExecutionEnd.isEnd(top.state), top.parent.isEmpty,
-      members.contains(where: { $0.phase != .completed })
+      !members.unfinished.isEmpty
     else { return line }
     guard top.requeuedAs.isEmpty else { return "\(line)      requeued as \(top.requeuedAs)" }
     let flag = [.completed, .cancelled].contains(top.state) ? "" : " --failed"
@@ -83,6 +85,11 @@ enum FlowText {
       let roles = [("step", execution.step), ("host", execution.host)].filter { !$1.isEmpty }
       lines.append("parent   \(execution.parent)" + roles.map { ", \($0) \($1)" }.joined())
     }
+    if !execution.item.isEmpty { lines.append("item     \(JSONLine.payload(execution.item))") }
+    if let part = execution.failedPart {
+      lines.append("failed   " + LogText.printable(Table.cut(part.text, to: 500)))
+      if !part.execution.isEmpty { lines.append("         clusterctl logs \(part.execution)") }
+    }
     if execution.children > 0 {
       let open = execution.childrenOpen > 0 ? ", \(execution.childrenOpen) unfinished" : ""
       lines.append(
@@ -96,16 +103,19 @@ enum FlowText {
   private static func why(_ node: FlowNode) -> String {
     guard let execution = node.execution, node.phase != .completed else { return "" }
     if let waiting = execution.waiting { return ExecutionWaiter.text(waiting) }
-    return execution.error.isEmpty ? execution.endReason : execution.error
+    if node.skipped, node.runsOnFailure { return "runs only after a failure" }
+    return execution.failedPart?.text
+      ?? (execution.error.isEmpty ? execution.endReason : execution.error)
   }
 
   private static func mark(_ phase: FlowNode.Phase) -> String {
     switch phase {
     case .completed: "✓"
     case .failed: "✗"
+    case .failedAllowed: "!"
     case .away: "?"
     case .running: "▸"
-    case .waiting, .planned: "·"
+    case .waiting, .paused, .planned: "·"
     case .cancelled, .skipped: "–"
     }
   }

@@ -1,0 +1,76 @@
+import Messages
+import Units
+
+/// Turns the posted cards of the step editor into the value of the field `steps`. Adding, moving,
+/// removing and renaming all happen here, so they work without JavaScript.
+enum StepInput {
+  /// The buttons of the editor. Each requests a preview, with a value such as `up 3`.
+  enum Action: String {
+    case add, up, down, remove
+  }
+
+  /// The name that a card had when the page was rendered, which other cards use to refer to it.
+  static func shownName(_ index: Int) -> String { "_steps[\(index)].shown" }
+
+  /// The name of the stored step that a card edits.
+  static func storedName(_ index: Int) -> String { "_steps[\(index)].stored" }
+
+  static func gathering(_ input: Parameters) -> Parameters {
+    var posted: [String: String] = [:]
+    var rest = input
+    rest.removeAll { pair in
+      guard pair.name.hasPrefix("steps[") || pair.name.hasPrefix("_steps[") else { return false }
+      posted[pair.name] = pair.value
+      return true
+    }
+    let count = (0..<StepCard.maxCount).prefix { posted[StepCard.path($0, .name)] != nil }.count
+    let words = input[Form.previewName].split(separator: " ").map(String.init)
+    let action = words.first.flatMap(Action.init)
+    guard count > 0 || action != nil else { return input }
+    var cards = (0..<count).map { index in
+      var card = StepCard { posted[StepCard.path(index, $0)] ?? "" }
+      let stored = posted[storedName(index)] ?? ""
+      card[.renamedFrom] = stored == card[.name] ? "" : stored
+      return card
+    }
+    for index in cards.indices {
+      rename(posted[shownName(index)] ?? "", to: cards[index][.name], in: &cards)
+    }
+    if let action { apply(action, at: words.last.flatMap { Int($0) } ?? 0, to: &cards) }
+    rest.set("steps", cards.text)
+    return rest
+  }
+
+  private static func rename(_ old: String, to new: String, in cards: inout [StepCard]) {
+    guard !old.isEmpty, !new.isEmpty, !cards.contains(where: { $0[.name] == old }) else { return }
+    let source = "/results/" + old
+    for index in cards.indices {
+      if cards[index].needs.contains(old) {
+        cards[index].needs = cards[index].needs.map { $0 == old ? new : $0 }
+      }
+      let pointer = cards[index][.forEach]
+      if pointer == source || pointer.hasPrefix(source + "/") {
+        cards[index][.forEach] = "/results/\(new)\(pointer.dropFirst(source.count))"
+      }
+    }
+  }
+
+  private static func apply(_ action: Action, at index: Int, to cards: inout [StepCard]) {
+    switch action {
+    case .add where cards.count < StepCard.maxCount: cards.append(.blank)
+    case .up where cards.indices.dropFirst().contains(index): cards.swapAt(index, index - 1)
+    case .down where cards.indices.dropLast().contains(index): cards.swapAt(index, index + 1)
+    case .remove where cards.indices.contains(index):
+      let removed = cards.remove(at: index)
+      guard !cards.contains(where: { $0[.name] == removed[.name] }) else { return }
+      // The steps that needed the removed step take over its needs, so that a chain keeps its order.
+      for other in cards.indices where cards[other].needs.contains(removed[.name]) {
+        var seen: Set = [removed[.name], cards[other][.name]]
+        cards[other].needs = (cards[other].needs + removed.needs).filter {
+          seen.insert($0).inserted
+        }
+      }
+    default: break
+    }
+  }
+}

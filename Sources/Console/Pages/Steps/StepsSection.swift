@@ -1,0 +1,55 @@
+import Messages
+import Units
+
+/// The steps on a job's page: a graph, and a table with their commands and conditions.
+enum StepsSection {
+  static func html(_ job: Job) -> HTML {
+    guard !job.steps.isEmpty else { return "" }
+    var table = Table(
+      "steps",
+      ["Step", .init("Runs", .wide), .init("Depends on", .named), .init("Options", .named)])
+    var boxes: [FlowGraph.Box] = []
+    for step in job.steps.withImpliedNeeds.map(\.withoutPasswords) {
+      let work: HTML =
+        step.runsJob
+        ? "Job \(HTML.link(step.jobName, .job(step.jobName)))"
+        : #"<pre class="document">\#(HTML.excerpt(step.command, bytes: 2_000))</pre>"#
+      table.add(
+        step.name, [.text(step.name), work, FlowSections.list(step.needs), options(of: step)])
+      boxes.append(
+        FlowGraph.Box(
+          key: step.name, needs: step.needs, title: step.name, about: step.caption,
+          link: step.runsJob ? .job(step.jobName) : job.link))
+    }
+    return .section(
+      "Steps",
+      aside: .muted([.all, .count].contains(job.target?.mode) ? "All steps run on each host" : ""),
+      FlowGraph(boxes).html(named: "Steps") + table.html)
+  }
+
+  private static func options(of step: FlowStep) -> HTML {
+    let line = HTML.line(
+      .text(step.condition), step.allowFailure ? "allowed to fail" : nil,
+      step.forEach.isEmpty ? nil : "for each item of \(HTML.code(step.forEach))",
+      step.parallel == 0 ? nil : "up to \(step.parallel.of("item")) at once",
+      step.on.isEmpty ? nil : "on \(HTML.code(step.on))",
+      step.timeout.map { "timeout \($0.exact)" },
+      step.retries.map { $0 == 1 ? "1 retry" : "\($0) retries" },
+      step.payload.isEmpty ? nil : "payload \(Payload(step.payload).excerpt)")
+    return line.isEmpty ? "" : #"<div class="names">\#(line)</div>"#
+  }
+}
+
+extension FlowStep {
+  fileprivate var condition: String {
+    when == .always ? "always" : when == .failure ? "on failure" : ""
+  }
+
+  /// The second line of the step's box in a graph.
+  var caption: String {
+    let marks = [condition, forEach.isEmpty ? "" : "for each", allowFailure ? "may fail" : ""]
+      .filter { !$0.isEmpty }
+    let work = !runsJob ? "command" : marks.isEmpty ? "job \(jobName)" : "job"
+    return ((marks.count > 1 ? [] : [work]) + marks).joined(separator: " · ")
+  }
+}

@@ -1,0 +1,85 @@
+import Messages
+import Testing
+import Units
+
+@testable import Console
+
+@Suite struct StepEditorTests {
+  private static let stored: [FlowStep] = {
+    var list = FlowStep(name: "list", payload: Bytes(#"{ "password": "p1" }"#.utf8))
+    (list.when, list.retries) = (.success, 0)
+    var copy = FlowStep(name: "copy", needs: ["list"])
+    (copy.command, copy.forEach) = ("curl https://u:hunter2@h/\r\necho done", "/results/list/files")
+    (copy.parallel, copy.on, copy.timeout, copy.allowFailure) = (2, "role = lb", .seconds(90), true)
+    var clean = FlowStep(name: "clean", job: "tidy", needs: ["copy"])
+    clean.when = .always
+    return [list, copy, clean]
+  }()
+
+  /// Posts the cards of `stored` as a browser does, and returns the steps that would be saved.
+  private func save(_ typed: [String: String] = [:], button: String? = nil) throws -> [FlowStep] {
+    var input = Parameters()
+    for (index, card) in Self.stored.map({ StepCard($0) }).enumerated() {
+      for part in StepCard.Part.allCases { input.set(StepCard.path(index, part), card[part]) }
+      input.set(StepInput.shownName(index), card[.name])
+      input.set(StepInput.storedName(index), card[.name])
+    }
+    for (name, value) in typed { input.set(name, value) }
+    input.set(Form.previewName, button)
+    return try [StepCard](text: StepInput.gathering(input)["steps"]).steps(replacing: Self.stored)
+  }
+
+  @Test(arguments: [nil, "add 3", "up 0", "down 2", "remove 3", "remove -1", "up x"])
+  func untouchedStepsAreSavedExactly(button: String?) throws {
+    #expect(try save(button: button) == Self.stored)
+  }
+
+  @Test func renameKeepsTheJobThePasswordsAndTheReferences() throws {
+    var wanted = Self.stored
+    (wanted[0].name, wanted[0].job) = ("find", "list")
+    (wanted[1].needs, wanted[1].forEach) = (["find"], "/results/find/files")
+    wanted.swapAt(0, 1)
+    #expect(try save(["steps[0].name": "find"], button: "down 0") == wanted)
+  }
+
+  @Test func removedStepPassesOnItsNeeds() throws {
+    #expect(try save(button: "remove 1").map(\.needs) == [[], ["list"]])
+  }
+
+  @Test func editedCommandKeepsItsHiddenPassword() throws {
+    let shown = StepCard(Self.stored[1])[.command]
+    #expect(!shown.contains("hunter2"))
+    let saved = try save(["steps[1].command": shown + "\nsync"])
+    #expect(saved[1].command == "curl https://u:hunter2@h/\necho done\nsync")
+  }
+
+  @Test(arguments: [
+    ("steps[1].timeout", "soon"), ("steps[2].retries", "-1"), ("steps[2].payload", "{"),
+    ("steps[1].command", " "), ("steps[2].name", ""), ("steps[1].command", "a ***\nb\nc"),
+  ])
+  func errorNamesTheFieldOfItsCard(field: String, text: String) {
+    let failure = #expect(throws: Failure.self) { try save([field: text]) }
+    #expect(failure?.violations.first?.field == field)
+  }
+
+  @Test func cycleThroughAnImpliedNeedIsFound() {
+    var steps = Self.stored
+    (steps[0].needs, steps[1].needs) = (["copy"], [])
+    #expect(StepGraph(steps).cyclic == [0, 1])
+  }
+
+  @Test(arguments: [(1_000, 1), (1_000, 7), (1_000, 1_000), (10_000, 100)])
+  func timelineIsSmallAndShowsASingleFailure(hosts: Int, wave: Int) {
+    let nodes = (0..<hosts).map { index in
+      var execution = Execution(id: "0000000D80001", state: index == 613 ? .failed : .completed)
+      let created = Instant.epoch + .seconds(Int64(index / wave * 10))
+      (execution.createTime, execution.startTime) = (created, created + .seconds(4))
+      execution.endTime = created + .seconds(9)
+      return FlowNode(execution: execution, host: "h\(index)", wave: UInt32(index / wave + 1))
+    }
+    let page = String(
+      decoding: RunTimeline(nodes, inner: [:], now: .epoch).html.bytes, as: UTF8.self)
+    #expect(page.utf8.count < 16 << 10)
+    #expect(page.ranges(of: #"<path class="failed""#).count == 1)
+  }
+}
