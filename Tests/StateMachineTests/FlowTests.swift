@@ -135,9 +135,8 @@ import Units
     node.flowJob("f", ["a": [], "b": [], "c": ["a", "b"]])
     let id = node.enqueue("f")
     node.send(.deleteJob, DeleteJobRequest(job: "c"))
-    for run in ["a", "b"] { #expect(try node.runRound() == [run]) }
-    #expect(
-      node.flowNodes(id).map(\.execution?.endReason) == ["CHILD_FAILED", "", "", "JOB_UNAVAILABLE"])
+    for run in ["a", "b", "c(a,b)"] { #expect(try node.runRound() == [run]) }
+    #expect(node.flowTop(id).state == .completed)
   }
 
   @Test mutating func scheduledStepsOfAManifestGetPayloadAndCause() throws {

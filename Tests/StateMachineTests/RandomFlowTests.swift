@@ -19,7 +19,14 @@ import Units
     }
     node.flowJob("inner", ["a": [], "all": ["a"]]) { $0.concurrency = Concurrency(limit: 2) }
     node.flowJob("outer", ["inner": [], "a": [], "b": ["a", "inner"]])
-    let jobs = ["a", "a", "b", "all", "inner", "outer"]
+    node.stepJob(
+      "fan", ["list", "b job /results/list parallel=1", "c:list optional", "undo failure"])
+    node.stepJob("hosts", ["out on=host=h1", "fan:out job", "in always on=host=h1"]) {
+      ($0.target, $0.concurrency) = (
+        Target(mode: .all, wavePercent: 50, canary: 1), Concurrency(limit: 1)
+      )
+    }
+    let jobs = ["a", "a", "b", "all", "inner", "outer", "fan", "hosts"]
     func ids(_ kind: Keys.Kind) -> [RecordID] {
       node.store.keys.filter { $0[0] == kind.rawValue }.compactMap(Keys.id).sorted()
     }
@@ -32,8 +39,17 @@ import Units
       if request.job == "a" { request.children = [EnqueueRequest(job: pick(jobs) ?? "")] }
       if step % 5 == 0 { request.delay = .seconds(2) }
       if step % 7 == 0 { request.startByTime = node.clock + .seconds(30) }
-      switch pick(Array(0..<20)) ?? 0 {
-      case 0, 1: if let id = node.enqueue("", { $0 = request }) { tops.append(id) }
+      switch pick(Array(0..<22)) ?? 0 {
+      case 20:
+        node.send(
+          .updateJob,
+          UpdateJobRequest(
+            job: Job(name: request.job, description: "\(step)"), updateMask: ["description"]))
+      case 21 where step % 3 == 0: node.send(.disableJob, DisableJobRequest(job: request.job))
+      case 21: for job in jobs { node.send(.enableJob, EnableJobRequest(job: job)) }
+      case 0, 1:
+        if step % 2 == 0 { request.dedupKey = "key" }
+        if let id = node.enqueue("", { $0 = request }), !tops.contains(id) { tops.append(id) }
       case 2:
         request.parent = pick(ids(.live))?.text ?? ""
         node.send(.enqueue, request)
@@ -57,19 +73,22 @@ import Units
         if action < 12 {
           node.fail(grant)
         } else {
-          node.complete(grant) { $0.enqueues = action == 12 ? [request] : [] }
+          node.complete(grant, result: "[1,2]") { $0.enqueues = action == 12 ? [request] : [] }
         }
       }
       try #require(node.machine.flowViolations == [], "step \(step)")
+      try #require(node.machine.requestViolations == [], "step \(step)")
       if step % 60 == 30 { try node.continueReloaded() }
     }
-    for _ in 0..<200 where node.machine.executions.count > 0 {
+    for _ in 0..<400 where node.machine.executions.count > 0 {
+      for job in jobs { node.send(.enableJob, EnableJobRequest(job: job)) }
       for grant in node.dispatch(node.machine.allSessions.map(\.id)) { node.complete(grant) }
       node.tick(after: .minutes(6))
     }
     let left = ids(.live).compactMap(node.machine.liveExecution)
     #expect(left.map { "\($0.job) \($0.id) below \($0.parent): \($0.waiting?.detail ?? "")" } == [])
     #expect(node.flowRecordCount > 0)
+    #expect(node.machine.jobs.versions.allSatisfy { $0.live == 0 } && node.machine.dedup.count == 0)
     for id in ids(.finished) { node.deleteEnded(id.text) }
     #expect(node.flowRecordCount == 0 && node.machine.flows.bytes == 0)
     for entry in node.log.dropFirst(twin.log.count) { twin.apply(entry: entry) }

@@ -97,3 +97,68 @@ extension SingleNode {
     return store.keys.count { key in kinds.contains { $0.rawValue == key[0] } }
   }
 }
+
+extension SingleNode {
+  /// Creates a job from steps such as `stop:drain` or `undo:stop failure`. The words after a step are
+  /// `failure`, `always`, `optional`, `job`, `on=SELECTOR`, `parallel=N` or a pointer to a list. Unless
+  /// a step runs the job of its name, its command is its name.
+  @discardableResult
+  mutating func stepJob(_ name: String, _ steps: [String], _ change: (inout Job) -> Void = { _ in })
+    -> CommandOutcome
+  {
+    var job = Job(name: name)
+    job.steps = steps.map { text in
+      let words = text.split(separator: " ").map(String.init)
+      let names = words[0].split { ":,".contains($0) }.map(String.init)
+      var step = FlowStep(name: names[0], needs: Array(names.dropFirst()), command: names[0])
+      for word in words.dropFirst() {
+        if word == "job" { step.command = "" }
+        if word == "failure" { step.when = .failure }
+        if word == "always" { step.when = .always }
+        if word == "optional" { step.allowFailure = true }
+        if word.hasPrefix("/") { step.forEach = word }
+        if word.hasPrefix("on=") { step.on = String(word.dropFirst(3)) }
+        if word.hasPrefix("parallel=") { step.parallel = UInt32(word.dropFirst(9)) ?? 0 }
+      }
+      return step
+    }
+    change(&job)
+    return send(.createJob, CreateJobRequest(job: job))
+  }
+
+  /// Grants what may start. Each grant is named by what it runs, followed by `@HOST` and `=ITEM`.
+  mutating func startParts() throws -> [(name: String, grant: Grant)] {
+    try settleFlows()
+    return try dispatch(machine.allSessions.map(\.id)).map { grant in
+      let lease = try flowLease(grant)
+      let name =
+        (lease.launch?.command ?? lease.job) + (lease.host.isEmpty ? "" : "@\(lease.host)")
+        + (lease.item.isEmpty ? "" : "=\(String(decoding: lease.item, as: UTF8.self))")
+      return (name, grant)
+    }.sorted { $0.name < $1.name }
+  }
+
+  /// Runs rounds until nothing starts. Returns the rounds, separated by ` | `.
+  @discardableResult
+  mutating func runToEnd(failing: Set<String> = [], result: String = "1") throws -> String {
+    var rounds: [String] = []
+    while case let parts = try startParts(), !parts.isEmpty {
+      for (name, grant) in parts {
+        if failing.contains(name) { fail(grant) } else { complete(grant, result: result) }
+      }
+      rounds.append(parts.map(\.name).joined(separator: " "))
+    }
+    return rounds.joined(separator: " | ")
+  }
+
+  mutating func edit(_ name: String, _ mask: String..., change: (inout Job) -> Void) {
+    var job = Job(name: name)
+    change(&job)
+    #expect(send(.updateJob, UpdateJobRequest(job: job, updateMask: mask)).failure == nil)
+  }
+
+  mutating func cancel(_ id: RecordID?, reason: String = "", grace: TimeSpan? = nil) {
+    let request = CancelExecutionRequest(execution: id?.text ?? "", reason: reason, grace: grace)
+    #expect(send(.cancelExecution, request).failure == nil)
+  }
+}
