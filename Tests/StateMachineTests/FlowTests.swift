@@ -211,7 +211,7 @@ import Units
         node.send(
           .enqueue, EnqueueRequest(job: "a", children: jobs.map { EnqueueRequest(job: $0) })))
     }
-    outcomes.append(node.send(.enqueue, EnqueueRequest(job: "f", target: Target(mode: .all))))
+    outcomes.append(node.send(.enqueue, EnqueueRequest(job: "g", target: Target(mode: .all))))
     #expect(outcomes.filter(\.isSuccess) == [])
     #expect(node.store == before)
   }

@@ -71,7 +71,9 @@ extension StateMachine {
     if version < .v6, command.version >= .v6 {
       searchIndex.since = RecordID(index: index.next(), position: 0)
     }
+    let fixesRuns = version < .v10 && command.version >= .v10
     version = command.version
+    if fixesRuns { fixEarlierRuns(&output) }
     versionSource = version > Version2.last ? invocation.principal : ""
     return .success([])
   }

@@ -85,6 +85,21 @@ extension StateMachine {
     putLive(slot, &output)
   }
 
+  /// Fixes the runs that were approved or begun before machine version 10. Flows are only woken here,
+  /// so that their work is spread over several entries.
+  mutating func fixEarlierRuns(_ output: inout ApplyOutput) {
+    for job in jobs.order {
+      let versions = jobs[job: job].versions.map { jobs[version: $0].definition.policy.requests }
+      guard versions.contains(where: { $0?.value.approval != nil }) else { continue }
+      var next = executions.first(ofJob: job)
+      while let slot = next {
+        next = executions.next(after: slot)
+        if executions[slot].options.approval?.decision == .approved { fixRun(slot, &output) }
+      }
+    }
+    for id in flows.all.keys.sorted() { flows.wake(id, at: time, &output) }
+  }
+
   // MARK: Pins
 
   /// Returns the newest versions of the jobs that these steps and members run, at any depth.
