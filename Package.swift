@@ -224,7 +224,7 @@ let package = Package(
       [
         "Files", "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine",
         "GRPC", "APISchema", "JobImport", "Certificates", "Messages", "SystemClock", "Sealing",
-        "Units", arguments,
+        "Masking", "Units", arguments,
       ] + nio),
 
     module(

@@ -1,3 +1,4 @@
+public import Messages
 public import Units
 
 /// One notification, with everything that its readers need. The texts are untrusted.
@@ -60,6 +61,8 @@ public struct NoticeContent: Hashable, Sendable {
   public var handler = ""
   public var user = ""
   public var description = ""
+  /// What changed since the job's last success, with secrets masked. Only a failure has it.
+  public var changes: ExecutionChanges?
   /// The log excerpt. Only its last 4 KiB are sent, except in an email with the whole output.
   public var log = Bytes()
   public var logPart = LogPart.end

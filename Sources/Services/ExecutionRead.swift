@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Implements `GetExecution`, and adds the end of the log if the request asks for it.
+/// Implements `GetExecution`, and adds the command, and the end of the log if the request asks for it.
 struct ExecutionRead {
   let context: ServiceContext
 
@@ -17,10 +17,14 @@ struct ExecutionRead {
         let freshness = try context.freshness(call)
         let wantsLogs = (try? GetExecutionRequest(decoding: call.request))?.includeLogs == true
         node.query(Query(.getExecution, call.request), freshness, for: call) { answer in
-          guard wantsLogs, let execution = try? Execution(decoding: answer.result.get()) else {
+          guard var execution = try? Execution(decoding: answer.result.get()) else {
             return call.finish(answer)
           }
-          addLogs(to: execution, call)
+          node.definition(of: execution) { job in
+            execution.command = job?.command ?? ""
+            guard wantsLogs else { return call.respond(execution.encoded(), at: answer.position) }
+            addLogs(to: execution, call)
+          }
         }
       } catch {
         call.fail(error, at: node.appliedPosition)
@@ -50,5 +54,18 @@ struct ExecutionRead {
     let isWhole = kept.count == page.lines.count && page.nextPageToken.isEmpty
     return (isWhole ? "" : "[earlier lines omitted]\n")
       + kept.reversed().map { $0.text + "\n" }.joined()
+  }
+}
+
+extension Node {
+  /// Reads the job as an execution runs or ran it, or nil if that version is no longer stored. The caller
+  /// has just read the execution on this node, so its state is fresh enough.
+  func definition(of execution: Execution, then done: @escaping (Job?) -> Void) {
+    var key = Execution(id: execution.id)
+    (key.job, key.jobVersion, key.step) = (execution.job, execution.jobVersion, execution.step)
+    query(Query(.executionDefinition, key.encoded()), .stale, for: nil) { answer in
+      guard let bytes = try? answer.result.get(), !bytes.isEmpty else { return done(nil) }
+      done(try? Job(decoding: bytes))
+    }
   }
 }

@@ -221,9 +221,18 @@ struct ExecutionService {
     // An unedited payload is not validated again, because it was already accepted.
     let jobs = request.payload.isEmpty ? [] : Set(command.sources.map(\.job)).sorted()
     let payload = Payload(bytes: request.payload, contentType: request.contentType)
-    context.submit(
-      Command(header, body: command.encoded()), call, Payloads(payload, for: jobs.map { .id($0) }),
-      warnings: filter.warnings(about: request))
+    func submit(_ body: Bytes) {
+      context.submit(
+        Command(header, body: body), call, Payloads(payload, for: jobs.map { .id($0) }),
+        warnings: filter.warnings(about: request))
+    }
+    guard request.keepDefinition else { return submit(command.encoded()) }
+    context.node.query(Query(.keptDefinitions, command.encoded()), for: call) { answer in
+      guard case .success(let body) = answer.result else {
+        return context.finish(call, answer, header)
+      }
+      submit(body)
+    }
   }
 
   private static func command(

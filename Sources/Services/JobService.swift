@@ -11,6 +11,7 @@ struct JobService {
   func register(into router: inout Router) {
     typealias Method = Methods.JobService
     JobWrites(context: context).register(into: &router)
+    JobVersionService(context: context).register(into: &router)
     context.registerWrite(&router, Method.deleteJob, .deleteJob)
     context.registerWrite(&router, Method.enableJob, .enableJob)
     context.registerWrite(&router, Method.disableJob, .disableJob)

@@ -14,7 +14,7 @@ struct Passwords: Sendable {
   static func hiding(inText text: String) -> String { Masker().mask(text) }
 
   static func hiding(_ value: String, named name: String) -> String {
-    value.isEmpty || PasswordName(name) == nil ? hiding(inText: value) : Masker.marker
+    Masker().mask(value, named: name)
   }
 
   /// Hides passwords in text with one `NAME=VALUE` per line.
@@ -55,18 +55,7 @@ struct Passwords: Sendable {
       return String(validating: bytes, as: UTF8.self).map { Bytes(Self.hiding(inText: $0).utf8) }
         ?? bytes
     }
-    let shown = Self.hidingByName(schemas.reduce(json) { $1.hiding(in: $0) }, key: "")
+    let shown = Masker().mask(schemas.reduce(json) { $1.hiding(in: $0) })
     return shown == json ? bytes : Bytes(shown.encoded.utf8)
-  }
-
-  private static func hidingByName(_ json: JSON, key: String) -> JSON {
-    switch json {
-    case .string(let text): .string(hiding(text, named: key))
-    case .number where PasswordName(key) == .password: .string(Masker.marker)
-    case .array(let items): .array(items.map { hidingByName($0, key: key) })
-    case .object(let members):
-      .object(members.map { JSON.Member($0.key, hidingByName($0.value, key: $0.key)) })
-    default: json
-    }
   }
 }

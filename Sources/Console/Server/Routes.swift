@@ -47,6 +47,8 @@ enum Routes {
     ("jobs/-/new-flow", .form(JobEditor.createFlow)),
     ("jobs/*", .page(JobPages.one)),
     ("jobs/*/edit", .form(JobEditor.edit)),
+    ("jobs/*/versions", .page(JobVersionPages.list)),
+    ("jobs/*/rollback", .form(JobVersionPages.rollBack)),
     ("jobs/*/copy", .form(JobEditor.copy)),
     ("jobs/*/export", .data(PortableJob.export)),
     ("jobs/*/run", .form(JobForms.run)),

@@ -124,6 +124,7 @@ struct ExecutionGet: ClusterCommand {
     let id = try await ExecutionID.resolve(execution, on: cluster)
     let found: Execution = try await cluster.read(
       Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    let changes = await ChangeText.sinceLastSuccess(of: found, on: cluster)
     Printer(format: cluster.output).object(found, name: found.id) {
       let now = TimeText.now()
       var lines = ExecutionText.table([found], wide: true).lines
@@ -134,6 +135,7 @@ struct ExecutionGet: ClusterCommand {
       if let due = found.due, let time = due.dueTime, !due.backfill.isEmpty {
         lines.append("backfill of \(TimeText.utc(time)) by operation \(due.backfill)")
       }
+      lines += ChangeText.command(of: found)
       lines += ExecutionText.settings(found) + FlowText.relatives(of: found)
       if !found.payload.isEmpty {
         lines.append("payload  \(JSONLine.payload(found.payload))")
@@ -154,7 +156,7 @@ struct ExecutionGet: ClusterCommand {
         )
         lines += AttemptText.details(attempt).map { "  \($0)" }
       }
-      return lines
+      return lines + changes
     }
   }
 }

@@ -21,7 +21,7 @@ enum UsageError {
     "flow": flows, "flows": flows, "workflow": flows, "node": members, "nodes": members,
     "cron":
       "give a job a schedule with 'clusterctl job create NAME --command LINE --schedule CRON'",
-    "secret create": secrets, "secret add": secrets, "job history": history, "job runs": history,
+    "secret create": secrets, "secret add": secrets, "job runs": history,
     "job executions": history, "job retry": rerun, "job rerun": rerun, "job cancel": cancel,
     "job kill": cancel, "job stop": cancel,
     "queue create": "a queue is created when a job uses it, or by 'clusterctl queue update NAME'",

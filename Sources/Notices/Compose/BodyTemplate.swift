@@ -8,7 +8,7 @@ public struct BodyTemplate: Hashable, Sendable {
   enum Field: String, CaseIterable {
     case summary, details, log, link, kind, action, key, job, host, execution, error
     case nextStep = "next_step"
-    case command, user, description, time
+    case command, changes, user, description, time
     case localTime = "local_time"
     case id
   }
@@ -134,6 +134,7 @@ public struct BodyTemplate: Hashable, Sendable {
     case .error: notice.shownError
     case .nextStep: notice.nextStep
     case .command: notice.shownCommand
+    case .changes: notice.shownChanges
     case .user: notice.user
     case .description: notice.shownDescription
     case .time: notice.time.description

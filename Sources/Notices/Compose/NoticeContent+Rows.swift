@@ -1,3 +1,4 @@
+internal import Messages
 internal import Units
 
 /// Formats a notification as plain text, for emails and templates.
@@ -13,12 +14,28 @@ extension NoticeContent {
     let facts = [
       ("Job", name(job)), (isFailure ? "Error" : "Detail", shownError),
       ("Status", PlainText.lines(status)), ("Next step", PlainText.lines(nextStep)),
-      ("Time", shownTime), ("Host", name(host)),
+      ("Time", shownTime), ("Host", name(host)), ("Last worked", lastSuccess),
+      ("Since then", shownChanges),
       ("User", user.isEmpty && !command.isEmpty ? "(the worker's default)" : name(user)),
       ("Description", shownDescription), ("Command", shownCommand), ("Handler", name(handler)),
       ("Execution", name(execution)),
     ]
     return facts.filter { !$1.isEmpty }.map { Self.row($0, $1) }
+  }
+
+  private var lastSuccess: String {
+    guard let changes else { return "" }
+    let host = PlainText.line(changes.lastSuccessHost, maxBytes: Self.maxNameBytes)
+    var earlier = self
+    earlier.time = changes.lastSuccessTime ?? time
+    return (changes.lastSuccessTime == nil ? "" : "\(earlier.shownTime), ")
+      + "execution \(changes.lastSuccess)\(host.isEmpty ? "" : " on \(host)")"
+  }
+
+  /// One line for each change since the last success.
+  var shownChanges: String {
+    (changes?.sentences(inJob: job) ?? []).map { PlainText.line($0, maxBytes: 400) }
+      .joined(separator: "\n")
   }
 
   /// Formats a row. Continuation lines are indented, so that a job's output cannot be mistaken for

@@ -23,6 +23,10 @@ enum SlackForm {
     let (error, log) = (notice.shownError, notice.shownLog)
     if !error.isEmpty { text += block(start(of: error, maxBytes: 800)) }
     if !notice.nextStep.isEmpty { text += "\n" + start(of: notice.nextStep, maxBytes: 400) }
+    if notice.changes?.changes.isEmpty == false {
+      text +=
+        "\nChanged since the last success:" + block(start(of: notice.shownChanges, maxBytes: 600))
+    }
     for note in notice.notes { text += "\n" + start(of: note, maxBytes: 200) }
     let room = maxTextBytes - text.utf8.count - block("").utf8.count
     if !log.isEmpty, room > 0 {

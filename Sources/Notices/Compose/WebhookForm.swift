@@ -34,7 +34,10 @@ enum WebhookForm {
       "note": notice.notes.joined(separator: " "),
     ]
     let texts = members.map { JSON.Member($0.key, .string($0.value)) }
-    return .object(texts + [JSON.Member("reminder", .bool(notice.isReminder))])
+    let changes = notice.changes.flatMap { try? JSON(parsing: $0.json) }
+    return .object(
+      texts + [JSON.Member("reminder", .bool(notice.isReminder))]
+        + (changes.map { [JSON.Member("changes", $0)] } ?? []))
   }
 
   static func headers(id: String, body: Bytes, keys: [Bytes], now: Instant) -> [String] {

@@ -15,7 +15,7 @@ extension ServiceContext {
   /// command needs no check.
   func stateCheck(of command: Command) -> StateCheck? {
     switch command.header.kind {
-    case .createJob, .updateJob, .applyJobs: schemaChangeCheck(of: command)
+    case .createJob, .updateJob, .rollbackJob, .applyJobs: schemaChangeCheck(of: command)
     case .applyModule: eventSchemaCheck(of: command, then: schemaChangeCheck(of: command))
     case .createEventType, .updateEventType: eventSchemaCheck(of: command)
     case .createSchedule, .updateSchedule, .triggerSchedule: schedulePayloadCheck(of: command)

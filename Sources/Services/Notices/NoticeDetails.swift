@@ -11,11 +11,13 @@ internal import Units
 final class NoticeDetails {
   private static let maxCommandBytes = 2_048
   private static let maxDescriptionBytes = 512
+  private static let maxChanges = 10
+  private static let maxChangedBytes = 160
 
   private let node: Node
   private var command: SealNoticesCommand
-  /// Maps a job's name to the version of its definition that ran.
-  private var versions: [String: UInt64] = [:]
+  /// Maps a job's name to the version that ran, and to its definition if that is still stored.
+  private var versions: [String: (number: UInt64, job: Job?)] = [:]
 
   init(_ plan: SealNoticesCommand, at node: Node) {
     self.node = node
@@ -28,10 +30,45 @@ final class NoticeDetails {
     let request = GetExecutionRequest(
       execution: command.details[index].execution, omitPayload: true)
     node.query(Query(.getExecution, request.encoded()), .stale, for: nil) { [self] answer in
-      if let execution = try? Execution(decoding: answer.result.get()) {
-        versions[execution.job] = execution.jobVersion
+      let next = { [self] in readLog(at: index) { [self] in gather(from: index + 1, then: done) } }
+      guard let execution = try? Execution(decoding: answer.result.get()) else { return next() }
+      node.definition(of: execution) { [self] job in
+        versions[execution.job] = (execution.jobVersion, job)
+        readChanges(of: execution, at: index, then: next)
       }
-      readLog(at: index) { [self] in gather(from: index + 1, then: done) }
+    }
+  }
+
+  // MARK: Changes
+
+  private func readChanges(of execution: Execution, at index: Int, then done: @escaping () -> Void)
+  {
+    guard node.machineVersion >= .v10, [.failed, .timeout].contains(execution.state) else {
+      return done()
+    }
+    let request = GetExecutionChangesRequest(execution: execution.id)
+    node.query(Query(.executionChanges, request.encoded()), .stale, for: nil) { [self] answer in
+      guard var found = try? ExecutionChanges(decoding: answer.result.get()),
+        !found.lastSuccess.isEmpty
+      else { return done() }
+      if found.changes.count > NoticeDetails.maxChanges { found.incomplete = true }
+      found.changes = Array(found.changes.prefix(NoticeDetails.maxChanges))
+      let current = Set(found.changes.map(\.job)).sorted().compactMap { name in
+        node.readMachine { machine in
+          machine.stamp(of: .nameOrID(name)).flatMap {
+            machine.definitionForNotice(ofJob: $0.job.text)
+          }
+        }
+      }
+      let jobs = current + [versions[execution.job]?.job].compactMap { $0 }
+      let secrets = jobs.flatMap(\.secrets).compactMap { try? node.openSecret(named: $0.name) }
+      let rules = jobs.flatMap { $0.masking?.rules ?? [] }
+      node.runInBackground { [found] in
+        Masker(secrets: secrets, rules: rules).mask(found, maxBytes: NoticeDetails.maxChangedBytes)
+      } then: { [self] in
+        command.details[index].changes = $0
+        done()
+      }
     }
   }
 
@@ -88,16 +125,20 @@ final class NoticeDetails {
     }
   }
 
-  /// Returns nil if the job has been deleted.
+  /// Returns the definition that ran, or the current one if that is no longer stored. Returns nil if
+  /// the job has been deleted.
   private func definition(for planned: SealNoticesCommand.JobDetail) -> Definition? {
-    guard
-      let current = node.readMachine({ $0.definitionForNotice(ofJob: planned.job, version: nil) })
-    else { return nil }
+    guard let current = node.readMachine({ $0.definitionForNotice(ofJob: planned.job) }) else {
+      return nil
+    }
     let ran = versions[current.name]
-    let job =
-      node.readMachine { $0.definitionForNotice(ofJob: planned.job, version: ran) } ?? current
+    var job = ran?.job ?? current
+    let rules = current.masking?.rules ?? []
+    job.masking = MaskingPolicy(
+      rules: rules + (job.masking?.rules ?? []).filter { !rules.contains($0) })
+    job.zone = current.zone
     var detail = planned
-    detail.isEdited = ran != nil && ran != job.version
+    detail.isEdited = ran.map { $0.job == nil && $0.number != current.version } ?? false
     let secrets = job.secrets.compactMap { try? node.openSecret(named: $0.name) }
     return Definition(detail: detail, job: job, secrets: secrets)
   }

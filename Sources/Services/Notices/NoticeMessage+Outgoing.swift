@@ -88,6 +88,7 @@ extension NoticeContent {
       notes.append(
         "The job has been edited since this run. This message shows its current settings.")
     }
+    if notice.kind == .failed { changes = detail?.changes }
     log = detail?.log ?? []
     logPart =
       switch detail?.logPart ?? .end {

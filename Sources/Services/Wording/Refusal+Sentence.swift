@@ -25,6 +25,7 @@ extension Refusal {
     case .host(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
+    case .revision(let refusal): refusal.sentence
     case .foreignSession:
       "this session belongs to another principal (user or worker): open a new session"
     case .lastAdmin:
@@ -245,9 +246,8 @@ extension Refusal {
         : "version \(quoted(release)) of module \(quoted(module)) not found"
     case .definitionGone(let id, let version, let newest):
       """
-      execution \(id) was created with version \(version) of its job, but only the latest \
-      version (\(newest)) is stored: requeue it without keep_definition, or restore the old \
-      definition first
+      execution \(id) ran version \(version) of its job, which is no longer stored: requeue it \
+      without keep_definition to run the newest version (\(newest))
       """
     case .moduleDisabled(let job, let module):
       """

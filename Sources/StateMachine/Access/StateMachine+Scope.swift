@@ -17,7 +17,7 @@ extension StateMachine {
     case .createJob:
       let job = try read(CreateJobRequest.self).job ?? Job()
       return CommandScope(defining(job)).adding(codeItems(from: nil, to: job))
-    case .updateJob:
+    case .updateJob, .rollbackJob:
       let request = try read(UpdateJobRequest.self)
       return CommandScope(updating(request)).adding(codeItems(of: request))
     case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]

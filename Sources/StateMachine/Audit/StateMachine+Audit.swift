@@ -38,6 +38,7 @@ extension StateMachine {
       case .closeSession: try (command.request() as CloseSessionRequest).reason
       case .drainWorker: try (command.request() as DrainWorkerRequest).note
       case .disableJob: try (command.request() as DisableJobRequest).note
+      case .rollbackJob: "version=\(try JobRollback(command).restored)"
       case .disableModule: try (command.request() as DisableModuleRequest).note
       case .pauseSchedule: try (command.request() as PauseScheduleRequest).note
       case .pauseQueue: try (command.request() as PauseQueueRequest).note

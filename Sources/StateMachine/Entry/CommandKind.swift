@@ -12,6 +12,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case disableJob = 5
   case executeJob = 6
   case applyJobs = 7
+  /// `JobRollback`, proposed by `Services` after it has read the version to restore.
+  case rollbackJob = 331
 
   // Schedules.
   case createSchedule = 20

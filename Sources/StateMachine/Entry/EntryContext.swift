@@ -15,6 +15,8 @@ struct EntryContext: Sendable {
   var touchedJobs: [Int32] = []
   /// The job that most recently got a new version in the current command.
   var versionedJob = RecordID.none
+  /// The job versions that the current command has created.
+  var revisions: [RevisionRecord] = []
   /// Jobs whose `JobCancellation` may be complete.
   var sweptJobs: [RecordID] = []
   /// Roots of chains whose counts changed, in the order of their first change.

@@ -11,6 +11,7 @@ extension StateMachine {
   mutating func perform(_ command: Invocation, _ output: inout ApplyOutput) -> CommandOutcome {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
     entry.versionedJob = .none
+    defer { if !entry.revisions.isEmpty { writeRevisions(of: command, &output) } }
     do throws(Refusal) {
       guard access.isOn || command.kind.has(.changesAccess) else {
         return try dispatch(command, &output)
@@ -32,6 +33,7 @@ extension StateMachine {
     switch command.kind {
     case .createJob: try createJob(command.request(), command, &output)
     case .updateJob: try updateJob(command.request(), command, &output)
+    case .rollbackJob: try rollbackJob(command, &output)
     case .deleteJob: try deleteJob(command.request(), command, &output)
     case .enableJob: try enableJob(command.request(), command, &output)
     case .disableJob: try disableJob(command.request(), command, &output)

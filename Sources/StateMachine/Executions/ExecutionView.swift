@@ -115,6 +115,7 @@ extension Rendering {
     execution.state = state(ended.state)
     execution.createTime = ended.created
     execution.endTime = ended.ended
+    if let context = ended.context { execution.jobVersion = context.version }
     if ended.isIndexed { execution.priority = UInt32(ended.priority) }
     execution.endReason = ended.reason
     execution.approval = ended.approval?.value

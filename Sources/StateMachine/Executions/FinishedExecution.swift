@@ -19,6 +19,7 @@ public struct FinishedExecution: Hashable, Sendable {
   var cancelNote = ""
   var flow: Boxed<FlowEnd>?
   var approval: Boxed<ApprovalState>?
+  var context: RunContext?
   public var progress: UInt8 = 0
   public var progressMessage = ""
   static let inlineLimit = 4_096
@@ -60,11 +61,13 @@ public struct FinishedExecution: Hashable, Sendable {
     record.number(UInt64(used))
     record.number(UInt64(last.number))
     if last.number > 0 { last.write(to: &record) }
-    let parts: UInt8 = (approval == nil ? 0 : 32) | (flow == nil ? 0 : 64)
+    let parts: UInt8 =
+      (context == nil ? 0 : 16) | (approval == nil ? 0 : 32) | (flow == nil ? 0 : 64)
     record.byte((isDeadLetter ? 1 : 0) | (cancelNote.isEmpty ? 0 : 2) | parts)
     if !cancelNote.isEmpty { record.text(cancelNote) }
     if let approval { record.blob(approval.value.encoded()) }
     flow?.value.write(to: &record)
+    context?.write(to: &record)
     record.byte(progress)
     record.text(progressMessage)
     record.number(resultSize)
@@ -109,6 +112,7 @@ public struct FinishedExecution: Hashable, Sendable {
     if marks & 2 != 0 { cancelNote = record.text() }
     if marks & 32 != 0 { approval = (try? ApprovalState(decoding: record.blob())).map(Boxed.init) }
     if marks & 64 != 0 { flow = Boxed(FlowEnd(from: &record)) }
+    if marks & 16 != 0 { context = RunContext(from: &record) }
     progress = record.byte()
     progressMessage = record.text()
     resultSize = record.number()

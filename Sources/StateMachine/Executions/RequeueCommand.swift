@@ -107,7 +107,7 @@ public struct RequeueSource: Hashable, Sendable {
 public struct RequeueCandidate: Hashable, Sendable {
   public var source: RequeueSource
   public var state: ExecutionState
-  /// The job's version when the execution was created.
+  /// The version of the job that the execution ran.
   public var jobVersion: UInt64
   /// The execution that an earlier requeue created from this one, or `none` if there was no earlier
   /// requeue.
@@ -166,14 +166,15 @@ public struct RequeueCommand: Hashable, Sendable {
   public struct Options: Hashable, Sendable {
 
     public var isDryRun: Bool
-    /// Whether the command is refused unless each job is still at the version that its execution
-    /// was created with.
+    /// Whether each new execution runs the version that its source ran. Before machine version 10, the
+    /// command is refused unless that is still the job's newest definition.
     public var keepsDefinition: Bool
-    /// For each source, the job's version when the source was created, and the execution that an
+    /// For each source, the version of the job that it ran, and the execution that an
     /// earlier requeue created from it.
     public var origins: [Origin] = []
     /// Executions that are not requeued because they did not fail.
     public var leftOut: [SkippedExecution] = []
+    var definitions = KeptDefinitions()
 
     public struct Origin: Hashable, Sendable {
       public var jobVersion: UInt64
@@ -213,6 +214,7 @@ public struct RequeueCommand: Hashable, Sendable {
         record.id(item.execution)
         record.byte(item.state.rawValue)
       }
+      if !definitions.isEmpty { definitions.write(to: &record) }
     }
 
     fileprivate init(from record: inout RecordReader) {
@@ -229,6 +231,7 @@ public struct RequeueCommand: Hashable, Sendable {
         }
         leftOut.append(SkippedExecution(execution: execution, state: state))
       }
+      if !record.isAtEnd { definitions = KeptDefinitions(from: &record) }
     }
   }
 

@@ -114,8 +114,10 @@ extension StateMachine {
     }
     live.options = new.options
     live.blocks = new.blocks
-    if case .some = jobs[version: current].definition.policy.requests {
-      applyRequestRules(to: &live, &new, &output)
+    // A requeue that keeps an old definition must not evade rules that were added since.
+    let ruling = new.origin == .requeue ? jobs[job: new.job].current : current
+    if case .some = jobs[version: ruling].definition.policy.requests {
+      applyRequestRules(of: ruling, to: &live, &new, &output)
     }
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)

@@ -50,6 +50,10 @@ extension StateMachine {
       ended.result = result
     }
     if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
+    if version >= .v10 {
+      ended.context = runContext(
+        of: before.version, startedAt: ended.started, hasSucceeded: state == .completed)
+    }
     if state == .failed || state == .timeout, UInt64(deadLetters.count) < settings.deadLetters,
       !before.options.isChild
     {
@@ -129,6 +133,7 @@ extension StateMachine {
     output.delete(
       Keys.key(.jobVersion, jobs[job: job].id.rawValue, jobs[version: version].number))
     let bundle = jobs[version: version].definition.bundle
+    retire(version: version, &output)
     jobs.remove(version: version)
     dropBundle(bundle, &output)
   }

@@ -69,7 +69,8 @@ extension StateMachine {
             if ended.flow != nil { source.archive = found.last?.first?.value ?? [] }
             return .answer(
               RequeueCandidate(
-                source: source, state: ended.state, jobVersion: creation.version,
+                source: source, state: ended.state,
+                jobVersion: ended.context?.version ?? creation.version,
                 before: before ?? .none
               ).encoded())
           })

@@ -212,6 +212,7 @@ extension StateMachine {
       item.newJobVersion = jobs.slot(of: source.job).map { jobs[job: $0].number } ?? 0
       if let options, options.origins.indices.contains(index) {
         item.oldJobVersion = options.origins[index].jobVersion
+        if options.keepsDefinition, version >= .v10 { item.newJobVersion = item.oldJobVersion }
         item.requeuedBefore = Rendering.text(options.origins[index].before)
       }
       response.items.append(item)

@@ -3,7 +3,7 @@ import Units
 
 extension StateMachine {
   /// Creates new executions from ended ones, with the same payloads, a fresh retry budget and the
-  /// job's newest definition. Either all are created or none.
+  /// job's newest definition, unless the command keeps theirs. Either all are created or none.
   /// - Returns: The new executions in order, or an empty array for a dry run.
   mutating func requeue(
     _ command: RequeueCommand, principal: String, _ output: inout ApplyOutput
@@ -14,6 +14,7 @@ extension StateMachine {
         "selection", value: Int64(asked), minimum: 1, maximum: Int64(RequeueCommand.maximum))
     }
     var planned: [NewExecution] = []
+    var kept: [KeptDefinitions.Item?] = []
     for (index, source) in command.sources.enumerated() {
       if let slot = executions.slot(of: source.execution) {
         throw .executionLive(source.execution, state: executions[slot].state(at: time))
@@ -25,14 +26,7 @@ extension StateMachine {
         throw .moduleDisabled(job: jobs[job: job].name, module: moduleName(of: job))
       }
       guard !jobs[job: job].isDeleting else { throw .jobOfExecutionDeleted(source.execution) }
-      if let options = command.options, options.keepsDefinition,
-        options.origins.indices.contains(index)
-      {
-        let (version, newest) = (options.origins[index].jobVersion, jobs[job: job].number)
-        guard (jobs[job: job].definedAt ?? newest) <= version, version <= newest else {
-          throw .definitionGone(source.execution, version: version, newest: newest)
-        }
-      }
+      kept.append(try keptVersion(at: index, of: command, job: job, for: principal))
       guard (1...9).contains(source.priority) else {
         throw .outOfRange("priority", value: Int64(source.priority), minimum: 1, maximum: 9)
       }
@@ -67,6 +61,7 @@ extension StateMachine {
       new.placement = source.placement
       new.principal = principal
       if version >= .v10 { new.dedupKey = dedupKey(of: new, repeating: source) }
+      if let version = kept[index] { fix(&new, to: version, &output) }
       let id = createExecution(new, &output)
       created.append(id)
       output.put(Keys.key(.requeued, source.execution.rawValue), RequeueLink.encode(id))

@@ -14,7 +14,7 @@ extension StateMachine {
     var (steps, options, own) = ([FlowStep](), [FlowOptions](), [String]())
     switch command.kind {
     case .createJob: steps = try read(CreateJobRequest.self).job?.steps ?? []
-    case .updateJob: steps = try read(UpdateJobRequest.self).job?.steps ?? []
+    case .updateJob, .rollbackJob: steps = try read(UpdateJobRequest.self).job?.steps ?? []
     case .applyJobs: steps = try read(ApplyJobsRequest.self).jobs.flatMap(\.steps)
     case .applyModule:
       let manifest = try manifest(of: read(ApplyModuleRequest.self))

@@ -11,6 +11,9 @@ struct JobState: Sendable {
   /// The version that introduced the newest definition, if only the job's schedule has changed
   /// since then.
   var definedAt: UInt64?
+  /// Whether the job's versions are recorded. It is false until the first change under machine
+  /// version 10.
+  var hasRevisions = false
   var created = Instant.epoch
   var updated = Instant.epoch
   var creator = ""
@@ -28,7 +31,7 @@ struct JobState: Sendable {
   /// The last declaration of a job that its module's manifest now omits. When the job returns, it
   /// is used to distinguish manual changes from changes to the manifest.
   var lastDeclaration: ModuleState.Handler?
-  /// The slots of all retained versions, oldest first. There are usually few.
+  /// The slots of all versions in memory, in no particular order. There are usually few.
   var versions: [Int32] = []
   var live = 0
   var running = 0
@@ -112,6 +115,7 @@ struct JobState: Sendable {
   private static let attachedBit: UInt8 = 0x80
   /// The bit that indicates that `definedAt` follows the stored byte of `deletion`.
   private static let definedAtBit: UInt8 = 0x40
+  private static let revisionsBit: UInt8 = 0x20
 
   var lastStart: ReadyIndex.LastStart {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
@@ -151,7 +155,8 @@ struct JobState: Sendable {
     record.text(owner)
     record.byte(
       deletion.rawValue | (isAttached ? JobState.attachedBit : 0)
-        | (definedAt == nil ? 0 : JobState.definedAtBit))
+        | (definedAt == nil ? 0 : JobState.definedAtBit)
+        | (hasRevisions ? JobState.revisionsBit : 0))
     if let definedAt { record.number(definedAt) }
     definition.write(to: &record)
     // Up to machine version 2, the record ends here.
@@ -182,7 +187,9 @@ struct JobState: Sendable {
     job.module = record.id()
     job.owner = record.text()
     let service = record.byte()
-    job.deletion = Deletion(rawValue: service & ~(attachedBit | definedAtBit)) ?? .none
+    job.deletion =
+      Deletion(rawValue: service & ~(attachedBit | definedAtBit | revisionsBit)) ?? .none
+    job.hasRevisions = service & revisionsBit != 0
     job.isAttached = service & attachedBit != 0
     if service & definedAtBit != 0 { job.definedAt = record.number() }
     let definition = JobDefinition(from: &record)

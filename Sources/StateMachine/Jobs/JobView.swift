@@ -5,22 +5,7 @@ extension Rendering {
   /// Returns a job as it was last written, including its schedule. Updates are applied to this
   /// message.
   static func jobSource(_ machine: StateMachine, _ slot: Int32) -> Job {
-    let state = machine.jobs[job: slot]
-    let definition = machine.jobs[version: state.current].definition
-    // This module encoded the message, so decoding should succeed. If a future version wrote it, at
-    // least the name is known.
-    var job = (try? Job(decoding: definition.resource[...])) ?? Job(name: state.name)
-    job.name = state.name
-    job.enabled = definition.isEnabled
-    if machine.version >= .v9, job.resources == nil, definition.limits != AttemptLimits() {
-      job.resources = definition.resourceLimits
-    }
-    if let index = machine.scheduleIndex(of: slot, "default") {
-      job.schedule = machine.schedules[index].expression
-      let zone = machine.schedules[index].zone
-      job.zone = zone == "UTC" ? "" : zone
-    }
-    return job
+    machine.snapshot(ofJob: slot).source(at: machine.version)
   }
 
   static func job(_ machine: StateMachine, _ slot: Int32) -> Job {

@@ -18,9 +18,10 @@ extension StateMachine {
   /// Applies the job's deduplication and approval rules to a new execution. Called by
   /// `createExecution`.
   mutating func applyRequestRules(
-    to live: inout LiveExecution, _ new: inout NewExecution, _ output: inout ApplyOutput
+    of ruling: Int32, to live: inout LiveExecution, _ new: inout NewExecution,
+    _ output: inout ApplyOutput
   ) {
-    guard let rules = jobs[version: live.version].definition.policy.requests?.value else { return }
+    guard let rules = jobs[version: ruling].definition.policy.requests?.value else { return }
     // An operator explicitly requested these executions, so they wait for their key and are never
     // dropped. A listener's execution only arrives here without a key during a replay.
     if let rule = rules.deduplication, new.dedupKey.isEmpty,

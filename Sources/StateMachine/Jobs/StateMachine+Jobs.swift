@@ -77,6 +77,7 @@ extension StateMachine {
     job.creator = principal
     job.module = module
     job.owner = owner
+    job.hasRevisions = version >= .v10
     let slot = jobs.insert(job)
     entry.versionedJob = job.id
     var version = JobVersion()
@@ -87,6 +88,7 @@ extension StateMachine {
     jobs[job: slot].current = jobs.insert(version)
     updateFrozen(job: slot)
     output.insert(Keys.key(.job, job.id), job.encoded(definition))
+    noteRevision(of: slot, after: nil, &output)
     updateWatch(of: slot, &output)
     announceJob("job.created", slot, principal, &output)
     return slot
@@ -106,9 +108,10 @@ extension StateMachine {
       jobs[version: old].definition != definition
         || owner ?? jobs[job: slot].owner != jobs[job: slot].owner
     else { return false }
+    let previous = snapshot(ofJob: slot)
     jobs[job: slot].definedAt = nil
     if let owner { jobs[job: slot].owner = owner }
-    addVersion(slot, definition, &output)
+    addVersion(slot, definition, after: previous, &output)
     if let event { announceJob(event, slot, principal, &output) }
     return true
   }
@@ -116,17 +119,23 @@ extension StateMachine {
   /// Gives a job a new version when its `default` schedule changes, because the job's message
   /// includes that schedule's expression and zone. Otherwise a client could write back an outdated
   /// copy despite `expected_version`.
-  mutating func defaultScheduleChanged(of job: RecordID, _ output: inout ApplyOutput) {
+  mutating func defaultScheduleChanged(
+    of job: RecordID, from old: ScheduleState?, _ output: inout ApplyOutput
+  ) {
     guard version >= .v9, job != entry.versionedJob, let slot = jobs.slot(of: job) else {
       return
     }
     jobs[job: slot].definedAt = jobs[job: slot].definedAt ?? jobs[job: slot].number
-    addVersion(slot, jobs[version: jobs[job: slot].current].definition, &output)
+    var previous = snapshot(ofJob: slot)
+    previous.schedule = old?.timing
+    addVersion(slot, previous.definition, after: previous, &output)
   }
 
   private mutating func addVersion(
-    _ slot: Int32, _ definition: JobDefinition, _ output: inout ApplyOutput
+    _ slot: Int32, _ definition: JobDefinition, after previous: JobSnapshot,
+    _ output: inout ApplyOutput
   ) {
+    recordEarlierVersions(of: slot, current: previous, &output)
     let old = jobs[job: slot].current
     let moved = moveVersions(of: slot, to: definition)
     entry.versionedJob = jobs[job: slot].id
@@ -141,7 +150,9 @@ extension StateMachine {
     jobs[job: slot].number += 1
     jobs[job: slot].updated = time
     updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)
+    noteRevision(of: slot, after: previous, &output)
     if jobs[version: old].live == 0 {
+      retire(version: old, &output)
       jobs.remove(version: old)
     } else {
       put(oldVersion: old, &output)
@@ -150,7 +161,7 @@ extension StateMachine {
     put(job: slot, &output)
   }
 
-  private func put(oldVersion slot: Int32, _ output: inout ApplyOutput) {
+  func put(oldVersion slot: Int32, _ output: inout ApplyOutput) {
     var record = RecordWriter(capacity: 256)
     record.byte(1)
     jobs[version: slot].definition.write(to: &record)
@@ -227,10 +238,11 @@ extension StateMachine {
     output.delete(Keys.key(.jobCounts, id))
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
+    retireVersions(ofRemoved: slot, &output)
     if version >= .v6, jobs[job: slot].counts.created > 0 {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }
-    for version in jobs[job: slot].versions where version != jobs[job: slot].current {
+    for version in versionsInOrder(of: slot) where version != jobs[job: slot].current {
       output.delete(Keys.key(.jobVersion, id.rawValue, jobs[version: version].number))
     }
     jobs.remove(slot)

@@ -147,7 +147,7 @@ extension StateMachine {
     case .createJob:
       let job = (try? CreateJobRequest(decoding: command.body))?.job
       return job.flatMap { change(to: $0, "job", replacing: nil) }.map { [$0] } ?? []
-    case .updateJob:
+    case .updateJob, .rollbackJob:
       guard let request = try? UpdateJobRequest(decoding: command.body), let new = request.job
       else { return [] }
       // The schema is checked even if the job does not exist, because an earlier command in the log

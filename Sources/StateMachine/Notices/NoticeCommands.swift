@@ -1,3 +1,4 @@
+public import Messages
 public import Units
 
 /// Turns a recipient's waiting notifications into a message. The command carries the data that
@@ -20,6 +21,8 @@ public struct SealNoticesCommand: Hashable, Sendable {
     public var waitReason = ""
     public var log: Bytes = []
     public var logPart = LogPart.end
+    /// What changed before a failure, with secrets masked. From machine version 10 on.
+    public var changes: ExecutionChanges?
   }
 
   /// The parts of a job's definition that a message shows. Secrets in these texts are masked.
@@ -61,7 +64,10 @@ public struct SealNoticesCommand: Hashable, Sendable {
       record.text(detail.waitReason)
       record.blob(detail.log)
     }
-    guard single != 0 || !jobs.isEmpty || details.contains(where: { $0.logPart != .end }) else {
+    let hasChanges = details.contains { $0.changes != nil }
+    guard
+      single != 0 || !jobs.isEmpty || hasChanges || details.contains(where: { $0.logPart != .end })
+    else {
       return record.bytes
     }
     record.number(single)
@@ -73,6 +79,7 @@ public struct SealNoticesCommand: Hashable, Sendable {
       }
       record.flag(job.isEdited)
     }
+    if hasChanges { for detail in details { record.blob(detail.changes?.encoded() ?? []) } }
     return record.bytes
   }
 
@@ -94,6 +101,10 @@ public struct SealNoticesCommand: Hashable, Sendable {
           job: record.text(), command: record.text(), handler: record.text(), user: record.text(),
           description: record.text(), zone: record.text(), isEdited: record.flag())
       }
+    }
+    for index in record.isAtEnd ? 0..<0 : details.indices {
+      let bytes = record.blob()
+      details[index].changes = bytes.isEmpty ? nil : try? ExecutionChanges(decoding: bytes)
     }
     if record.isDamaged { return nil }
   }

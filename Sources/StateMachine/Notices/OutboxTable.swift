@@ -101,7 +101,11 @@ struct OutboxTable: Sendable {
       guard let notice = notices[serial] else { continue }
       outbox.waiting[Outbox.FoldKey(notice)] = nil
       outbox.sending.append(serial)
-      update(serial, &output) { ($0.state, $0.messageId) = (.sending, id) }
+      let changes = command.details.first { $0.execution == notice.execution }?.changes
+      update(serial, &output) {
+        ($0.state, $0.messageId) = (.sending, id)
+        if $0.kind == .failed { $0.changes = changes }
+      }
     }
     (outbox.seal, outbox.messageID) = (command, id)
     (outbox.messageSince, outbox.nextTry) = (outbox.firstArrival, time)

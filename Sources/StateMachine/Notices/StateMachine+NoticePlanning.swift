@@ -158,15 +158,13 @@ extension StateMachine {
       .contains(notice.recipient)
   }
 
-  /// Returns a job's definition for use in a message, with its zone, and with the cluster's masking
-  /// rules added to its own. This is version `number` if that is still stored, and otherwise the
-  /// current version.
-  public func definitionForNotice(ofJob id: String, version number: UInt64?) -> Job? {
+  /// Returns a job's current definition for use in a message, with its zone, and with the cluster's
+  /// masking rules added to its own.
+  public func definitionForNotice(ofJob id: String) -> Job? {
     guard let slot = RecordID(text: id).flatMap(jobs.slot(of:)) else { return nil }
     let state = jobs[job: slot]
-    let chosen = state.versions.first { jobs[version: $0].number == number } ?? state.current
-    var job = jobs[version: chosen].definition.message
-    job.version = jobs[version: chosen].number
+    var job = jobs[version: state.current].definition.message
+    job.version = state.number
     job.masking = settings.masking(with: job.masking)
     if let index = scheduleIndex(of: slot, "default")
       ?? state.schedules.first.flatMap(schedules.index(of:))

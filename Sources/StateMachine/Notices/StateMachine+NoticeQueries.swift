@@ -55,13 +55,15 @@ extension StateMachine {
       serials.append(serial)
     }
     let found = page.select(
-      serials.sorted(), key: { $0 }, { view(ofNotice: $0) }, { _, _ in .none })
+      serials.sorted(), key: { $0 }, { view(ofNotice: $0, visibility) }, { _, _ in .none })
     return .answer(
       ListNoticesResponse(notices: found.messages, nextPageToken: found.token).encoded())
   }
 
-  private func view(ofNotice serial: UInt64) -> JobNotice {
+  private func view(ofNotice serial: UInt64, _ visibility: Visibility) -> JobNotice {
     var notice = noticeState.outboxes.notices[serial] ?? JobNotice()
+    // The changes of a flow include those to the job of its failed step.
+    notice.changes?.changes.removeAll { !shows(job: $0.job, to: visibility) }
     guard notice.endTime == nil, notice.state != .rejected,
       let outbox = noticeState.outboxes.byRecipient[notice.recipient]
     else { return notice }

@@ -17,6 +17,7 @@ public struct OperationStepCommand: Hashable, Sendable {
   var cancelsRuns = false
   /// Used instead of `executions` for a requeue.
   var requeues: [Requeue] = []
+  var definitions = KeptDefinitions()
   /// Used instead of `executions` for events: `events` for a job, and `stubs` for a consumer.
   var events: [EventRecord] = []
   var stubs: [EventStub] = []
@@ -71,11 +72,12 @@ public struct OperationStepCommand: Hashable, Sendable {
     for due in dueTimes { record.time(due) }
     record.number(scheduleVersion)
     record.flag(isFinal)
-    if !events.isEmpty || !stubs.isEmpty {
+    if !events.isEmpty || !stubs.isEmpty || !definitions.isEmpty {
       record.events(events)
       record.number(stubs.count)
       for stub in stubs { stub.write(to: &record) }
     }
+    if !definitions.isEmpty { definitions.write(to: &record) }
     return record.bytes
   }
 
@@ -102,6 +104,7 @@ public struct OperationStepCommand: Hashable, Sendable {
       events = record.events()
       stubs = (0..<record.items()).map { _ in EventStub(from: &record) }
     }
+    if !record.isAtEnd { definitions = KeptDefinitions(from: &record) }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -124,8 +124,11 @@ extension StateMachine {
       return plan.begin(
         ExecutionSearch.Goal(
           maximum: StateMachine.maxPerStep, parts: [.state, .creation, .deadLetter]
-        ) { [version] in
-          StateMachine.requeueStep(empty, $0, at: version)
+        ) { [version, keeps = operation.spec.keepsDefinition] in
+          StateMachine.requeueStep(empty, $0, at: version).then { end in
+            guard keeps, version >= .v10, case .answer(let step) = end else { return end }
+            return StateMachine.addKeptDefinitions(toStep: step)
+          }
         })
     }
     let maximum =

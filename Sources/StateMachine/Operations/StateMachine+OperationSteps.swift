@@ -133,6 +133,7 @@ extension StateMachine {
       let id = item.source.execution
       var options = RequeueCommand.Options(
         isDryRun: false, keepsDefinition: operation.spec.keepsDefinition)
+      options.definitions = step.definitions
       options.origins = [RequeueCommand.Options.Origin(jobVersion: item.jobVersion, before: .none)]
       if item.wasDeadLetter && deadLetters.job(of: id) == nil
         || !mayChange(job: item.source.job, operation) || item.source.options.isChild

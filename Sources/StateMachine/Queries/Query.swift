@@ -23,6 +23,13 @@ public struct Query: Hashable, Sendable {
 /// message.
 public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getJob, listJobs, summarizeJobs, listJobDays
+  case listJobVersions, getJobVersion, executionChanges
+  /// Takes a `RollbackJobRequest`, and returns the body of a `JobRollback`.
+  case jobRollback
+  /// Takes an `Execution`, and returns the `Job` that it ran.
+  case executionDefinition
+  /// Takes a `RequeueCommand`, and returns it with its `KeptDefinitions`.
+  case keptDefinitions
   case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
   case getFlow, listChildResults

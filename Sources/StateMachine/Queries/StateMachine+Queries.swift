@@ -30,6 +30,26 @@ extension StateMachine {
     case .summarizeJobs:
       return try summarizeJobs(SummarizeJobsRequest(decoding: query.body), visibility, now: now)
     case .listJobDays: return try listJobDays(ListJobDaysRequest(decoding: query.body), visibility)
+    case .listJobVersions:
+      return try listJobVersions(ListJobVersionsRequest(decoding: query.body), visibility)
+    case .getJobVersion:
+      let request = try GetJobVersionRequest(decoding: query.body)
+      return unlessRefused { () throws(Refusal) in try getJobVersion(request, visibility) }
+    case .jobRollback:
+      let request = try RollbackJobRequest(decoding: query.body)
+      return unlessRefused { () throws(Refusal) in try planRollback(request, visibility) }
+    case .executionChanges:
+      let request = try GetExecutionChangesRequest(decoding: query.body)
+      return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
+        try executionChanges(request, visibility)
+      }
+    case .executionDefinition:
+      let execution = try Execution(decoding: query.body)
+      return try ifVisible(execution: execution.id, to: visibility) { () throws(Failure) in
+        try executionDefinition(execution)
+      }
+    // `Services` has read each source with the caller's permissions.
+    case .keptDefinitions: return addKeptDefinitions(to: query.body)
     case .getSchedule:
       let request = try GetScheduleRequest(decoding: query.body)
       guard shows(schedule: request.schedule, to: visibility) else {
@@ -169,8 +189,12 @@ extension StateMachine {
   private func found<Found>(
     _ find: () throws(Refusal) -> Found, _ answer: (Found) -> Bytes
   ) -> QueryStep {
+    unlessRefused { () throws(Refusal) in .answer(answer(try find())) }
+  }
+
+  private func unlessRefused(_ begin: () throws(Refusal) -> QueryStep) -> QueryStep {
     do throws(Refusal) {
-      return .answer(answer(try find()))
+      return try begin()
     } catch {
       return .refused(error)
     }

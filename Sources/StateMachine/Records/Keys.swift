@@ -95,6 +95,9 @@ public import Units
 /// C1 hour job minute          OutcomeMinute
 /// C8 job day%64               JobDay
 /// C9 version                  MachineSettings that were replaced
+/// D0 job version              RevisionRecord
+/// D1 job version bound        VersionUse
+/// D2 job version              marker of an ExpiredVersion
 /// ```
 public enum Keys {
   public enum Kind: UInt8, Sendable, CaseIterable {
@@ -186,6 +189,9 @@ public enum Keys {
     case outcomes = 0xC1
     case jobDay = 0xC8
     case earlierSettings = 0xC9
+    case jobRevision = 0xD0
+    case versionUse = 0xD1
+    case expiredVersion = 0xD2
   }
 
   /// The keys from `lower` (inclusive) to `upper` (exclusive).

@@ -190,9 +190,7 @@ extension StateMachine {
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
         .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .flowArchive,
-        .flowResult, .eventByType,
-        .skip,
-        .eventOffset:
+        .flowResult, .eventByType, .skip, .eventOffset, .jobRevision, .versionUse, .expiredVersion:
         return false
       }
       return true

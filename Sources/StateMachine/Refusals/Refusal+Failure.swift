@@ -58,6 +58,7 @@ extension Refusal {
     case .calendar(let refusal): refusal.status
     case .host(let refusal): refusal.status
     case .approval(let refusal): refusal.status
+    case .revision(let refusal): refusal.status
     case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)

@@ -307,6 +307,9 @@ extension Refusal {
     case .host(let refusal):
       record.number(195)
       refusal.write(to: &record)
+    case .revision(let refusal):
+      record.number(206)
+      refusal.write(to: &record)
     case .approval(let refusal):
       record.number(192)
       refusal.write(to: &record)

@@ -121,6 +121,7 @@ public enum Refusal: Error, Hashable, Sendable {
   indirect case pool(PoolRefusal)
   indirect case calendar(CalendarRefusal)
   indirect case host(HostRefusal)
+  indirect case revision(RevisionRefusal)
 
   // MARK: Limits of the cluster
   /// The entry has no record ids left for the records that the command creates.

@@ -39,6 +39,8 @@ struct CleanCommand: Hashable, Sendable {
   /// The total size of the events in `history` that the ledger has counted.
   var trimmedEventBytes: UInt64 = 0
   var events: EventCleaning?
+  /// The job versions that no execution uses. From machine version 10 on.
+  var versions: [ExpiredVersion] = []
 
   // The remaining properties update the ledger's counts.
   /// Whether to open the ledger, and to start counting event bytes if a size limit requires it.
@@ -63,7 +65,13 @@ struct CleanCommand: Hashable, Sendable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 1_024)
-    record.byte(1)
+    // The events are optional and come last, so a second format has the versions first.
+    record.byte(versions.isEmpty ? 1 : 2)
+    if !versions.isEmpty { record.number(versions.count) }
+    for version in versions {
+      record.id(version.job)
+      record.number(version.number)
+    }
     record.number(revision)
     record.number(settings)
     record.number(removals.count)
@@ -99,8 +107,13 @@ struct CleanCommand: Hashable, Sendable {
   /// Returns nil if the bytes are not a valid command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
+    let unused = (0..<(format == 1 ? 0 : record.items())).map { _ in
+      ExpiredVersion(job: record.id(), number: record.number())
+    }
     self.init(revision: record.number(), settings: record.number())
+    versions = unused
     for _ in 0..<record.items() {
       let (job, mark) = (record.id(), record.byte())
       let run = mark == Removal.runMark ? record.id() : RecordID.none

@@ -27,6 +27,7 @@ public struct RetentionPlanner: Sendable {
   /// The last event type that was trimmed, and the number of due types that remain (nil means all).
   private var lastType = RecordID.none
   private var unseenTypes: Int?
+  private var lastVersion: Bytes = []
   private var countedLast = false
   private var hasOtherWork = false
   /// The value of `Ledger.traffic` when the last step began, or nil if retention has caught up
@@ -58,6 +59,7 @@ public struct RetentionPlanner: Sendable {
     var step = RetentionStep(
       command: CleanCommand(revision: machine.ledger.revision, settings: machine.settings.number),
       budget: budget(machine.ledger.traffic))
+    step.lastVersion = lastVersion
     if !machine.ledger.isOpen || machine.needsEventCount {
       step.command.opens = true
       hasOtherWork = machine.ledger.isOpen
@@ -78,7 +80,7 @@ public struct RetentionPlanner: Sendable {
     let trims = pick(types.compactMap { TypeTrim($0, machine, now: now) })
     return TypeTrim.read(trims[...], EventCut(machine, step)) { cut in
       events.read(cut) { cut in
-        cut.finish { history.read($0) { expiry.read($0) { $0.answer() } } }
+        cut.finish { history.read($0) { expiry.read($0) { VersionTrim.read($0) { $0.answer() } } } }
       }
     }
   }
@@ -96,6 +98,7 @@ public struct RetentionPlanner: Sendable {
     }
     let result = RetentionStep.Result(answer)
     let command = result.body.isEmpty ? nil : Command(CommandHeader(.clean), body: result.body)
+    lastVersion = result.lastVersion
     owed = owed.combined(with: result.done) { $0 - min($0, $1) }
     if result.hasMore { (unseen, unseenTypes) = (nil, nil) }
     if result.hasMore || hasOtherWork || max(unseen ?? 0, unseenTypes ?? 0) > 0 {

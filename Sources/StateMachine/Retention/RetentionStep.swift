@@ -35,11 +35,14 @@ struct RetentionStep: Sendable {
   var done = RetentionWork()
   /// Whether a stage reached a limit before it had finished its work.
   var hasMore = false
+  /// The key after which `VersionTrim` continues. It is empty at the beginning of a pass.
+  var lastVersion: Bytes = []
 
   /// The result that a step reports to the planner.
   struct Result {
     var done: RetentionWork
     var hasMore: Bool
+    var lastVersion: Bytes
     /// The encoded command; empty if there is nothing to do.
     var body: Bytes
 
@@ -48,6 +51,7 @@ struct RetentionStep: Sendable {
       done = RetentionWork(
         executions: record.number(), events: record.number(), bytes: record.number())
       hasMore = record.flag()
+      lastVersion = record.blob()
       body = record.blob()
     }
   }
@@ -57,6 +61,7 @@ struct RetentionStep: Sendable {
     var record = RecordWriter()
     for number in [done.executions, done.events, done.bytes] { record.number(number) }
     record.flag(hasMore)
+    record.blob(lastVersion)
     record.blob(command.isEmpty ? [] : command.encoded())
     return .answer(record.bytes)
   }

@@ -33,6 +33,7 @@ extension StateMachine {
     ledger.advanceRevision()
     if command.opens { openLedger() }
     for removal in command.removals { remove(removal, &output) }
+    deleteRevisions(command.versions, &output)
     trim(command.history, maxEvents: RetentionWork.max.events, &output)
     ledger.removeEvents(bytes: command.trimmedEventBytes)
     if let step = command.events { clean(events: step, &output) }

@@ -80,7 +80,7 @@ extension StateMachine {
     jobs[job: job].schedules.append(schedule.id)
     let index = schedules.schedules.count - 1
     output.insert(Keys.key(.schedule, schedule.id), schedules[index].encoded())
-    if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, &output) }
+    if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, from: nil, &output) }
     announceSchedule("schedule.created", index, principal, &output)
     return index
   }
@@ -111,7 +111,7 @@ extension StateMachine {
     schedules.refresh(index)
     putSchedule(index, &output)
     if new.name == "default", new.expression != old.expression || new.zone != old.zone {
-      defaultScheduleChanged(of: new.job, &output)
+      defaultScheduleChanged(of: new.job, from: old, &output)
     }
     announceSchedule("schedule.updated", index, principal, &output)
     return true
@@ -159,7 +159,9 @@ extension StateMachine {
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
     }
-    if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, &output) }
+    if schedule.name == "default" {
+      defaultScheduleChanged(of: schedule.job, from: schedule, &output)
+    }
   }
 
   // MARK: Records and events

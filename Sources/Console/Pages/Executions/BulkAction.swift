@@ -121,7 +121,7 @@ enum BulkAction: String, CaseIterable, Sendable {
       Field(
         "completed", "Include completed executions", .checkbox,
         hint: "They will repeat their work and publish their events again."),
-      Field("keep_definition", "Only if the job definition is unchanged", .checkbox),
+      ExecutionDefinition.keepField,
     ]
     var form = Form(
       title,

@@ -8,7 +8,7 @@ enum ExecutionForms {
     let isEditable = execution.payload.count <= 256 << 10
     let stored = isEditable ? Payload(execution.payload).text?.withPlainLineEnds : nil
     var fields = [
-      Field("keep_definition", "Only if the job definition is unchanged", .checkbox)
+      ExecutionDefinition.keepField
     ]
     let passwords = try await visit.passwords(of: execution)
     let payload = Field("payload", "Payload", .lines(8), stored ?? "").hiding(passwords.hiding(in:))

@@ -28,6 +28,7 @@ enum ExecutionPage {
         #"<p class="about">\#(story(execution))</p>"#,
         execution.failedPart?.callout ?? "", try await WaitRemedy.callout(execution, visit),
         AbandonForm.callout(execution, visit), try await flow.html(),
+        try await ExecutionDefinition.html(execution, visit),
         attempts(execution, shown: attempt, visit),
         hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
         .fold("Payload", Payload(payload).html(download: link / "payload")),
@@ -137,7 +138,7 @@ enum ExecutionPage {
       ("Hosts", .code(execution.placement?.required ?? "")),
       ("Preferred hosts", .code(execution.placement?.preferred ?? "")),
       ("Module", visit.link(module: execution.module)),
-      ("Job version", "\(execution.jobVersion)"),
+      ("Job version", .link("\(execution.jobVersion)", .job(execution.job) / "versions")),
       (
         "Attempts",
         "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"

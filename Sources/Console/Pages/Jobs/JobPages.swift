@@ -32,6 +32,7 @@ enum JobPages {
     let actions = [
       job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",
       rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
+      rights.button("Versions", job.link / "versions", for: .viewer),
       rights.button("Export", job.link / "export", for: .viewer),
       job.isEnabled ? rights.button("Disable…", job.link / "disable") : "",
       rights.button("Delete…", job.link / "delete", for: .admin),

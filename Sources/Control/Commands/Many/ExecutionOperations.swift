@@ -117,7 +117,7 @@ struct ExecutionRequeue: ClusterCommand {
     help: "When you select with flags such as --job, also requeue the executions that succeeded.")
   var includeCompleted = false
   @Flag(
-    help: "Requeue only if the job's definition has not changed since the execution was created.")
+    help: "Run the version of the job that the execution ran, instead of the newest version.")
   var keepDefinition = false
   @Option(
     help: ArgumentHelp(

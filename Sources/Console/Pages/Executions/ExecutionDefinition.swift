@@ -1,0 +1,45 @@
+import Messages
+import Units
+
+/// The parts of an execution's page that describe the version of the job that it ran.
+enum ExecutionDefinition {
+  static var keepField: Field {
+    Field(
+      "keep_definition", "Use the job as it was then", .checkbox,
+      hint:
+        "Runs the command and the module files of the original execution, instead of the newest.")
+  }
+
+  static func html(_ execution: Execution, _ visit: RequestContext) async throws -> HTML {
+    let command = Passwords.hiding(inText: execution.command)
+    let block: HTML = command.isEmpty ? "" : #"<pre class="document">\#(command)</pre>"#
+    // A long script would push the log out of view.
+    let isLong = command.utf8.count > 1_000 || command.utf8.count { $0 == 0x0A } > 8
+    return try await changes(execution, visit)
+      + (isLong ? .fold("Command", block) : .section("Command", block))
+  }
+
+  private static func changes(_ execution: Execution, _ visit: RequestContext) async throws -> HTML
+  {
+    guard execution.state == .failed || execution.state == .timeout else { return "" }
+    let found: ExecutionChanges? = try await visit.readIfServed(
+      Methods.ExecutionService.getExecutionChanges,
+      GetExecutionChangesRequest(execution: execution.id))
+    guard let found, !found.lastSuccess.isEmpty else { return "" }
+    let success = HTML.line(
+      "Last success: \(HTML.execution(found.lastSuccess))", .time(found.lastSuccessTime),
+      found.lastSuccessHost.isEmpty ? nil : "on \(found.lastSuccessHost)")
+    var items = HTML()
+    for (index, sentence) in found.sentences(inJob: execution.job).enumerated() {
+      let change = found.changes.indices.contains(index) ? found.changes[index] : .init()
+      let values = FieldChange(field: change.subject, before: change.before, after: change.after)
+      let isLong = change.kind == .definition && !JobVersionPages.isShort(values)
+      let difference: HTML = isLong ? JobVersionPages.difference(values) : ""
+      items += "<li>\(sentence) \(HTML.muted(.time(change.time)))\(difference)</li>"
+    }
+    return .section(
+      "Changes since the last success",
+      aside: .link("All versions", .job(execution.job) / "versions"),
+      "<p>\(success)</p><ul>\(items)</ul>")
+  }
+}

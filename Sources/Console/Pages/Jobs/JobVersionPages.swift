@@ -1,0 +1,101 @@
+import Masking
+import Messages
+import Units
+
+/// `/jobs/NAME/versions`: who changed what in a job, and the form that restores a version.
+enum JobVersionPages {
+  static func list(_ visit: RequestContext) async throws -> Page {
+    let job = try await visit.job()
+    var listing = Listing(visit, searching: "name")
+    let page: ListJobVersionsResponse = try await listing.read(
+      Methods.JobService.listJobVersions,
+      ListJobVersionsRequest(job: job.name, pageSize: 20, pageToken: listing.pageToken), visit)
+    var table = Table(
+      "versions",
+      [.init("Version", .named), "When", .init("By", .named), .init("Changes", .wide), .actions])
+    for revision in page.versions {
+      let number = String(revision.version)
+      let action: HTML =
+        revision.version == job.version
+        ? .muted("current")
+        : visit.over(job).button("Roll back…", (job.link / "rollback").with("to", number))
+      table.add(
+        number,
+        [
+          .text(number), .time(revision.createTime), .excerpt(revision.author),
+          "\(DisplayName.of(revision.action))\(differences(revision.changes))", action,
+        ])
+    }
+    let about: HTML = """
+      The last 20 versions of \(HTML.job(job.name)), and older versions whose executions are still \
+      stored.
+      """
+    return Page(
+      "Versions of \(job.name)",
+      [
+        .heading("Versions of \(job.name)", about: about),
+        table.html(ifEmpty: "There are no more versions."), listing.pager(page.nextPageToken),
+      ])
+  }
+
+  static func rollBack(_ visit: RequestContext) async throws -> Form {
+    let job = try await visit.job()
+    let page: ListJobVersionsResponse = try await visit.read(
+      Methods.JobService.listJobVersions, ListJobVersionsRequest(job: job.name, pageSize: 200))
+    let choices = page.versions.filter { $0.version != job.version }.map {
+      (
+        value: "\($0.version)",
+        label: "\($0.version): \($0.action)\($0.author.isEmpty ? "" : " by \($0.author)")"
+      )
+    }
+    let target = Field("to", "Version", .choice(choices), choices.first?.value ?? "")
+    var form = Form("Roll back \(job.name)", [target.pinned], visit, back: job.link / "versions")
+    form.about = """
+      The current version is \(job.version). The earlier definition and schedule are restored as a new \
+      version. The job stays \(job.isEnabled ? "enabled" : "disabled").
+      """
+    form.version = job.version
+    form.command = CLICommand("job rollback", job.name).option("to", form["to"])
+    let request = RollbackJobRequest(job: job.name, version: UInt64(form["to"]) ?? 0)
+    try await form.tryOut(visit) { _ in
+      var dryRun = request
+      dryRun.validateOnly = true
+      try await visit.perform(Methods.JobService.rollbackJob, dryRun)
+      let current = try await definition(job.version, of: job, visit)
+      let old = try await definition(request.version, of: job, visit)
+      let changes = current.changes(restoring: old).map { Masker().mask($0) }
+      return .warnings([current.warning(restoring: old)].compactMap { $0 })
+        + (changes.isEmpty ? "<p>The job already has this definition.</p>" : differences(changes))
+    }
+    return form.submits("Roll back", done: "Rolled back \(job.name).") { values in
+      var request = request
+      request.expectedVersion = values.version
+      try await visit.perform(Methods.JobService.rollbackJob, request)
+    }
+  }
+
+  private static func definition(_ version: UInt64, of job: Job, _ visit: RequestContext)
+    async throws
+    -> Job
+  {
+    let revision: JobRevision = try await visit.read(
+      Methods.JobService.getJobVersion, GetJobVersionRequest(job: job.name, version: version))
+    return revision.job ?? Job()
+  }
+
+  /// The passwords in `changes` must already be hidden.
+  private static func differences(_ changes: [FieldChange]) -> HTML {
+    .facts(changes.map { ($0.field, difference($0)) })
+  }
+
+  /// Shows short values on one line, and compares longer ones line by line.
+  static func difference(_ change: FieldChange) -> HTML {
+    isShort(change)
+      ? .code(change.summary()) : Payload.difference(from: change.before, to: change.after)
+  }
+
+  static func isShort(_ change: FieldChange) -> Bool {
+    change.before == change.after
+      || [change.before, change.after].allSatisfy { $0.utf8.count <= 80 && !$0.contains("\n") }
+  }
+}

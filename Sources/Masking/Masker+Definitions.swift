@@ -1,0 +1,50 @@
+public import Messages
+import Units
+
+/// Hides the passwords in the settings of jobs, where the name of a value can mark it as a password.
+extension Masker {
+  public func mask(_ value: String, named name: String) -> String {
+    value.isEmpty || PasswordName(name) == nil ? mask(value) : Masker.marker
+  }
+
+  /// - Parameter key: the name of the member that holds the value.
+  public func mask(_ json: JSON, key: String = "") -> JSON {
+    switch json {
+    case .string(let text): .string(mask(text, named: key))
+    case .number where PasswordName(key) == .password: .string(Masker.marker)
+    case .array(let items): .array(items.map { mask($0, key: key) })
+    case .object(let members):
+      .object(members.map { JSON.Member($0.key, mask($0.value, key: $0.key)) })
+    default: json
+    }
+  }
+
+  /// Masks both values, and then shortens them, so that no password is cut before it is recognized.
+  /// The values are equal afterwards if only a password has changed.
+  public func mask(_ change: FieldChange, maxBytes: Int = 4_096) -> FieldChange {
+    func shown(_ value: String) -> String {
+      let variable = "environment."
+      if change.field.hasPrefix(variable) {
+        return mask(value, named: String(change.field.dropFirst(variable.count)))
+      }
+      guard let json = try? JSON(parsing: value) else { return mask(value) }
+      let masked = mask(json)
+      return mask(masked == json ? value : masked.encoded)
+    }
+    return FieldChange(
+      field: change.field, before: shown(change.before), after: shown(change.after)
+    )
+    .shortened(to: maxBytes)
+  }
+
+  public func mask(_ all: ExecutionChanges, maxBytes: Int = 4_096) -> ExecutionChanges {
+    var all = all
+    for (index, change) in all.changes.enumerated() where change.kind == .definition {
+      let shown = mask(
+        FieldChange(field: change.subject, before: change.before, after: change.after),
+        maxBytes: maxBytes)
+      (all.changes[index].before, all.changes[index].after) = (shown.before, shown.after)
+    }
+    return all
+  }
+}

@@ -1,0 +1,155 @@
+import Messages
+import Units
+
+/// Everything that one version of a job consists of.
+struct JobSnapshot: Hashable, Sendable {
+  var definition: JobDefinition
+  /// The expression and the zone of the schedule named `default`, or nil if there is none.
+  var schedule: Timing?
+  var owner = ""
+
+  struct Timing: Hashable, Sendable {
+    var expression: String
+    var zone: String
+  }
+
+  /// The job as it was written. Updates are applied to this message.
+  func source(at version: UInt32) -> Job {
+    var job = definition.message
+    (job.name, job.enabled) = (definition.name, definition.isEnabled)
+    if version >= .v9, job.resources == nil, definition.limits != AttemptLimits() {
+      job.resources = definition.resourceLimits
+    }
+    setTiming(of: &job)
+    return job
+  }
+
+  /// The job with its defaults filled in, so that two versions differ only where they behave
+  /// differently.
+  var effective: Job {
+    var job = definition.effectiveMessage
+    setTiming(of: &job)
+    job.bundle = definition.bundle == .zero ? "" : definition.bundle.description
+    (job.owner, job.importRecord, job.runtime, job.disabled, job.usedBy) = (owner, "", "", nil, [])
+    return job
+  }
+
+  private func setTiming(of job: inout Job) {
+    guard let schedule else { return }
+    (job.schedule, job.zone) = (schedule.expression, schedule.zone == "UTC" ? "" : schedule.zone)
+  }
+
+  func write(to record: inout RecordWriter) {
+    definition.write(to: &record)
+    record.text(owner)
+    record.flag(schedule != nil)
+    if let schedule { record.texts([schedule.expression, schedule.zone]) }
+  }
+}
+
+extension JobSnapshot {
+  init(from record: inout RecordReader) {
+    definition = JobDefinition(from: &record)
+    owner = record.text()
+    guard record.flag() else { return }
+    let texts = record.texts()
+    schedule = Timing(expression: texts.first ?? "", zone: texts.last ?? "")
+  }
+}
+
+/// The stored form of one version of a job. It includes the previous version, so that its changes
+/// can still be shown after retention has removed that version.
+struct RevisionRecord: Sendable {
+  /// The number of a job's newest versions that are kept even if no execution uses them.
+  static let keptCount: UInt64 = 20
+
+  var job: RecordID
+  var number: UInt64
+  /// The epoch if the time is unknown.
+  var time = Instant.epoch
+  var author = ""
+  var cause = JobRevision.Cause.unspecified
+  var restored: UInt64 = 0
+  var snapshot: JobSnapshot
+  var previous: JobSnapshot?
+
+  static func key(_ job: RecordID, _ number: UInt64) -> Bytes {
+    Keys.key(.jobRevision, job.rawValue, number)
+  }
+
+  /// Reads the versions of a job in `numbers`, newest first.
+  static func scan(_ job: RecordID, _ numbers: Range<UInt64>, limit: Int) -> StoreRead {
+    .scan(
+      Keys.Range(lower: key(job, numbers.lowerBound), upper: key(job, numbers.upperBound)),
+      reversed: true, limit: limit, bytes: maxScannedBytes)
+  }
+
+  static let maxScannedBytes = 2 << 20
+
+  var changes: [FieldChange] {
+    previous.map { snapshot.effective.changes(since: $0.effective) } ?? []
+  }
+
+  var message: JobRevision {
+    JobRevision(
+      version: number, createTime: Rendering.time(time), author: author, cause: cause,
+      restoredVersion: restored, changes: changes)
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 512)
+    record.byte(1)
+    record.time(time)
+    record.text(author)
+    record.byte(UInt8(clamping: cause.rawValue))
+    record.number(restored)
+    snapshot.write(to: &record)
+    previous?.write(to: &record)
+    return record.bytes
+  }
+}
+
+extension RevisionRecord {
+  init?(_ stored: StoreRecord?) {
+    guard let stored, let job = Keys.id(stored.key), let number = Keys.secondID(stored.key) else {
+      return nil
+    }
+    var record = RecordReader(stored.value)
+    guard record.byte() == 1 else { return nil }
+    self.init(
+      job: job, number: number.rawValue, time: record.time(), author: record.text(),
+      cause: JobRevision.Cause(rawValue: Int32(record.byte())), restored: record.number(),
+      snapshot: JobSnapshot(from: &record))
+    if !record.isAtEnd { previous = JobSnapshot(from: &record) }
+    if record.isDamaged { return nil }
+  }
+}
+
+/// The range of ids that contains every execution that has used a version of a job. Each bound is a
+/// record of its own, because apply writes them at different times and cannot read the first again.
+enum VersionUse: UInt8 {
+  case start = 0
+  /// Absent while the version is in memory.
+  case end = 1
+
+  static func keys(_ job: RecordID, _ number: UInt64) -> Keys.Range {
+    Keys.starting(with: Keys.key(.versionUse, job.rawValue, number))
+  }
+
+  func key(_ job: RecordID, _ number: UInt64) -> Bytes {
+    Keys.key(.versionUse, job.rawValue, number) + [rawValue]
+  }
+
+  func put(_ bound: RecordID, _ job: RecordID, _ number: UInt64, _ output: inout ApplyOutput) {
+    var record = RecordWriter(capacity: 12)
+    record.id(bound)
+    output.put(key(job, number), record.bytes)
+  }
+
+  func bound(in records: [StoreRecord]) -> RecordID? {
+    records.first { $0.key.last == rawValue }.map {
+      var record = RecordReader($0.value)
+      return record.id()
+    }
+  }
+}

@@ -1,0 +1,208 @@
+import Messages
+import Units
+
+extension StateMachine {
+  func executionChanges(_ request: GetExecutionChangesRequest, _ visibility: Visibility)
+    throws(Failure) -> QueryStep
+  {
+    let id = try queriedID(request.execution, "execution", "execution")
+    let comparison = RunComparison(visibility: visibility)
+    guard let slot = executions.slot(of: id) else {
+      return RunFacts.read(id) { $0.map(comparison.begin) ?? .failure(.gone("execution", id)) }
+    }
+    let live = executions[slot]
+    let context = runContext(
+      of: effectiveVersion(of: slot), startedAt: live.phase == .running ? live.granted : time,
+      hasSucceeded: false)
+    return comparison.begin(
+      RunFacts(
+        id: id, job: jobs[job: live.job].id, jobName: jobs[job: live.job].name,
+        version: context.version, options: live.options, context: context,
+        host: live.phase == .running ? host(of: slot) : ""))
+  }
+}
+
+/// Finds what changed between the last success of a job and a later execution. If a part of a flow
+/// failed, that part is compared too. `Services` hides the passwords in the result.
+struct RunComparison: Sendable {
+  private typealias Change = ExecutionChanges.Change
+  private typealias Next = @Sendable (RunComparison) -> QueryStep
+
+  private static let maxChanges = 50
+  /// The number of versions that are searched for the author of a change.
+  private static let maxVersions = 50
+  /// The number of completed executions that are searched for a whole run.
+  private static let maxCandidates = 200
+
+  private let visibility: Visibility
+  private var result = ExecutionChanges()
+
+  init(visibility: Visibility) { self.visibility = visibility }
+
+  func begin(_ run: RunFacts) -> QueryStep {
+    RunComparison.findLastSuccess(before: run) { id in
+      guard id != .none else { return answer() }
+      return RunFacts.read(id) { success in
+        var comparison = self
+        comparison.result.lastSuccess = id.text
+        guard let success else {
+          comparison.result.incomplete = true
+          return comparison.answer()
+        }
+        comparison.result.lastSuccessTime = success.ended
+        comparison.result.lastSuccessHost = success.host
+        return comparison.compare(success, run) { $0.compareFailedPart(of: run, with: success) }
+      }
+    }
+  }
+
+  private func answer() -> QueryStep {
+    var result = result
+    if result.changes.count > RunComparison.maxChanges {
+      result.changes.removeLast(result.changes.count - RunComparison.maxChanges)
+      result.incomplete = true
+    }
+    return .answer(result.encoded())
+  }
+
+  // MARK: Finding the executions
+
+  private static func findLastSuccess(
+    before run: RunFacts, then next: @escaping @Sendable (RecordID) -> QueryStep
+  ) -> QueryStep {
+    if let known = run.context?.lastSuccess, known != .none { return next(known) }
+    let series = Ledger.SeriesID(job: run.job, group: .completed)
+    let earlier = Keys.Range(
+      lower: LedgerEntry.key(series, ended: .epoch, .none),
+      upper: LedgerEntry.key(series, ended: run.ended ?? .distantFuture, run.id))
+    return .read(
+      [.scan(earlier, reversed: true, limit: maxCandidates, bytes: 1 << 20)],
+      QueryRun { found in
+        let ids = found[0].compactMap { LedgerEntry($0)?.id }
+        let reads = ids.map { StoreRead.get(Keys.key(.creation, run.job.rawValue, $0.rawValue)) }
+        return .read(reads[...], perRound: maxCandidates) { found in
+          // The hosts and command steps of a run are executions of the same job.
+          let whole = zip(ids, found).first { id, records in
+            records.first.flatMap { NewExecutionRecord(job: run.job, id: id, $0.value) }?.options
+              .isOwnPart == false
+          }
+          return next(whole?.0 ?? .none)
+        }
+      })
+  }
+
+  /// Compares the failed part with the same part of the last success. If that run had no such part,
+  /// the last success of the part's own job takes its place.
+  private func compareFailedPart(of run: RunFacts, with success: RunFacts) -> QueryStep {
+    guard let failed = run.failedPart, let id = RecordID(text: failed.execution) else {
+      return answer()
+    }
+    return RunFacts.read(id) { part in
+      guard let part, visibility.shows(job: part.job) else { return incomplete.answer() }
+      return .read(
+        [.get(Keys.key(.flowArchive, success.id))],
+        QueryRun { found in
+          let members = found[0].first.flatMap { FlowArchive.decode($0.value) } ?? []
+          let fallback = part.job == run.job ? nil : part.context?.lastSuccess
+          guard
+            let other = members.execution(at: failed.path[...], ofJob: part.jobName) ?? fallback,
+            other != .none
+          else { return answer() }
+          return RunFacts.read(other) { before in
+            guard let before, before.job == part.job else { return incomplete.answer() }
+            guard part.job == run.job else { return compare(before, part) { $0.answer() } }
+            // The definition and the secrets are those of the run, which have been compared.
+            var comparison = self
+            comparison.addHost(before, part)
+            return comparison.answer()
+          }
+        })
+    }
+  }
+
+  private var incomplete: RunComparison {
+    var comparison = self
+    comparison.result.incomplete = true
+    return comparison
+  }
+
+  // MARK: Comparing two executions of one job
+
+  private func compare(_ before: RunFacts, _ after: RunFacts, then next: @escaping Next)
+    -> QueryStep
+  {
+    let (old, new) = (before.version, after.version)
+    let reads: [StoreRead] = [
+      .get(RevisionRecord.key(after.job, old)), .get(RevisionRecord.key(after.job, new)),
+      RevisionRecord.scan(after.job, min(old, new) + 1..<new + 1, limit: RunComparison.maxVersions),
+    ]
+    return .read(old == new ? [] : reads[...], perRound: reads.count) { found in
+      var comparison = self
+      if !found.isEmpty { comparison.addDefinition(of: after.jobName, found) }
+      comparison.addSecrets(before, after)
+      comparison.addHost(before, after)
+      return next(comparison)
+    }
+  }
+
+  private mutating func addDefinition(of job: String, _ found: QueryRun.Found) {
+    guard let old = RevisionRecord(found[0].first)?.snapshot.effective,
+      let new = RevisionRecord(found[1].first)?.snapshot.effective
+    else {
+      result.incomplete = true
+      return
+    }
+    let edits = found[2].compactMap { RevisionRecord($0) }.map {
+      (revision: $0, changes: $0.changes)
+    }
+    // These two fields do not affect what an execution does.
+    for difference in new.changes(since: old)
+    where !["enabled", "owner"].contains(difference.field) {
+      let edit = edits.first {
+        $0.changes.contains { $0.field == difference.field && $0.after == difference.after }
+      }
+      let isBundle = difference.field == "bundle"
+      let module = new.module.isEmpty ? old.module : new.module
+      result.changes.append(
+        Change(
+          kind: isBundle ? .bundle : .definition, job: job,
+          subject: isBundle ? module : difference.field, before: difference.before,
+          after: difference.after, author: edit?.revision.author ?? "", time: edit?.revision.time))
+    }
+  }
+
+  /// A secret that only one of the executions uses appears as a change of the definition.
+  private mutating func addSecrets(_ before: RunFacts, _ after: RunFacts) {
+    func text(_ version: UInt64) -> String { version == 0 ? "" : "\(version)" }
+    for new in after.context?.secrets ?? [] {
+      if before.context == nil { result.incomplete = true }
+      guard let old = before.context?.secrets.first(where: { $0.name == new.name }),
+        old.id != new.id || old.version != new.version
+      else { continue }
+      result.changes.append(
+        Change(
+          kind: .secret, job: after.jobName, subject: new.name, before: text(old.version),
+          after: text(new.version), time: Rendering.time(new.time)))
+    }
+  }
+
+  private mutating func addHost(_ before: RunFacts, _ after: RunFacts) {
+    guard !before.host.isEmpty, !after.host.isEmpty, before.host != after.host else { return }
+    result.changes.append(
+      Change(kind: .host, job: after.jobName, before: before.host, after: after.host))
+  }
+}
+
+extension [FlowMember] {
+  /// Returns the execution of the member at a `FailedPart.path`, if it completed and ran `job`.
+  fileprivate func execution(at path: Substring, ofJob job: String) -> RecordID? {
+    for member in self where path.hasPrefix(member.label) {
+      let rest = path.dropFirst(member.label.count)
+      if rest.isEmpty, member.hasCompleted, member.job == job { return member.execution }
+      if rest.hasPrefix("/"), let inner = member.inner.execution(at: rest.dropFirst(), ofJob: job) {
+        return inner
+      }
+    }
+    return nil
+  }
+}

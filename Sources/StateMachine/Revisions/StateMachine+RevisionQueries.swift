@@ -1,0 +1,141 @@
+import Messages
+import Units
+
+/// Answers queries about the versions of jobs. `Services` hides the passwords in their differences.
+extension StateMachine {
+  private struct VersionedJob {
+    var id: RecordID
+    var name: String
+    var newest = UInt64.max - 1
+    /// The versions that exist only in memory, because the job has not changed since machine version 10.
+    var unrecorded: [RevisionRecord] = []
+  }
+
+  /// Finds a job by name or id. A removed job is found only by its id.
+  private func versionedJob(_ text: String, _ visibility: Visibility) throws(Refusal)
+    -> VersionedJob
+  {
+    if text.isEmpty { throw .required("job") }
+    guard shows(job: text, to: visibility) else { throw .notFound(.job, name: text) }
+    if jobs.slot(nameOrID: text) == nil, let id = RecordID(text: text) {
+      return VersionedJob(id: id, name: text)
+    }
+    let job = jobs[job: try shownJob(text)]
+    return VersionedJob(
+      id: job.id, name: job.name, newest: job.number,
+      unrecorded: job.hasRevisions ? [] : job.versions.map(revision(inMemory:)))
+  }
+
+  func listJobVersions(_ request: ListJobVersionsRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
+    let page = try Page(
+      of: "job versions", request.pageSize, request.pageToken, "", "", fields: [], path: request.job
+    )
+    let job: VersionedJob
+    do throws(Refusal) { job = try versionedJob(request.job, visibility) } catch {
+      return .refused(error)
+    }
+    let numbers = 0..<(page.after == 0 ? UInt64.max : page.after)
+    return .read(
+      [RevisionRecord.scan(job.id, numbers, limit: page.size + 1)],
+      QueryRun { found in
+        let stored = found[0].compactMap { RevisionRecord($0) }
+        let others = job.unrecorded.filter { known in
+          numbers.contains(known.number) && !stored.contains { $0.number == known.number }
+        }
+        let all = (stored + others).sorted { $0.number > $1.number }
+        guard !all.isEmpty || page.after > 0 else {
+          return .refused(.notFound(.job, name: request.job))
+        }
+        let shown = all.prefix(page.size)
+        let hasMore =
+          all.count > shown.count || found[0].storedBytes >= RevisionRecord.maxScannedBytes
+        return .answer(
+          ListJobVersionsResponse(
+            versions: shown.map(\.message),
+            nextPageToken: hasMore ? page.token(shown.last?.number ?? 1) : ""
+          ).encoded())
+      })
+  }
+
+  func getJobVersion(_ request: GetJobVersionRequest, _ visibility: Visibility) throws(Refusal)
+    -> QueryStep
+  {
+    try readRevision(request.version, of: request.job, visibility) { revision in
+      var message = revision.message
+      message.job = revision.snapshot.effective
+      return message.encoded()
+    }
+  }
+
+  func readRevision(
+    _ number: UInt64, of text: String, _ visibility: Visibility,
+    answer: @escaping @Sendable (RevisionRecord) -> Bytes
+  ) throws(Refusal) -> QueryStep {
+    let job = try versionedJob(text, visibility)
+    guard number > 0 else { throw .required("version") }
+    guard number <= job.newest else {
+      throw .revision(RevisionRefusal(.unknown, job: job.name, version: number))
+    }
+    return .read(
+      [.get(RevisionRecord.key(job.id, number))],
+      QueryRun { found in
+        let revision =
+          RevisionRecord(found[0].first) ?? job.unrecorded.first { $0.number == number }
+        return revision.map { .answer(answer($0)) }
+          ?? .refused(.revision(RevisionRefusal(.removed, job: job.name, version: number)))
+      })
+  }
+
+  /// Responds with the job as an execution runs or ran it. For a step with a command of its own, that
+  /// is the job's command. The response is empty if the version is no longer stored.
+  ///
+  /// - Parameter execution: the execution's `id`, `job`, `job_version` and `step`. They allow most
+  ///   queries to be answered from memory.
+  func executionDefinition(_ execution: Execution) throws(Failure) -> QueryStep {
+    let id = try queriedID(execution.id, "execution", "execution")
+    if let slot = executions.slot(of: id) {
+      let definition = jobs[version: effectiveVersion(of: slot)].definition
+      return .answer(definition.message(for: executions[slot].options))
+    }
+    if let job = jobs.slot(named: execution.job), jobs[job: job].id < id,
+      let known = jobs.version(execution.jobVersion, of: job)
+        ?? newestVersion(like: execution, job),
+      execution.step.isEmpty
+        || jobs[version: known].definition.policy.flow?.value.hasCommands != true
+    {
+      return .answer(jobs[version: known].definition.resource)
+    }
+    return RunFacts.read(id) { facts in
+      guard let facts else { return .failure(.gone("execution", id)) }
+      return .read(
+        [.get(RevisionRecord.key(facts.job, facts.version))],
+        QueryRun { found in
+          .answer(
+            RevisionRecord(found[0].first)?.snapshot.definition.message(for: facts.options) ?? [])
+        })
+    }
+  }
+
+  private func newestVersion(like execution: Execution, _ job: Int32) -> Int32? {
+    newestVersion(of: job, ifDefinedAs: execution.jobVersion)
+  }
+
+  /// Returns the job's newest version if only its schedule has changed since version `number`.
+  func newestVersion(of job: Int32, ifDefinedAs number: UInt64) -> Int32? {
+    let newest = jobs[job: job].number
+    return (jobs[job: job].definedAt ?? newest) <= number && number <= newest
+      ? jobs[job: job].current : nil
+  }
+
+  /// Returns the version that a live execution is running, or would run if it started now.
+  func effectiveVersion(of slot: Int32) -> Int32 { fixedDefinition(of: slot).version }
+}
+
+extension JobDefinition {
+  fileprivate func message(for options: ExecutionOptions) -> Bytes {
+    guard let flow = options.flow, flow.isCommandStep else { return resource }
+    return message.running(step: flow.step).encoded()
+  }
+}
