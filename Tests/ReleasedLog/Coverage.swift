@@ -70,6 +70,7 @@ public struct Coverage: Sendable {
     case .flow(let refusal): "flow.\(refusal.rule)"
     case .gate(let refusal): "gate.\(refusal.rule)"
     case .pool(let refusal): "pool.\(refusal.rule)"
+    case .revision(let refusal): "revision.\(refusal.rule)"
     case .secret(let refusal): "secret.\(refusal.rule)"
     default: Mirror(reflecting: refusal).children.first?.label ?? "\(refusal)"
     }

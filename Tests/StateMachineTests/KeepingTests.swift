@@ -88,7 +88,7 @@ import Units
     let planned = node.propose(.requeue, command.encoded()).message(RequeueExecutionsResponse.self)
     #expect(planned?.wouldTouch == 1 && planned?.items.first?.requeuedAs == "")
     #expect(node.output.changes.isEmpty && node.machine.deadLetters.count == 1)
-    // The job had another definition when the execution was created.
+    // The job has another definition now, and the command does not carry the old one.
     #expect(node.send(.disableJob, DisableJobRequest(job: "a")).isSuccess)
     #expect(node.propose(.requeue, command.encoded()).reason == .versionMismatch)
     command.options?.keepsDefinition = false

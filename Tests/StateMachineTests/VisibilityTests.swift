@@ -37,6 +37,13 @@ import Units
     let executions = [team.ended, team.live]
     return switch kind {
     case .getJob: [GetJobRequest(job: team.name)]
+    case .listJobVersions: [ListJobVersionsRequest(job: team.name)]
+    case .getJobVersion: [GetJobVersionRequest(job: team.name, version: 1)]
+    case .jobRollback: [RollbackJobRequest(job: team.name, version: 1)]
+    case .executionChanges: executions.map { GetExecutionChangesRequest(execution: $0) }
+    case .executionDefinition: executions.map { Execution(id: $0) }
+    // It comes after `requeueSource`.
+    case .keptDefinitions: []
     case .getSchedule: [GetScheduleRequest(schedule: team.name)]
     case .listSkips: [ListSkipsRequest(schedule: team.name)]
     case .listSchedules: [ListSchedulesRequest(job: team.name)]

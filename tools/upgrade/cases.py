@@ -714,6 +714,7 @@ REQUESTS: list[Case] = [
 
 HOSTS: list[Case] = [
     ("HostService.ForgetHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
+    ("JobService.RollbackJob", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "version": 1}),
     ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
 ]
 

@@ -75,6 +75,7 @@ method(
     {"execution": Acts(), "reason": Acts("why"), "grace": GRACE},
     then=lambda w, _: w.execution(),
 )
+method("GetExecutionChanges", lambda w: {"execution": w.failed}, {"execution": Acts()}, reads=True)
 method("DeleteExecution", lambda w: {"execution": w.failed}, {"execution": Acts()})
 
 
@@ -93,7 +94,7 @@ method(
     {
         "selection.ids": Acts(),
         "selection.filter": Acts("state = FAILED"),
-        "keep_definition": Guards(True, given={"failed_only": outdated}),
+        "keep_definition": Acts(True, given={"failed_only": outdated}),
         "failed_only": Acts(True),
         "payload": Acts(encoded("[2]")),
         "content_type": Acts("text/plain", given={"payload": encoded("[2]")}),

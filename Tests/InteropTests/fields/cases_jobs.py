@@ -239,6 +239,25 @@ method(
     lambda w: {"job": w.job},
     {"job": Acts(), "expected_version": STALE, "note": Shown("why")},
 )
+
+
+def edited(w):
+    w.api("UpdateJob", job={"name": w.job, "description": "new"}, update_mask="description")
+    return {"job": w.job}
+
+
+VERSION = {"job": Acts(), "version": Acts()}
+method(
+    "ListJobVersions",
+    edited,
+    pages("ListJobVersions", filtered=None, orders=False, job=lambda w: w.job) | {"job": Acts()},
+)
+method("GetJobVersion", lambda w: {"job": w.job, "version": 1}, VERSION, reads=True)
+method(
+    "RollbackJob",
+    lambda w: edited(w) | {"version": 1},
+    VERSION | {"expected_version": STALE, "validate_only": Acts(True, then=jobs)},
+)
 method("GetJob", lambda w: {"job": w.job}, {"job": Acts()}, reads=True)
 method(
     "ListJobs",

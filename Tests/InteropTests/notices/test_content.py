@@ -1,5 +1,6 @@
 """What messages say, and what happens when a receiver rejects one."""
 
+import json
 import re
 
 from nodes import eventually
@@ -70,6 +71,26 @@ class Content(NoticeCase):
         )
         self.assertNotRegex(mail.text, "hunter2|opensesame|1234\\b")
         self.assertRegex(mail.text, r"User: +\S")
+
+    def test_a_failure_says_what_changed_since_the_last_success(self):
+        hook = self.hook("changes")
+        self.ctl("secret set sync/key", given="opensesame")
+        flags = "--secret sync/key --env API_TOKEN=hunter2 --notify sync@example.org,changes"
+        self.ctl(f"job create sync --command true {flags}")
+        self.ctl("run sync --wait")
+        self.ctl("secret set sync/key", given="abracadabra")
+        self.ctl("job update sync --command 'false abracadabra' --set-env API_TOKEN=hunter3")
+        self.execute("sync")
+        self.delivered("job=sync", 2)
+        (mail,), (request,) = self.mail.mails, hook.requests
+        self.assertRegex(mail.text, r"Last worked: .* on db1\n")
+        self.assertRegex(mail.text, r"Since then: .*changed command: true → false \*\*\*\n")
+        self.assertIn("environment.API_TOKEN: a hidden value changed", mail.text)
+        self.assertIn("secret sync/key changed: version 1 → 2", mail.text)
+        sent = json.loads(request.body)["data"]["notices"][0]["changes"]
+        self.assertEqual([one["kind"] for one in sent["changes"]], ["DEFINITION"] * 2 + ["SECRET"])
+        self.assertEqual([one["changes"] for one in self.notices("job=sync")], [sent, sent])
+        self.assertNotRegex(mail.text + json.dumps(sent), "hunter|opensesame|abracadabra")
 
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
         flags = "--notify out@example.org --notify-on output"
