@@ -43,14 +43,14 @@ import Units
       host("b", .completed, wave: 1), host("gone", .blocked, wave: 2),
     ]
     let first = progress.update(nodes)
-    #expect(first.lines == [" away: gone"] && first.current == "wave 1 of 2  ▸ a ✓ b")
+    #expect(first.lines.map(\.text) == [" away: gone"] && first.current == "wave 1 of 2  ▸ a ✓ b")
     nodes[1] = host("a", .failed, wave: 1, error: "full")
     let second = progress.update(nodes)
-    #expect(second.lines == [" wave 1 of 2  ✗ a full  ✓ b"])
+    #expect(second.lines.map(\.text) == [" wave 1 of 2  ✗ a full  ✓ b"])
     nodes[3] = host("gone", .expired, wave: 2)
     nodes[0].execution?.state = .failed
     let third = progress.update(nodes)
-    #expect(third.lines == [" wave 2 of 2  ? gone away"] && third.current.isEmpty)
+    #expect(third.lines.map(\.text) == [" wave 2 of 2  ? gone away"] && third.current.isEmpty)
     #expect(
       FlowText.summary(nodes)
         == "1 of 3 COMPLETED, 1 FAILED: a, 1 AWAY: gone      "

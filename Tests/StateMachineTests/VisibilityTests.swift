@@ -54,6 +54,7 @@ import Units
     // It needs a lease: `FlowTests`.
     case .listChildResults: []
     case .listLogs: executions.map { ListLogsRequest(execution: $0, attempt: 1) }
+    case .jointLog: executions.map { ListLogsRequest(execution: $0) }
     case .getEvent: [GetEventRequest(event: team.event)]
     case .traceEvent: (executions + [team.event]).map { TraceEventRequest(id: $0) }
     case .getQueue: [GetQueueRequest(queue: team.name)]

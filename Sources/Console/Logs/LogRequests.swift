@@ -8,49 +8,63 @@ import Units
 
 /// The log on an execution's page, and the requests with which `log.js` loads the rest of it.
 enum LogRequests {
-  /// The log of the attempt that the URL names.
+  /// The log that the URL names: that of one attempt, or the joint log of a flow.
   private struct Source: Sendable {
     let visit: RequestContext
+    /// 0 for a joint log.
     let attempt: UInt32
+    let isJoint: Bool
     var stream: LogLine.Stream { visit.input["stream"] == "stderr" ? .stderr : .unspecified }
 
-    init(_ visit: RequestContext, attempt: UInt32? = nil) {
+    init(_ visit: RequestContext, attempt: UInt32? = nil, isJoint: Bool? = nil) {
       self.visit = visit
-      self.attempt = attempt ?? UInt32(visit.input["attempt"]) ?? 0
+      self.isJoint = isJoint ?? (visit.input["parts"] == "1")
+      self.attempt = self.isJoint ? 0 : attempt ?? UInt32(visit.input["attempt"]) ?? 0
     }
 
     func link(_ base: Link) -> Link {
-      base.with("attempt", String(attempt)).with("stream", visit.input["stream"])
+      (isJoint ? base.with("parts", "1") : base.with("attempt", String(attempt)))
+        .with("stream", visit.input["stream"])
     }
 
     var log: Link { .execution(visit.name) / "log" }
 
-    func page(_ token: String, _ chunks: UInt32, tail: Bool = true) async throws -> ListLogsResponse
-    {
+    func tail(before place: LogTail.Place, maximum: Int, bytes: Int) async throws -> LogTail {
+      let list = { try await page($0, $1) }
+      return isJoint
+        ? try await LogTail(jointBefore: place, maximum: maximum, bytes: bytes, list: list)
+        : try await LogTail(before: place, maximum: maximum, bytes: bytes, list: list)
+    }
+
+    /// - Parameter size: the number of chunks or, in a joint log, of lines.
+    func page(_ token: String, _ size: UInt32, tail: Bool = true) async throws -> ListLogsResponse {
       try await visit.read(
         Methods.ExecutionService.listLogs,
         ListLogsRequest(
-          execution: visit.name, attempt: attempt, stream: stream, pageSize: chunks,
-          pageToken: token,
-          tail: tail))
+          execution: visit.name, attempt: attempt, stream: stream, pageSize: size,
+          pageToken: token, tail: tail, parts: isJoint))
     }
   }
 
-  static func section(_ execution: Execution, attempt: UInt32, _ visit: RequestContext) async throws
-    -> HTML
-  {
-    let source = Source(visit, attempt: attempt)
+  /// Shows the joint log of a flow, unless the URL selects one of the parent's own attempts.
+  static func section(
+    _ execution: Execution, attempt: UInt32, isFlow: Bool, _ visit: RequestContext
+  ) async throws -> HTML {
+    let isJoint = isFlow && (visit.input["attempt"].isEmpty || execution.attempt == 0)
+    let source = Source(visit, attempt: attempt, isJoint: isJoint)
+    let whole: HTML =
+      #"<a class="button" href="\#(visit.here.withoutQuery)">Include children</a>"#
     let isFiltered = source.stream == .stderr
     let other = visit.here.withoutQuery.with("attempt", visit.input["attempt"])
       .with("stream", isFiltered ? "" : "stderr")
     let tools: HTML = """
-      <div class="actions"><span id="log-state" data-keep></span>\
+      <div class="actions"><span id="log-state" data-keep></span>\(if: isFlow && !isJoint, whole)\
       <a class="button" href="\(other)">\(isFiltered ? "All output" : "Only stderr")</a>\
       <label class="button scripted">\
       <input type="checkbox" id="wrap" checked autocomplete="off"> Wrap</label>\
       <a class="button" href="\(source.link(source.log))">Download</a></div>
       """
-    let title = execution.attempt > 1 ? "Log of attempt \(attempt)" : "Log"
+    let title = execution.attempt > 1 && !isJoint ? "Log of attempt \(attempt)" : "Log"
     let head: HTML = #"<div class="heading"><h2>\#(title)</h2>\#(tools)</div>"#
     // A refresh does not change the log lines.
     let lines: HTML =
@@ -61,11 +75,12 @@ enum LogRequests {
 
   private static func view(_ execution: Execution, _ source: Source) async throws -> HTML {
     let place = LogTail.Place(source.visit.input)
-    let tail = try await LogTail(before: place, maximum: 200, bytes: 32 << 10) {
-      try await source.page($0, $1)
-    }
+    let tail = try await source.tail(before: place, maximum: 200, bytes: 32 << 10)
     var attributes = HTML()
-    if !execution.state.hasEnded, source.attempt >= execution.attempt, place == LogTail.Place() {
+    let isLive =
+      source.isJoint
+      ? tail.isOpen : !execution.state.hasEnded && source.attempt >= execution.attempt
+    if isLive, place == LogTail.Place() {
       let follow = source.link(source.log / "follow")
       attributes = #" data-follow="\#(follow)" data-position="\#(value: tail.followPosition)""#
     }
@@ -85,11 +100,8 @@ enum LogRequests {
   /// Serves blocks of earlier lines. The `Link` header points to the lines before them.
   static func earlier(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
-    let tail = try await LogTail(
-      before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10
-    ) {
-      try await source.page($0, $1)
-    }
+    let tail = try await source.tail(
+      before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10)
     var response = Body(LogText.blocks(tail.lines).bytes, compresses: false).response(
       to: HTTPFields())
     if let place = tail.earlier {
@@ -105,8 +117,9 @@ enum LogRequests {
     guard position.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
       throw Failure.field("position", .pageTokenInvalid, "invalid stream position")
     }
-    let cursor = ExecutionCursor(FollowExecutionRequest(execution: visit.name, position: position))
-    let stream = Source(visit).stream
+    let (stream, isJoint) = (Source(visit).stream, Source(visit).isJoint)
+    let cursor = ExecutionCursor(
+      FollowExecutionRequest(execution: visit.name, position: position, partLogs: isJoint))
     return try LiveStream().response(cursor, visit) { items in
       try stride(from: 0, to: items.count, by: LogText.blockLines).map { start in
         var piece = LiveStream.Piece(markup: "", position: position)
@@ -122,27 +135,33 @@ enum LogRequests {
     }
   }
 
-  /// Serves the log as plain text, exactly as the job wrote it.
+  /// Serves the log as plain text, exactly as the job wrote it. In a joint log, each line
+  /// follows the name of its part.
   static func download(_ visit: RequestContext) async throws -> Response {
     let source = Source(visit)
-    let first = try await source.page("", 200, tail: false)
+    let size: UInt32 = source.isJoint ? 1_000 : 200
+    let first = try await source.page("", size, tail: false)
     let body = ResponseBody { writer in
       var page = first
       while true {
         var text = ByteBuffer()
         for line in page.lines {
+          // The name of an item is the user's text, and may contain a line break.
+          let label =
+            line.part.isEmpty ? "" : String(line.source.map { $0.isNewline ? " " : $0 }) + " | "
           if line.followsUnexplainedGap {
-            text.writeString("[\(line.droppedBytes) bytes were dropped]\n")
+            text.writeString("\(label)[\(line.droppedBytes) bytes were dropped]\n")
           }
-          text.writeString(line.text)
+          text.writeString(label + line.text)
           if line.text.utf8.last != 10 { text.writeString("\n") }
         }
         if text.readableBytes > 0 { try await writer.write(text) }
         guard !page.nextPageToken.isEmpty else { break }
-        page = try await source.page(page.nextPageToken, 200, tail: false)
+        page = try await source.page(page.nextPageToken, size, tail: false)
       }
       try await writer.finish(nil)
     }
-    return .download("\(visit.name)-\(source.attempt).log", type: "text/plain; charset=utf-8", body)
+    let name = source.isJoint ? visit.name : "\(visit.name)-\(source.attempt)"
+    return .download("\(name).log", type: "text/plain; charset=utf-8", body)
   }
 }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The last lines of an attempt's log before a given position, and the position from which to read
+/// The last lines of a log before a given position, and the position from which to read
 /// earlier lines.
 struct LogTail {
   /// A page of ListLogs, without the lines at or after the offset `below`. Pages consist of whole
@@ -23,6 +23,25 @@ struct LogTail {
   /// The position of the earlier lines, or nil if the log begins with `lines`.
   private(set) var earlier: Place?
   private(set) var followPosition = ""
+  /// Whether a joint log may still grow.
+  private(set) var isOpen = false
+
+  /// Reads the end of a joint log, whose pages are measured in lines. It makes at most eight calls.
+  init(
+    jointBefore place: Place, maximum: Int, bytes: Int,
+    list: (_ token: String, _ lines: UInt32) async throws -> ListLogsResponse
+  ) async throws {
+    var (token, room) = (place.token, bytes)
+    for _ in 0..<8 {
+      let page = try await list(token, UInt32(min(1_000, maximum - lines.count)))
+      if token.isEmpty { (followPosition, isOpen) = (page.followPosition, page.open) }
+      lines.insert(contentsOf: page.lines, at: 0)
+      room -= page.lines.reduce(0) { $0 + $1.text.utf8.count }
+      token = page.nextPageToken
+      if token.isEmpty || lines.count >= maximum || room <= 0 { break }
+    }
+    earlier = token.isEmpty ? nil : Place(token: token)
+  }
 
   /// Reads until it has `maximum` lines or `bytes` of text. It makes at most three calls.
   init(

@@ -19,23 +19,26 @@ enum LogText {
   }
 
   /// Renders one line. Its ID, such as `a2:18234`, consists of the attempt and the offset of its
-  /// first byte.
+  /// first byte. In a joint log, the ID begins with that of the execution.
   static func line(_ line: LogLine) -> HTML {
     let look: HTML =
       line.stream == .stderr
       ? #" class="stderr""# : line.stream == .system ? #" class="system""# : ""
     let gap: HTML =
       !line.followsUnexplainedGap ? "" : remark("\(line.droppedBytes.of("byte")) of output omitted")
+    let part: HTML =
+      line.part.isEmpty
+      ? "" : #"<a class="part" href="\#(Link.execution(line.execution))">\#(line.source)</a> "#
     return """
-      \(gap)<span \
-      id="a\(line.attempt):\(line.offset)"\(look)\(redrawing(line))><time>\(clock(line.time))</time>\(coloured(line.text))\n</span>
+      \(gap)<span id="\(line.execution)a\(line.attempt):\(line.offset)"\(look)\(redrawing(line))>\
+      <time>\(clock(line.time))</time>\(part)\(coloured(line.text))\n</span>
       """
   }
 
   /// Returns the attributes with which `log.js` applies `isOverwritten(by:)` to the lines of a stream.
   private static func redrawing(_ line: LogLine) -> HTML {
     guard line.text.utf8.contains(13) else { return "" }
-    let next: HTML = #" data-next="a\#(line.attempt):\#(line.endOffset)""#
+    let next: HTML = #" data-next="\#(line.execution)a\#(line.attempt):\#(line.endOffset)""#
     return line.text.utf8.last == 13 ? next + " data-returned" : next
   }
 
@@ -121,6 +124,7 @@ extension LogLine {
   fileprivate func isOverwritten(by next: LogLine) -> Bool {
     text.utf8.contains(13) && (text.utf8.last == 13 || next.text.utf8.contains(13))
       && next.offset == endOffset && next.attempt == attempt && next.stream == stream
+      && next.execution == execution
       && !followsUnexplainedGap && !next.text.allSatisfy(\.isWhitespace)
   }
 

@@ -119,21 +119,26 @@ struct Cluster {
   }
 
   /// Follows a stream, and resumes it after a leader change or a node failure. `start` returns the
-  /// request that continues where the previous stream ended. Gives up after `limit` without a
-  /// response.
+  /// request that continues where the previous stream ended. Gives up after an outage of
+  /// about `limit`.
   func follow<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, giveUpAfter limit: TimeSpan = .seconds(30), start: () -> Request,
     as type: Response.Type = Response.self, _ body: (Response) async throws -> Bool
   ) async throws {
-    var since = TimeText.now()
+    var waited = TimeSpan.zero
     while true {
+      var since = TimeText.now()
       do {
         try await stream(method, start(), as: type) { response in
-          since = TimeText.now()
+          (waited, since) = (.zero, TimeText.now())
           return try await body(response)
         }
         return
-      } catch let problem as Problem where problem.isTransient && TimeText.now() - since < limit {
+      } catch let problem as Problem where problem.isTransient {
+        // A stream may be quiet for hours before it breaks, and that time is not part of the outage.
+        let quiet = TimeText.now() - since
+        waited = quiet >= limit ? .zero : waited + min(quiet, .seconds(5)) + .milliseconds(100)
+        guard waited < limit else { throw problem }
         try await Task.sleep(for: .milliseconds(100))
       }
     }

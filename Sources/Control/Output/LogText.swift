@@ -9,7 +9,8 @@ enum LogText {
     let dropped =
       line.droppedBytes > 0 && line.stream != .system
       ? "  [\(line.droppedBytes) bytes dropped]" : ""
-    return "  \(time)\(mark)\(printable(newest(of: line.text)))\(dropped)"
+    let source = line.source.isEmpty ? "" : "\(printable(line.source)) | "
+    return "  \(time)\(mark)\(source)\(printable(newest(of: line.text)))\(dropped)"
   }
 
   /// Returns the final state of a line that was redrawn with carriage returns.

@@ -14,7 +14,9 @@ struct RedrawnLineJoiner {
     let end = line.offset + UInt64(line.text.utf8.count)
     var whole: [LogLine] = []
     if var drawn = open {
-      if line.stream == drawn.stream, line.attempt == drawn.attempt, line.offset == self.end {
+      if line.stream == drawn.stream, line.execution == drawn.execution,
+        line.attempt == drawn.attempt, line.offset == self.end
+      {
         drawn.text = LogText.drawnLast(drawn.text + line.text)
         open = drawn
         self.end = end
@@ -41,7 +43,7 @@ final class LogPrinter {
   let isText: Bool
   private var joiner = RedrawnLineJoiner()
   /// Whether the last line on the terminal is unfinished.
-  private var isDrawn = false
+  private(set) var isDrawn = false
 
   /// If `text` is false, each line is printed as a JSON object, as it was stored.
   init(text: Bool) { isText = text }

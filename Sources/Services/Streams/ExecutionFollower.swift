@@ -22,6 +22,14 @@ final class ExecutionFollower {
   private var children = FlowChanges()
   /// Whether the current pass over the children started after the execution had ended.
   private var isLastPass = false
+  /// The execution whose joint log is followed, or nil if the stream has only the execution's own log.
+  private var run: RecordID?
+  /// The execution as it was last read. Rendering a large flow is expensive, so
+  /// a new line in a joint log does not cause another read.
+  private var knownState: Execution?
+  private var hasStateChanged = true
+  private var hasChildrenChanged = true
+  private var isJointLogOpen = false
 
   /// The number of log chunks in one page.
   static let pageSize: UInt32 = 100
@@ -62,10 +70,8 @@ final class ExecutionFollower {
           return fail(
             Failure(.internal, .internalError, "cannot decode the execution's record"), .zero)
         }
-        watch = node.watch(execution: id) { [weak self] _ in
-          self?.hasChanges = true
-          self?.readChanges()
-        }
+        do throws(Failure) { try chooseLog(of: id) } catch { return fail(error, .zero) }
+        watch = node.watch(execution: id) { [weak self] in self?.note($0) }
         guard watch != nil else {
           return fail(
             Failure(
@@ -79,6 +85,28 @@ final class ExecutionFollower {
         readChanges()
       }
     }
+  }
+
+  /// Decides whether the stream has the joint log. Before machine version 10, nothing records the
+  /// order of its lines. A stream that began without the joint log continues without it.
+  private func chooseLog(of id: RecordID) throws(Failure) {
+    guard request.partLogs, !request.omitLogs else { return }
+    if request.position.isEmpty, node.machineVersion >= .v10 {
+      position.logs = JointLogCursor.start.text(in: id)
+    }
+    guard JointLogCursor.isCursor(position.logs) else { return }
+    _ = try JointLogCursor(position.logs, in: id, field: "position")
+    run = id
+  }
+
+  private func note(_ change: ExecutionChange) {
+    if change != .logAppended(attempt: 0) {
+      hasStateChanged = true
+    } else if run == nil {
+      return
+    }
+    hasChanges = true
+    readChanges()
   }
 
   /// Identifies a state of the execution. A state is sent only if its key differs from the last one
@@ -97,6 +125,8 @@ final class ExecutionFollower {
     guard !isReading, !isOver, hasChanges, watch != nil, call.isWritable else { return }
     isReading = true
     hasChanges = false
+    if let run, let knownState, !hasStateChanged { return readJointLog(of: run, knownState) }
+    (hasStateChanged, hasChildrenChanged) = (false, true)
     node.query(getQuery, .stale, for: call) { [self] answer in
       guard !isOver else { return }
       switch answer.result {
@@ -108,7 +138,9 @@ final class ExecutionFollower {
         }
         sendChanges(of: state)
         if request.omitLogs { return finishRead(state) }
-        readLogs(state)
+        guard let run else { return readLogs(state) }
+        knownState = state
+        readJointLog(of: run, state)
       }
     }
   }
@@ -167,9 +199,35 @@ final class ExecutionFollower {
     }
   }
 
+  private func readJointLog(of run: RecordID, _ state: Execution) {
+    let list = ListLogsRequest(execution: run.text, pageSize: 1_000, pageToken: position.logs)
+    node.query(Query(.jointLog, list.encoded()), .stale, for: call) { [self] answer in
+      guard !isOver else { return }
+      let page: JointLogPage
+      do throws(Failure) {
+        page = try JointLogPage(decoding: answer.result.get())
+      } catch {
+        return fail(error, answer.position)
+      }
+      for (line, after) in page.lines {
+        position.logs = after.text(in: run)
+        send(.line(line), of: line.execution)
+      }
+      (position.logs, isJointLogOpen) = (page.next.text(in: run), page.isOpen)
+      guard page.hasMore else { return finishRead(state) }
+      (isReading, hasChanges) = (false, true)
+      readChanges()
+    }
+  }
+
+  /// Whether nothing more can happen. The parts of a cancelled run may write after it has ended.
+  private func isFinal(_ state: Execution) -> Bool { state.hasEnded && !isJointLogOpen }
+
   private func finishRead(_ state: Execution) {
-    guard request.children, state.children > 0 else { return endRead(state) }
-    if children.pageToken.isEmpty { isLastPass = state.hasEnded }
+    guard request.children, state.children > 0, hasChildrenChanged || isFinal(state) else {
+      return endRead(state)
+    }
+    if children.pageToken.isEmpty { isLastPass = isFinal(state) }
     let get = GetFlowRequest(execution: request.execution, pageToken: children.pageToken)
     node.query(Query(.getFlow, get.encoded()), .stale, for: call) { [self] answer in
       guard !isOver else { return }
@@ -179,15 +237,15 @@ final class ExecutionFollower {
       } catch {
         return fail(error, answer.position)
       }
-      if children.pageToken.isEmpty, isLastPass || !state.hasEnded { return endRead(state) }
+      if children.pageToken.isEmpty, isLastPass || !isFinal(state) { return endRead(state) }
       (isReading, hasChanges) = (false, true)
       readChanges()
     }
   }
 
   private func endRead(_ state: Execution) {
-    isReading = false
-    if state.hasEnded {
+    (isReading, hasChildrenChanged) = (false, false)
+    if isFinal(state) {
       position.lastState = ExecutionFollower.key(of: state)
       send(.state(state))
       close()

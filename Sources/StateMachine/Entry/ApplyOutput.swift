@@ -45,6 +45,7 @@ public enum LeaderEffect: Hashable, Sendable {
   case consumerChanged(RecordID)
   /// Events with these offsets were published.
   case events(first: UInt64, count: UInt64)
+  /// An attempt of 0 stands for the execution's joint log.
   case logAppended(execution: RecordID, attempt: UInt16)
   case sessionOpened(RecordID)
   case sessionClosed(RecordID)

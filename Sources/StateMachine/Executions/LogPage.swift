@@ -84,7 +84,7 @@ struct LogPage: Sendable {
 
   /// Release 0.1.0 stored whatever a worker sent, so a chunk may be unreadable. Such a chunk must
   /// not hide the others.
-  private static func lines(of chunk: LogRecord, at offset: UInt64) -> [LogLine] {
+  static func lines(of chunk: LogRecord, at offset: UInt64) -> [LogLine] {
     var lines =
       (try? LogLines(decoding: chunk.data).lines)
       ?? [LogLine(stream: .system, text: "\(chunk.data.count) bytes of the log cannot be read")]

@@ -22,6 +22,7 @@ struct LogRecord {
   var dropped: UInt64
   /// Encoded `carillon.v1.LogLines`.
   var data: Bytes
+  var listing: JointLogIndex.Listing
 
   init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
@@ -29,6 +30,7 @@ struct LogRecord {
     size = record.number()
     dropped = record.number()
     data = record.blob()
+    listing = JointLogIndex.Listing(rawValue: record.isAtEnd ? 0 : record.byte())
     if record.isDamaged { return nil }
   }
 }
@@ -70,6 +72,9 @@ extension StateMachine {
     record.number(report.size)
     record.number(report.dropped)
     record.blob(report.data)
+    let listing = addToJointLogs(
+      chunkAt: report.offset, bytes: report.data.count, of: slot, &output)
+    if !listing.isEmpty { record.byte(listing.rawValue) }
     output.insert(
       Keys.log(report.execution, attempt: executions[slot].attempt, offset: report.offset),
       record.bytes)

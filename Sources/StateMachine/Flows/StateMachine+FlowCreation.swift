@@ -35,6 +35,7 @@ extension StateMachine {
     var source = source
     source.top = flows[source.options.parent]?.source.top ?? id
     flows.put(source, of: id, &output)
+    openJointLog(of: id, plan: source.options.plan, &output)
     flows.wake(id, at: time, &output)
     guard source.top == id else { return }
     flows.update(id, &output) { $0.size = source.options.plan.size }

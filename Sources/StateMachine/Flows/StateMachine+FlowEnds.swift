@@ -134,6 +134,8 @@ extension StateMachine {
     for index in members.indices where !members[index].isOver { members[index].status = .skipped }
     let endedParent = parentExecution(of: id)
     flows.remove(id, &output)
+    // Followers of the joint log wait for the last part, which may end after the parent.
+    if version >= .v10 { output.leaderEffects.append(.changed(execution: id)) }
     if let endedParent {
       if endedParent.dedup != .zero {
         release(key: endedParent.dedup, of: id, &output)

@@ -33,6 +33,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
   case getFlow, listChildResults
+  /// Takes a `ListLogsRequest`, and returns a `JointLogPage`.
+  case jointLog
   case getOperation, listOperations
   /// Takes a `StartOperationCommand`, and returns it with its count of matching items advanced.
   case operationCount

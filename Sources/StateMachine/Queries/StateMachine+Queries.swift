@@ -86,7 +86,12 @@ extension StateMachine {
     case .listLogs:
       let request = try ListLogsRequest(decoding: query.body)
       return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
-        try listLogs(request)
+        try request.parts ? listJointLog(request, visibility) : listLogs(request)
+      }
+    case .jointLog:
+      let request = try ListLogsRequest(decoding: query.body)
+      return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
+        try readJointLog(request, visibility) { $0.page.encoded() }
       }
     case .requeueSource, .deletion:
       let request = try GetExecutionRequest(decoding: query.body)

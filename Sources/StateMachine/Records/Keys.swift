@@ -73,7 +73,7 @@ public import Units
 /// 82 execution                payload that is too large for NewExecutionRecord
 /// 83 execution                result that is too large for FinishedExecution
 /// 84 execution attempt        AttemptRecord of all attempts but the last
-/// 85 execution attempt offset log chunk
+/// 85 execution attempt offset log chunk; under attempt 0, JointLogIndex
 /// 86 execution                the execution that it was requeued as
 /// 87 state execution          index of ended executions by state
 /// 88 label's hash execution   index of ended executions by label

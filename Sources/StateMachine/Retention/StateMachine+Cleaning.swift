@@ -15,7 +15,10 @@ extension StateMachine {
     // The last attempt has no separate record, unless the execution ended while it was waiting for
     // another attempt.
     var parts: LedgerEntry.Parts = live.attempt > min(1, ended.last.number) ? .attempts : []
-    if footprint.logChunks > 0 {
+    if version >= .v10, ended.flow != nil {
+      // The index of a flow's joint log is stored with the parent's log.
+      parts.insert(.logChunks)
+    } else if footprint.logChunks > 0 {
       let isOne = footprint.logChunks == 1 && ended.last.number == 1
       parts.insert(isOne ? .oneLogChunk : .logChunks)
     }

@@ -10,7 +10,6 @@ enum ExecutionPage {
     let link = Link.execution(execution.id)
     let attempt = min(max(1, UInt32(visit.input["attempt"]) ?? .max), max(1, execution.attempt))
     let flow = try await FlowSections(execution, visit)
-    let hasLog = flow.members.isEmpty || execution.attempt > 0
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
     if execution.state.hasEnded {
       actions.insert(flow.requeueButton, at: 0)
@@ -30,7 +29,8 @@ enum ExecutionPage {
         AbandonForm.callout(execution, visit), try await flow.html(),
         try await ExecutionDefinition.html(execution, visit),
         attempts(execution, shown: attempt, visit),
-        hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
+        try await LogRequests.section(
+          execution, attempt: attempt, isFlow: !flow.members.isEmpty, visit),
         .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Item", Payload(Passwords().hiding(in: execution.item)).html()),
         .fold("Result", Payload(execution.result).html(download: link / "result")),

@@ -23,7 +23,7 @@ struct ExecutionFlow: ClusterCommand {
   var failed = false
   @Flag(
     name: [.short, .long],
-    help: "Print progress until the execution ends, like 'run --wait'.")
+    help: "Print progress until the execution ends, like 'run --wait' without the logs.")
   var follow = false
 
   func validate() throws {
@@ -34,7 +34,8 @@ struct ExecutionFlow: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let flow = FlowFollower(
-      cluster: cluster, id: try await ExecutionID.resolve(execution, on: cluster))
+      cluster: cluster, id: try await ExecutionID.resolve(execution, on: cluster),
+      showsPartLogs: false)
     if follow { return try await flow.wait(mayBeFlow: true) }
     let nodes = try await flow.read(depth: depth)
     var shown = nodes.filter { !failed || [.failed, .failedAllowed, .away].contains($0.phase) }

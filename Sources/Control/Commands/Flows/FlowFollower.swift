@@ -1,10 +1,12 @@
 internal import Messages
 internal import Units
 
-/// Follows an execution until it ends: first its waves, steps or children, and then its own log.
+/// Follows an execution until it ends: its log, and the progress of its waves, steps or children.
 struct FlowFollower: Sendable {
   let cluster: Cluster
   let id: String
+  /// Whether to print the log lines of the steps, hosts and children between the lines of progress.
+  var showsPartLogs = true
 
   private var isText: Bool { cluster.output == .table || cluster.output == .wide }
 
@@ -17,8 +19,16 @@ struct FlowFollower: Sendable {
     let (ended, summary) = try await ExecutionWaiter.wait(
       for: id, on: cluster, except: showsFlow ? .children : .unspecified
     ) {
-      let summary = showsFlow ? try await followMembers() : nil
-      return (try await LogFollower(cluster, id, showsLog: isText).run(), summary)
+      let printer = isText ? RunPrinter(id: id, flow: showsFlow ? self : nil) : nil
+      let follower = LogFollower(cluster: cluster, id: id, printer: printer, parts: showsPartLogs)
+      return try await withThrowingTaskGroup(of: Void.self) { group in
+        group.addTask { try await printer?.pollProgress() }
+        defer { group.cancelAll() }
+        let ended = try await follower.run()
+        group.cancelAll()
+        _ = await group.nextResult()
+        return (ended, try await printer?.finish())
+      }
     }
     Printer(format: cluster.output).object(ended, name: ended.id) {
       summary.map { [" " + $0] } ?? ExecutionEnd.lines(ended)
@@ -39,46 +49,5 @@ struct FlowFollower: Sendable {
       request.pageToken = page.nextPageToken
     } while !request.pageToken.isEmpty
     return nodes
-  }
-
-  /// Prints the progress of the flow's members. It polls because hosts that are away or planned
-  /// have no execution whose state could be streamed. Returns the summary, or nil if the execution
-  /// has its own handler, which determines the outcome.
-  private func followMembers() async throws -> String? {
-    var (progress, answered) = (FlowProgress(), TimeText.now())
-    var pause = TimeSpan.milliseconds(50)
-    var isAnnounced = false
-    defer { show(current: "") }
-    while true {
-      do {
-        let nodes = try await read()
-        answered = TimeText.now()
-        let (lines, current) = progress.update(nodes)
-        show(current: "")
-        if !isAnnounced, nodes.count > 1 {
-          Terminal.print("execution \(id)")
-          isAnnounced = true
-        }
-        for line in lines { Terminal.print(line) }
-        guard let top = nodes.first?.execution else { return nil }
-        guard top.state == .blocked else {
-          return ExecutionEnd.isEnd(top.state) && top.attempt == 0 ? FlowText.summary(nodes) : nil
-        }
-        show(current: current)
-        pause = min(.milliseconds(Int64(500 + nodes.count / 2)), pause * 2)
-      } catch let problem as Problem
-        where problem.isUnanswered && TimeText.now() - answered < .seconds(30)
-      {
-        pause = .milliseconds(100)
-      }
-      try await Task.sleep(for: .microseconds(pause.microseconds))
-    }
-  }
-
-  private func show(current: String) {
-    guard Terminal.isOutputTerminal else { return }
-    // Truncate the line, because a wrapped line cannot be overwritten.
-    Terminal.replaceOutputLine(
-      current.isEmpty ? "" : Table.cut(" " + current, to: (Terminal.width ?? 80) - 1))
   }
 }

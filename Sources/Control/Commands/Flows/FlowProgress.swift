@@ -3,18 +3,21 @@ internal import Units
 
 /// Turns successive snapshots of a flow into progress lines, reporting each change once.
 struct FlowProgress {
+  /// A change and when it happened. The time of a lasting condition is `distantFuture`.
+  typealias Line = (time: Instant, text: String)
+
   private var reported: Set<String> = []
-  private var news: [(time: Instant, text: String)] = []
+  private var news: [Line] = []
   private var open: [String] = []
   private var members: [String: [FlowNode]] = [:]
 
   /// Returns the changes since the previous snapshot, and a line that describes the work in
   /// progress.
-  mutating func update(_ nodes: [FlowNode]) -> (lines: [String], current: String) {
+  mutating func update(_ nodes: [FlowNode]) -> (lines: [Line], current: String) {
     (news, open) = ([], [])
     members = Dictionary(grouping: nodes.dropFirst(), by: \.parent)
     if let top = nodes.first?.execution { visit(top.id, path: "") }
-    return (news.sorted { $0.time < $1.time }.map(\.text), open.joined(separator: "  "))
+    return (news.sorted { $0.time < $1.time }, open.joined(separator: "  "))
   }
 
   private mutating func visit(_ parent: String, path: String) {
