@@ -63,6 +63,27 @@ class Logs(ConsoleTest):
                 self.page.locator("#output a", has_text="Download").click()
             self.assertTrue(download.value.path().read_bytes() == written)
 
+    def test_a_flow_has_one_live_log_with_the_name_of_each_step(self):
+        go = self.site.directory / "joint.go"
+        wait = f"seq -f 'line %g' 0 299; until [ -e {go} ]; do sleep 0.05; done"
+        steps = [f"--step=first -- {wait}", "--step=second:first -- seq -f 'line %g' 300 309"]
+        self.site.ctl("job", "create", "joint", *steps)
+        execution = self.site.enqueue("joint")
+        path = f"/executions/{execution}"
+        eventually(
+            "lines", lambda: "line 299" in str(self.site.get(f"{path}/logs?parts=true&tail=true"))
+        )
+        self.open(path)
+        expect(self.page.locator("#log-state")).to_contain_text("Following")
+        go.touch()
+        self.assert_lines(310)
+        with self.page.expect_download() as download:
+            self.page.locator("#output a", has_text="Download").click()
+        lines = [f"{'first' if n < 300 else 'second'} | line {n}" for n in range(310)]
+        self.assertEqual(download.value.path().read_text().splitlines(), lines)
+        self.page.locator("#lines .part").last.click()
+        self.sees("step second of")
+
     def test_a_followed_log_goes_on_with_the_next_attempt(self):
         self.site.post("/queues/backups:pause")
         retry = {"retries": 2, "delay": "0.1s"}

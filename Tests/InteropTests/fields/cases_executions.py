@@ -132,7 +132,8 @@ method(
     lambda w: {"execution": logged(w)},
     pages("ListLogs", filtered=None, orders=False, execution=logged)
     | values("stream", Acts(), "STDOUT STDERR SYSTEM")
-    | {"execution": Acts(), "attempt": Acts(2), "tail": Acts(True, given={"page_size": 1})},
+    | {"execution": Acts(), "attempt": Acts(2), "tail": Acts(True, given={"page_size": 1})}
+    | {"parts": Acts(True)},
     reads=True,
 )
 method(
@@ -142,6 +143,7 @@ method(
         "execution": Acts(),
         "position": Acts(lambda w: w.api("FollowExecution", execution=logged(w))[0]["position"]),
         "omit_logs": Acts(True),
+        "part_logs": Acts(True),
         "children": Acts(True, {"execution": flow}),
     },
     reads=True,

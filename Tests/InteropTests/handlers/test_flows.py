@@ -13,9 +13,9 @@ INSTALL = """
     cd "$(dirname "$0")"
     host=$(echo "$CARILLON_PAYLOAD" | grep -o '/hv[0-9]/' | tr -d /)
     [ -e $host.full ] && exit 100
-    echo "begin $host $*" >> journal
+    echo "begin $host $*" | tee -a journal
     while [ -e $host.hold ]; do sleep 0.05; done
-    echo "end $host $*" >> journal
+    echo "end $host $*" | tee -a journal
 """
 READERS = {
     "large.py": "def run(c):\n    return c.step[0] * 200_000\n",
@@ -45,6 +45,25 @@ class FlowCase(NodeCase):
 
     def json(self, *arguments):
         return [json.loads(line) for line in self.ctl(*arguments, "-o", "json").stdout.splitlines()]
+
+    def follow(self, *arguments):
+        command = [
+            BIN / "clusterctl",
+            "execution",
+            *arguments,
+            "--wait",
+            "--endpoint",
+            self.endpoint,
+        ]
+        process = subprocess.Popen(
+            command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        )
+        self.addCleanup(process.kill)
+        return process
+
+    def top(self, job):
+        runs = self.json("execution", "list", "--job", job)
+        return next(run["id"] for run in runs if not run.get("parent"))
 
     def result_of(self, execution):
         return self.json("execution", "get", execution)[0]["result"]
@@ -94,24 +113,30 @@ class Flows(FlowCase):
         self.assertEqual(ran["target"], {"mode": "COUNT", "count": 1, "wave": 5})
         self.assertEqual(self.json("execution", "get", "part")[0]["id"], ran["id"])
 
+    def test_the_joint_log_has_the_cleanup_of_a_cancelled_run_and_can_be_narrowed(self):
+        self.host("hv1")
+        steps = ["work -- echo one; echo two >&2; sleep 60", "tidy when=always -- echo three"]
+        self.ctl("job", "create", "joint", "--target", "all", *(f"--step={step}" for step in steps))
+        run = self.follow("run", "joint")
+        said = next(line for line in run.stdout if "hv1/work | two" in line)
+        self.ctl("execution", "cancel", self.top("joint"))
+        said += run.stdout.read()
+        self.assertEqual(run.wait(), 1, said)
+        self.assertRegex(said, r"(?s)hv1/tidy \| three.*CANCELLED")
+
+        def texts(*flags):
+            lines = self.json("logs", self.top("joint"), *flags)
+            return [line["text"].strip() for line in lines if line["stream"] != "SYSTEM"]
+
+        self.assertEqual(sorted(texts()), ["one", "three", "two"])
+        self.assertEqual(texts("--follow"), texts())
+        self.assertEqual(texts("--part", "tidy", "--follow"), ["three"])
+        self.assertEqual(texts("--part", "hv1/work", "--stream", "stdout", "--tail", 1), ["one"])
+        self.assertIn("'hv2'", self.ctl("logs", self.top("joint"), "--part", "hv2").stderr)
+
 
 class Fleet(FlowCase):
     size = 3
-
-    def follow(self, *arguments):
-        command = [
-            BIN / "clusterctl",
-            "execution",
-            *arguments,
-            "--wait",
-            "--endpoint",
-            self.endpoint,
-        ]
-        process = subprocess.Popen(
-            command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
-        )
-        self.addCleanup(process.kill)
-        return process
 
     def journal(self):
         return (self.folder / "journal").read_text().splitlines()
@@ -152,6 +177,9 @@ class Fleet(FlowCase):
                 "wave 3 of 4  ✓ hv5 ✗ hv6 the installation ended with exit code 100",
             ],
         )
+        logged = re.findall(r"patch/(hv\d) \| (\w+ \1 openssl)", said)
+        self.assertEqual(sorted(text for _, text in logged), sorted(self.journal()))
+        self.assertRegex(said, "(?s)end hv3 openssl.*wave 2 of 4.*begin hv5 openssl")
 
         (self.folder / "hv6.full").unlink()
         run = self.follow(
