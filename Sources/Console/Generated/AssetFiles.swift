@@ -349,6 +349,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 #lines pre.passed { content-visibility: hidden }
 #lines pre > span { display: block; padding: 0 12px 0 calc(12px + 14ch); text-indent: -14ch }
 #lines time { margin-right: 2ch; color: var(--muted); cursor: pointer; user-select: none }
+#lines .part { margin-right: 1ch; font-style: normal }
 #lines.unwrapped pre { width: max-content; min-width: 100%; white-space: pre }
 #lines .stderr { box-shadow: inset 3px 0 var(--failed) }
 #lines :is(.system, .remark) { color: var(--waiting); font-style: italic }
@@ -1375,6 +1376,8 @@ let offset = offsetAt(start);
 const arrived = [];
 let count = lines.querySelectorAll("time").length;
 let attempt = `a${log.dataset.attempt}:`;
+// The lines of a joint log name their own attempts.
+const isJoint = log.dataset.attempt === "0";
 let connection = "";
 
 const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
@@ -1418,7 +1421,8 @@ function removeOverwritten(fresh) {
   for (const piece of [last, ...fresh.querySelectorAll("[data-next]")]) {
     const next = piece === last ? fresh.firstElementChild : piece.nextElementSibling;
     if (!next?.id || next.id !== piece?.dataset.next) continue;
-    const hasText = next.textContent.slice(next.firstChild.textContent.length).trim();
+    const label = next.firstChild.textContent + (next.querySelector(".part")?.textContent ?? "");
+    const hasText = next.textContent.slice(label.length).trim();
     const isRedrawn = "returned" in piece.dataset || "next" in next.dataset;
     if (!hasText || !isRedrawn || next.matches(".stderr") !== piece.matches(".stderr")) continue;
     piece.remove();
@@ -1430,7 +1434,8 @@ function append(markup) {
   const fresh = shiftTimes(parse(markup));
   removeOverwritten(fresh);
   count += fresh.childElementCount;
-  for (const line of fresh.lastElementChild.id.startsWith(attempt) ? [] : [...fresh.children]) {
+  const isSameAttempt = isJoint || fresh.lastElementChild.id.startsWith(attempt);
+  for (const line of isSameAttempt ? [] : [...fresh.children]) {
     if (!line.id || line.id.startsWith(attempt)) continue;
     attempt = line.id.slice(0, line.id.indexOf(":") + 1);
     line.before(element("span", { className: "remark" }, `Attempt ${attempt.slice(1, -1)}\n`));
@@ -1459,7 +1464,7 @@ async function drain() {
 }
 
 function showTarget() {
-  const target = /^#a\d+:\d+$/.test(location.hash) && document.getElementById(location.hash.slice(1));
+  const target = /^#\w*a\d+:\d+$/.test(location.hash) && document.getElementById(location.hash.slice(1));
   if (!target || target.classList.contains("target")) return;
   mark(target);
   target.scrollIntoView({ block: "center" });
