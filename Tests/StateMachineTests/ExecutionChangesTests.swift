@@ -21,7 +21,7 @@ import Units
     #expect(node.changes(before: try node.runCommands(failing: "v1")) == ExecutionChanges())
     setSecret(.createSecret, 1, on: &node)
     node.revise("a", "secrets") { $0.secrets = [SecretReference(name: "key")] }
-    let success = try #require(node.enqueue("a"))
+    let success = try node.newExecution("a")
     let grant = try #require(node.dispatch(node.machine.allSessions.map(\.id)).first)
     // The run has already read the old value.
     setSecret(.updateSecret, 2, on: &node)
@@ -56,7 +56,7 @@ import Units
     node.deploy(files: "one", jobs: ["a": "run"])
     _ = node.enqueue("a")
     node.complete(try #require(node.dispatch([session]).first))
-    let waiting = try #require(node.enqueue("a"))
+    let waiting = try node.newExecution("a")
     node.deploy(files: "two", jobs: ["a": "run"])
     let found = node.changes(before: waiting).changes
     #expect(

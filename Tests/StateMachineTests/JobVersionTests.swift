@@ -84,7 +84,7 @@ import Units
     var node = SingleNode.withCommandJob(version: 9)
     node.setCommand("v2")
     let ended = try node.runCommands()
-    let waiting = try #require(node.enqueue("a"))
+    let waiting = try node.newExecution("a")
     node.setCommand("v3")
     #expect(node.revisionRecords == 0)
     node.machine.version = 10
@@ -171,7 +171,7 @@ import Units
     node.revise("a", "approval") { $0.approval = Approval(by: .admin) }
     #expect(node.rollBack(to: 2, by: "wide").reason == .permissionDenied)
 
-    node.send(.createPool, CreatePoolRequest(pool: Pool(name: "p", size: 1)))
+    node.send(.createPool, CreatePoolRequest(pool: Pool(name: "p", units: 1)))
     node.revise("a", "pools") { $0.pools = [PoolClaim(pool: "p")] }
     node.revise("a", "pools") { _ in }
     #expect(node.send(.deletePool, DeletePoolRequest(pool: "p")).isSuccess)
@@ -235,7 +235,7 @@ import Units
   @Test func keptDefinitionNeedsItsFiles() throws {
     var node = SingleNode()
     node.deploy(files: "0", jobs: ["a": "run"])
-    let (old, session) = (try #require(node.enqueue("a")), node.session())
+    let (old, session) = (try node.newExecution("a"), node.session())
     node.deploy(files: "1", jobs: ["a": "run"])
     node.complete(try #require(node.dispatch([session]).first))
     #expect(node.storedExecution(old.text).jobVersion == 2)

@@ -40,7 +40,7 @@ extension SingleNode {
   /// Runs a job, and ends all of its parts that can start. Those that run `failing` fail.
   @discardableResult
   mutating func runCommands(of job: String = "a", failing: String? = nil) throws -> RecordID {
-    let id = try #require(enqueue(job))
+    let id = try newExecution(job)
     try drainCommands(failing: failing)
     return id
   }

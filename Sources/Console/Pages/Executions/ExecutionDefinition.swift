@@ -29,17 +29,26 @@ enum ExecutionDefinition {
     let success = HTML.line(
       "Last success: \(HTML.execution(found.lastSuccess))", .time(found.lastSuccessTime),
       found.lastSuccessHost.isEmpty ? nil : "on \(found.lastSuccessHost)")
-    var items = HTML()
-    for (index, sentence) in found.sentences(inJob: execution.job).enumerated() {
-      let change = found.changes.indices.contains(index) ? found.changes[index] : .init()
-      let values = FieldChange(field: change.subject, before: change.before, after: change.after)
-      let isLong = change.kind == .definition && !JobVersionPages.isShort(values)
-      let difference: HTML = isLong ? JobVersionPages.difference(values) : ""
-      items += "<li>\(sentence) \(HTML.muted(.time(change.time)))\(difference)</li>"
-    }
+    let remark: HTML =
+      found.incomplete
+      ? "<p>Some changes may be missing.</p>"
+      : found.changes.isEmpty
+        ? "<p>The definition, the files, the secrets and the host have not changed.</p>" : ""
+    let facts = HTML.facts(found.changes.map { fact($0, of: execution.job) })
     return .section(
       "Changes since the last success",
       aside: .link("All versions", .job(execution.job) / "versions"),
-      "<p>\(success)</p><ul>\(items)</ul>")
+      "<p>\(success)</p>\(facts)\(remark)")
+  }
+
+  private static func fact(_ change: ExecutionChanges.Change, of job: String) -> (String, HTML?) {
+    var values = FieldChange(field: change.subject, before: change.before, after: change.after)
+    if change.kind != .definition { values.field = change.kind == .bundle ? "bundle" : "host" }
+    let (label, shown): (String, HTML?) =
+      change.kind == .secret ? ("Secret", .text(change.sentence(inJob: job))) : values.fact
+    let origin = HTML.line(
+      change.job == job ? nil : "in job \(HTML.job(change.job))",
+      change.author.isEmpty ? nil : "by \(change.author)", .time(change.time))
+    return (label, "\(shown ?? "") \(HTML.muted(origin))")
   }
 }

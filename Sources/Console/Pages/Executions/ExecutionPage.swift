@@ -138,7 +138,7 @@ enum ExecutionPage {
       ("Hosts", .code(execution.placement?.required ?? "")),
       ("Preferred hosts", .code(execution.placement?.preferred ?? "")),
       ("Module", visit.link(module: execution.module)),
-      ("Job version", .link("\(execution.jobVersion)", .job(execution.job) / "versions")),
+      ("Job version", "\(execution.jobVersion)"),
       (
         "Attempts",
         "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"

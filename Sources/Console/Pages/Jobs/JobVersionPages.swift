@@ -83,19 +83,21 @@ enum JobVersionPages {
     return revision.job ?? Job()
   }
 
-  /// The passwords in `changes` must already be hidden.
-  private static func differences(_ changes: [FieldChange]) -> HTML {
-    .facts(changes.map { ($0.field, difference($0)) })
-  }
+  private static func differences(_ changes: [FieldChange]) -> HTML { .facts(changes.map(\.fact)) }
+}
 
-  /// Shows short values on one line, and compares longer ones line by line.
-  static func difference(_ change: FieldChange) -> HTML {
-    isShort(change)
-      ? .code(change.summary()) : Payload.difference(from: change.before, to: change.after)
-  }
-
-  static func isShort(_ change: FieldChange) -> Bool {
-    change.before == change.after
-      || [change.before, change.after].allSatisfy { $0.utf8.count <= 80 && !$0.contains("\n") }
+extension FieldChange {
+  /// The field's label and its values, whose passwords must already be hidden. Short values are shown on
+  /// one line, and longer ones are compared line by line.
+  var fact: (label: String, value: HTML?) {
+    let isShort = [before, after].allSatisfy { $0.utf8.count <= 80 && !$0.contains("\n") }
+    let values: HTML =
+      isShort || before == after ? .code(summary()) : Payload.difference(from: before, to: after)
+    // In these fields, the rest of the path is a name that the user chose.
+    let parts = field.split(separator: ".", maxSplits: 1).map(String.init)
+    guard parts.count == 2, ["environment", "labels", "steps"].contains(parts[0]) else {
+      return (field == "bundle" ? "Module files" : DisplayName.field(field), values)
+    }
+    return (DisplayName.field(parts[0]), "\(HTML.code(parts[1])): \(values)")
   }
 }
