@@ -194,7 +194,7 @@ struct ServiceContext {
   ) {
     let check = if let payloads { stateCheck(of: payloads) } else { stateCheck(of: command) }
     switch command.header.kind {
-    case .executeJob, .cancelExecution, .approveExecution:
+    case .executeJob, .cancelExecution, .approveExecution, .runCommand:
       submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
     case _ where check == nil && warnings == nil: node.submit(command, answering: call)
     default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }

@@ -51,6 +51,8 @@ import Units
     case .getExecution, .requeueSource, .deletion:
       executions.map { GetExecutionRequest(execution: $0) }
     case .getFlow: executions.map { GetFlowRequest(execution: $0) }
+    case .getRunPlan: executions.map { GetRunPlanRequest(execution: $0) }
+    case .previewRun: [PreviewRunRequest(request: EnqueueRequest(job: team.name))]
     // It needs a lease: `FlowTests`.
     case .listChildResults: []
     case .listLogs: executions.map { ListLogsRequest(execution: $0, attempt: 1) }

@@ -708,6 +708,8 @@ REQUESTS: list[Case] = [
     ("ExecutionService.ApproveExecution", "VERSION_MISMATCH", {"execution": "$first"}),
     ("ExecutionService.ApproveExecution", "", {"execution": "$first", "revision": 1}),
     ("ExecutionService.Enqueue", "", {"job": "$j"}, {"second": "execution"}),
+    ("ExecutionService.ApproveExecution", "VERSION_MISMATCH|UNIMPLEMENTED", {
+        "execution": "$second", "fingerprint": "stale"}),
     ("ExecutionService.RefuseExecution", "", {"execution": "$second", "note": "no need"}),
     ("ExecutionService.CancelExecution", "", {"execution": "$first"}),
 ]
@@ -716,6 +718,8 @@ HOSTS: list[Case] = [
     ("HostService.ForgetHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("JobService.RollbackJob", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "version": 1}),
     ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
+    ("ExecutionService.RunCommand", "|UNIMPLEMENTED", {
+        "command": "true", "placement": {"required": "host = nowhere"}, "target": {"mode": "ALL"}}),
 ]
 
 SECRET = {"name": "db/secret-~", "value": Text("hunter2")}

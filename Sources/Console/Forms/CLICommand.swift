@@ -55,6 +55,11 @@ struct CLICommand: Sendable {
 
   func flag(named name: String) -> CLICommand { adding("--\(name)") }
 
+  /// Adds `--` and the argument after it. No option can be added afterwards.
+  func ending(with argument: String) -> CLICommand {
+    adding("-- " + (argument.isEmpty ? "…" : CLICommand.quoted(argument)))
+  }
+
   func after(_ other: CLICommand?) -> CLICommand {
     var command = self
     command.earlierLines = other.map { $0.text + " &&\n" } ?? ""

@@ -1,3 +1,4 @@
+import Messages
 import SystemClock
 import Units
 
@@ -115,5 +116,8 @@ extension HTML {
   static func execution(_ id: String) -> HTML { self.id(id, .execution(id)) }
 
   /// Renders a job's name as a link to the job. In tables, only an execution's ID opens the execution.
-  static func job(_ name: String) -> HTML { link(name, .job(name)) }
+  /// The job of a one-off command has no page.
+  static func job(_ name: String) -> HTML {
+    OneOffJob.isName(name) ? "One-off command" : link(name, .job(name))
+  }
 }

@@ -18,6 +18,7 @@ enum Routes {
     ("search", .page(SearchPage.render)),
     ("search/jobs", .data(SearchBar.suggestJobs)),
     ("executions", .page(ExecutionsPage.render)),
+    ("executions/-/command", .form(OneOffForm.make)),
     ("executions/-/requeue", .form(BulkAction.requeue.matching)),
     ("executions/-/requeue/ticked", .form(BulkAction.requeue.ticked)),
     ("executions/-/cancel", .form(BulkAction.cancel.matching)),

@@ -7,7 +7,8 @@ struct ExecutionApprovals: WatchableCommand {
     commandName: "approvals",
     abstract: "List executions that are waiting for approval, oldest first.",
     discussion: """
-      Use 'clusterctl execution approve' or 'clusterctl execution reject' to decide on them.
+      After the list, it prints what each execution would run and where, and the command that approves \
+      exactly that. To reject an execution, use 'clusterctl execution reject'.
 
       Examples:
         clusterctl execution approvals
@@ -34,10 +35,31 @@ struct ExecutionApprovals: WatchableCommand {
       found += page.executions
       request.pageToken = page.nextPageToken
     } while !request.pageToken.isEmpty && found.count < limit
-    Printer(format: cluster.output).list(found, names: \.id) { rows, _ in Self.table(rows) }
+    let isText = cluster.output == .table || cluster.output == .wide
+    let details = isText ? try await Self.details(of: found, on: cluster) : []
+    Printer(format: cluster.output).list(found, names: \.id, footer: details) { rows, _ in
+      Self.table(rows)
+    }
     if !request.pageToken.isEmpty {
       Terminal.printError(Listing<Execution>.notice(found.count, "oldest", "-n"))
     }
+  }
+
+  private static func details(of executions: [Execution], on cluster: Cluster) async throws
+    -> [String]
+  {
+    var lines: [String] = []
+    for execution in executions {
+      do {
+        let review = try await ApprovalReview(execution.id, on: cluster)
+        guard review.plan != nil else { continue }
+        lines += ["", review.title] + review.planLines
+        lines.append(FieldLine.text("to approve", review.approveCommand))
+      } catch let problem as Problem where [.missing, .data].contains(problem.status) {
+        // The execution has ended since it was listed.
+      }
+    }
+    return lines
   }
 
   private static func table(_ executions: [Execution]) -> Table {
@@ -64,7 +86,7 @@ struct ExecutionApprove: ClusterCommand {
     commandName: "approve", abstract: "Approve an execution so that it can run.",
     discussion: """
       Executions of a job with --approval wait until someone with the required role approves \
-      them.
+      them. For a flow that needs no approval itself, this approves its step that is waiting.
 
       Examples:
         clusterctl execution approve 0000000D80001
@@ -85,14 +107,32 @@ struct ExecutionApprove: ClusterCommand {
       payload has been replaced.
       """, valueName: "n"))
   var revision: UInt64 = 0
+  @Option(
+    help: ArgumentHelp(
+      """
+      The fingerprint of the plan that you reviewed, as shown by 'execution approvals'. The approval \
+      fails if the commands or the hosts have changed since.
+      """, valueName: "hash"))
+  var fingerprint: String?
 
   func run(on cluster: Cluster) async throws {
-    let id = try await ExecutionID.resolve(execution, on: cluster)
+    guard fingerprint != "" else {
+      throw Problem("--fingerprint has no value", status: .usage)
+    }
+    let review = try await ApprovalReview.find(execution, to: "approve", on: cluster)
+    let (id, current) = (review.execution.id, review.plan?.fingerprint ?? "")
+    guard fingerprint == nil || !current.isEmpty || !review.execution.awaitsApproval else {
+      throw Problem(
+        "the cluster cannot check --fingerprint", hint: "upgrade all nodes first",
+        status: .unavailable)
+    }
+    // Without --fingerprint, the current one ensures that the output shows what was approved.
     let approved: Execution = try await cluster.write(
       Methods.ExecutionService.approveExecution,
-      ApproveExecutionRequest(execution: id, note: note, revision: revision))
+      ApproveExecutionRequest(
+        execution: id, note: note, revision: revision, fingerprint: fingerprint ?? current))
     Printer(format: cluster.output).object(approved, name: id) {
-      ["execution \(id) of \(approved.job) approved"]
+      ["execution \(id) of \(approved.job) approved"] + review.planLines
     }
   }
 }
@@ -101,7 +141,8 @@ struct ExecutionRefuse: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "reject", abstract: "Reject an execution that is waiting for approval.",
     discussion: """
-      The execution ends without running.
+      The execution ends without running. For a flow that needs no approval itself, this rejects its \
+      step that is waiting.
 
       Examples:
         clusterctl execution reject 0000000D80001
@@ -117,7 +158,7 @@ struct ExecutionRefuse: ClusterCommand {
   var note = ""
 
   func run(on cluster: Cluster) async throws {
-    let id = try await ExecutionID.resolve(execution, on: cluster)
+    let id = try await ApprovalReview.find(execution, to: "reject", on: cluster).execution.id
     let refused: Execution = try await cluster.write(
       Methods.ExecutionService.refuseExecution, RefuseExecutionRequest(execution: id, note: note))
     Printer(format: cluster.output).object(refused, name: id) {

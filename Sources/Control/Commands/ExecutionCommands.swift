@@ -13,7 +13,9 @@ struct ExecutionCommand: AsyncParsableCommand {
     groupedSubcommands: [
       CommandGroup(
         name: "Approval",
-        subcommands: [ExecutionApprovals.self, ExecutionApprove.self, ExecutionRefuse.self]),
+        subcommands: [
+          ExecutionApprovals.self, ExecutionPlan.self, ExecutionApprove.self, ExecutionRefuse.self,
+        ]),
       CommandGroup(
         name: "Cleaning up",
         subcommands: [ExecutionDiscard.self, ExecutionDelete.self, ExecutionAbandon.self]),

@@ -53,6 +53,17 @@ struct ExecutionRun: ClusterCommand {
   enum Request: Hashable {
     case execute(ExecuteJobRequest)
     case enqueue(EnqueueRequest)
+
+    /// The fields that determine the run's plan.
+    var asEnqueue: EnqueueRequest {
+      switch self {
+      case .enqueue(let request): request
+      case .execute(let request):
+        EnqueueRequest(
+          job: request.job, queue: request.queue, priority: request.priority,
+          placement: request.placement, target: request.target)
+      }
+    }
   }
 
   static let configuration = CommandConfiguration(
@@ -70,7 +81,8 @@ struct ExecutionRun: ClusterCommand {
       """, aliases: ["enqueue"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
+  /// Optional for the parser, because `clusterctl run` shares these options with one-off commands.
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job = ""
   @OptionGroup var settings: FieldFlags<ExecutionOptions>
   @Flag(
     help: """
@@ -81,7 +93,8 @@ struct ExecutionRun: ClusterCommand {
   @Flag(help: "With --wait: also print the events and executions that this run caused.")
   var events = false
   @Flag(help: "Ignore the job's deduplication rule.") var force = false
-  @Flag(help: "Validate the request without running the job.") var dryRun = false
+  @Flag(help: "Validate the request and list its hosts and steps, without running anything.")
+  var dryRun = false
 
   func request(_ inherited: FieldValues = [:]) async throws -> Request {
     let values = try await settings.given.applied(
@@ -101,7 +114,25 @@ struct ExecutionRun: ClusterCommand {
   }
 
   func run(on cluster: Cluster) async throws {
-    let made = try await submit(on: cluster)
+    guard !job.isEmpty else {
+      throw Problem(
+        "missing argument JOB",
+        hint: "name a job, or run a one-off command with 'clusterctl run --on HOST -- COMMAND'",
+        status: .usage)
+    }
+    let request = try await request(FlowFlags.inherited(from: job, by: settings.given, on: cluster))
+    let made = try await submit(request, on: cluster)
+    guard dryRun, duplicateLine(made) == nil else {
+      return try await report(made, waits: wait, on: cluster)
+    }
+    let plan = try await cluster.plan(
+      Methods.ExecutionService.previewRun, PreviewRunRequest(request: request.asEnqueue))
+    try Printer(format: cluster.output)
+      .dryRun(made, plan, headline: "an execution of \(job) would be created")
+  }
+
+  /// Prints a new execution, or follows it until it ends.
+  func report(_ made: Execution, waits: Bool, on cluster: Cluster) async throws {
     if made.waiting?.reason == .approval, cluster.output == .table {
       Terminal.printError(
         """
@@ -115,15 +146,12 @@ struct ExecutionRun: ClusterCommand {
           + "to withdraw it, use 'clusterctl execution cancel \(made.id)'"
       ])
     }
-    guard wait, !dryRun else {
+    guard waits, !dryRun else {
       if let waiting = made.waiting, waiting.reason == .noWorker, cluster.output == .table {
         Terminal.warn(["the execution is waiting: \(waiting.detail)"])
       }
       return Printer(format: cluster.output).object(made, name: made.id) {
-        [
-          duplicateLine(made)
-            ?? (dryRun ? "an execution of \(job) would be created" : "execution \(made.id)")
-        ]
+        [duplicateLine(made) ?? "execution \(made.id)"]
       }
     }
     if let line = duplicateLine(made) { Terminal.printError(line) }
@@ -150,8 +178,8 @@ struct ExecutionRun: ClusterCommand {
     }
   }
 
-  private func submit(on cluster: Cluster) async throws -> Execution {
-    switch try await request(FlowFlags.inherited(from: job, by: settings.given, on: cluster)) {
+  private func submit(_ request: Request, on cluster: Cluster) async throws -> Execution {
+    switch request {
     case .execute(let request):
       return try await cluster.write(Methods.JobService.executeJob, request)
     case .enqueue(let request):

@@ -5,21 +5,32 @@ internal import ArgumentParser
 
 struct RunShortcut: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "run", abstract: "Run a job, now or later.",
+    commandName: "run", abstract: "Run a job, or a one-off command on some hosts.",
     discussion: """
-      This is the same as 'clusterctl execution run'.
+      With a job, this is the same as 'clusterctl execution run'.
+
+      With a command after --, it runs that command without creating a job, waits, and prints the \
+      output. A one-off command also accepts --on, --prefer, --target, the flags for waves, --queue, \
+      --priority, --label, --attempt-timeout and --dry-run.
 
       Examples:
         clusterctl run backup --wait
         clusterctl run backup --on db2
         clusterctl run report --payload '{"month":"2027-03"}' --delay 2h
+        clusterctl run --on role=web --target all -- uptime
+        clusterctl run --on db1 -- 'df -h | tail -n 3'
       """)
 
   @OptionGroup var command: ExecutionRun
+  @OptionGroup var oneOff: OneOffOptions
 
   var global: GlobalOptions { command.global }
 
-  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
+  func run(on cluster: Cluster) async throws {
+    guard oneOff.words.isEmpty else { return try await oneOff.run(with: command, on: cluster) }
+    try oneOff.checkUnused()
+    try await command.run(on: cluster)
+  }
 }
 
 struct JobRun: ClusterCommand {

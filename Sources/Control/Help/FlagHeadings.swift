@@ -65,7 +65,9 @@ extension JobRun: HasFlagHeadings {
 }
 
 extension RunShortcut: HasFlagHeadings {
-  static var headings: [FlagHeading] { ExecutionRun.headings }
+  static var headings: [FlagHeading] {
+    ExecutionRun.headings + [FlagHeading("One-off commands", "user directory env no-wait")]
+  }
 }
 
 extension ConsumerCreate: HasFlagHeadings {

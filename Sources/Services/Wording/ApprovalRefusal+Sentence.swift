@@ -25,6 +25,16 @@ extension ApprovalRefusal {
       the execution's payload is now at revision \(revision), but this approval is for a \
       different revision: review the execution again, and approve revision \(revision)
       """
+    case .planChanged:
+      """
+      the run has changed since you reviewed it, for example through an edit, a deploy or a new \
+      host, so it was not approved: review it again
+      """
+    case .partWaits:
+      """
+      one of this execution's steps or children is waiting for approval, not the execution \
+      itself: approve or reject that step or child
+      """
     case .expired: "the deadline to approve or reject this execution has passed"
     }
   }

@@ -35,6 +35,7 @@ extension Denial {
   private var activity: String {
     switch method {
     case "DeleteJob": "deleting a job"
+    case "RunCommand": "running a one-off command"
     case "DeleteModule": "deleting a module"
     case "ApplyJobs" where role == .admin: "pruning jobs"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"

@@ -284,7 +284,8 @@ extension Refusal {
       """
     case .executionEnded(let id): "execution \(id) has already finished or does not exist"
     case .executionGone: "the execution does not exist or has already been deleted"
-    case .jobOfExecutionDeleted(let id): "the job of execution \(id) has been deleted"
+    case .jobOfExecutionDeleted(let id):
+      "the job of execution \(id) has been deleted, or the execution ran a one-off command"
     case .duplicateExecution(let id): "execution \(id) already holds this deduplication key"
     case .moduleEnabled(let name): "module \(quoted(name)) is still enabled: disable it first"
     case .routeDisabled(let module):

@@ -51,6 +51,7 @@ extension StateMachine {
     case .enqueueItems:
       let shapes = try command.decode(EnqueueItemsCommand.init).shapes
       items = shapes.flatMap { running($0.job, in: $0.queue) }
+    case .runCommand: return oneOffScope
     case .approveExecution: return scope(deciding: try read(ApproveExecutionRequest.self).execution)
     case .refuseExecution: return scope(deciding: try read(RefuseExecutionRequest.self).execution)
     case .cancelExecution:

@@ -12,6 +12,10 @@ public struct ApprovalRefusal: Hashable, Sendable {
     case anonymous = 4
     case replaced = 5
     case expired = 6
+    /// The execution no longer has the plan that the approver saw.
+    case planChanged = 46
+    /// The execution does not wait for approval itself, but one of its parts does.
+    case partWaits = 47
   }
 
   public let rule: Rule
@@ -37,8 +41,8 @@ public struct ApprovalRefusal: Hashable, Sendable {
   var status: (StatusCode, Reason) {
     switch rule {
     case .own, .anonymous: (.failedPrecondition, .approvalRequired)
-    case .replaced: (.failedPrecondition, .versionMismatch)
-    case .notWanted, .approved, .expired: (.failedPrecondition, .fieldInvalid)
+    case .replaced, .planChanged: (.failedPrecondition, .versionMismatch)
+    case .notWanted, .approved, .expired, .partWaits: (.failedPrecondition, .fieldInvalid)
     }
   }
 }

@@ -51,8 +51,10 @@ extension StateMachine {
     guard request.revision == state.revision else {
       throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
     }
+    try checkPlan(of: slot, against: request.fingerprint)
     executions[slot].options.approval = state
     fixRun(slot, &output)
+    selectApprovedHosts(of: slot, &output)
     unblock(slot, from: .approval, &output)
     touch(executions[slot].job)
     let live = executions[slot]
@@ -83,6 +85,9 @@ extension StateMachine {
     try Bounds.check(text: note, "note")
     let id = try id(text, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, text) }
+    if version >= .v10, !executions[slot].blocks.contains(.approval), hasPartAwaitingApproval(id) {
+      throw .approval(ApprovalRefusal(.partWaits))
+    }
     guard var state = executions[slot].options.approval else {
       throw .approval(ApprovalRefusal(.notWanted))
     }

@@ -32,6 +32,8 @@ extension CommandKind {
       Spec(
         "EnqueueBatch", .operator, EnqueueBatchResponse.rules,
         [.grows, .floods, .namesNewExecutions])
+    case .runCommand:
+      Spec("RunCommand", .operator, Execution.rules, [.grows, .clusterWide, .changesAccess])
     case .approveExecution: Spec("ApproveExecution", .operator, Execution.rules, [])
     case .refuseExecution: Spec("RefuseExecution", .operator, Execution.rules, [])
     case .cancelExecution: Spec("CancelExecution", .operator, Execution.rules, [])

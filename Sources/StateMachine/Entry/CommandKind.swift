@@ -194,4 +194,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   // Hosts.
   case forgetHost = 320
   case abandonExecution = 321
+
+  // One-off commands.
+  case runCommand = 361
 }

@@ -54,6 +54,7 @@ extension StateMachine {
     case .enqueueBatch: try enqueueBatch(command, &output)
     case .enqueueItems:
       try enqueueItems(command.decode(EnqueueItemsCommand.init), command, &output)
+    case .runCommand: try runCommand(command.request(), command, &output)
     case .approveExecution: try approveExecution(command.request(), command, &output)
     case .refuseExecution: try refuseExecution(command.request(), command, &output)
     case .cancelExecution: try cancelExecution(command.request(), command, &output)

@@ -55,7 +55,7 @@ extension StateMachine {
         of: before.version, startedAt: ended.started, hasSucceeded: state == .completed)
     }
     if state == .failed || state == .timeout, UInt64(deadLetters.count) < settings.deadLetters,
-      !before.options.isChild
+      !before.options.isChild, !isOneOff(job: before.job)
     {
       ended.isDeadLetter = true
       let letter = DeadLetterRecord(id: before.id, job: job)

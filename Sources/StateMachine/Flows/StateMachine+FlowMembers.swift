@@ -69,7 +69,7 @@ extension StateMachine {
 
   /// Returns the execution for a member and the name of the queue that it requests, or nil if the
   /// member's job is unavailable.
-  private func plan(
+  func plan(
     _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
   ) -> (NewExecution, String)? {
     guard member.kind == .children else {

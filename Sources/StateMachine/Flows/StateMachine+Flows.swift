@@ -103,7 +103,7 @@ extension StateMachine {
 
   /// Turns the plan into members.
   /// - Returns: the end reason if that is impossible, and otherwise nil.
-  private mutating func planMembers(
+  mutating func planMembers(
     _ slot: Int32, _ source: Flow.Source, _ budget: inout Int, _ output: inout ApplyOutput
   ) -> String? {
     let id = executions[slot].id

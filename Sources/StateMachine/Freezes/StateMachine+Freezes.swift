@@ -55,7 +55,7 @@ extension StateMachine {
     guard freeze.isPartial else { return due + (freeze.stopsQueues ? queues.queues.count : 0) }
     return due + count(queues.queues.indices) { covers(freeze, queue: Int32($0)) }
       + count(jobs.order.indices) {
-        !jobs[job: jobs.order[$0]].isHidden && covers(freeze, job: jobs.order[$0])
+        !jobs[job: jobs.order[$0]].isUnlisted && covers(freeze, job: jobs.order[$0])
       }
   }
 

@@ -62,7 +62,7 @@ extension StateMachine {
   public func health(at now: Instant) -> HealthReport {
     var (report, reader) = (HealthReport(), HealthReader(at: max(now, time)))
     var found: [(job: Int32, problem: JobProblem)] = []
-    for job in jobs.order where !jobs[job: job].isHidden {
+    for job in jobs.order where !jobs[job: job].isUnlisted {
       if let problem = reader.problems(of: job, in: self).first {
         found.append((job, problem))
       } else {

@@ -93,7 +93,7 @@ struct JobTable: Sendable {
   private var ids: [RecordID: Int32] = [:]
   /// The slots of all jobs, sorted by id. The scheduler and list queries visit jobs in this order.
   private(set) var order: [Int32] = []
-  /// The number of jobs that are `isHidden`.
+  /// The number of jobs that are `isUnlisted`.
   private(set) var hiddenCount = 0
   private(set) var ready = ReadyIndex()
   private(set) var directory = JobDirectory()
@@ -127,10 +127,10 @@ struct JobTable: Sendable {
     // Every change to a job goes through this accessor, so the index is never out of date.
     @inline(__always) _modify {
       let before = ReadyInputs(jobs[Int(slot)])
-      if before.deletion != .none, jobs[Int(slot)].isHidden { hiddenCount -= 1 }
+      if before.deletion != .none, jobs[Int(slot)].isUnlisted { hiddenCount -= 1 }
       defer {
         let after = ReadyInputs(jobs[Int(slot)])
-        if after.deletion != .none, jobs[Int(slot)].isHidden { hiddenCount += 1 }
+        if after.deletion != .none, jobs[Int(slot)].isUnlisted { hiddenCount += 1 }
         if after != before {
           let isRenamed = after.current != before.current || after.module != before.module
           updateReady(slot, isRenamed: isRenamed)
@@ -207,7 +207,7 @@ struct JobTable: Sendable {
     }
     names[job.name] = slot
     ids[job.id] = slot
-    if job.isHidden { hiddenCount += 1 }
+    if job.isUnlisted { hiddenCount += 1 }
     // New jobs have the highest id, and the loader reads jobs in the order of their ids.
     order.append(slot)
     return slot
@@ -217,7 +217,7 @@ struct JobTable: Sendable {
     let job = jobs[Int(slot)]
     names[job.name] = nil
     ids[job.id] = nil
-    if job.isHidden { hiddenCount -= 1 }
+    if job.isUnlisted { hiddenCount -= 1 }
     directory.remove(job.id)
     setLimits(nil, of: slot)
     let index = order.lowerBound(where: { jobs[Int($0)].id < job.id })

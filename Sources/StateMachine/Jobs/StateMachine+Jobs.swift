@@ -59,9 +59,11 @@ extension StateMachine {
   }
 
   /// Creates a job. The caller must have checked `refuse(new:)`.
+  /// - Parameter oneOff: the id of a one-off command's job, which is deleted from the start.
   @discardableResult
   mutating func create(
     _ definition: JobDefinition, module: RecordID = .none, owner: String = "",
+    oneOff: RecordID? = nil,
     principal: String, _ output: inout ApplyOutput
   ) -> Int32 {
     // The name of a suspended job is free for reuse. Its module creates a new job if it needs one
@@ -70,7 +72,8 @@ extension StateMachine {
       deleteSuspended(job: suspended, principal: principal, &output)
     }
     var job = JobState()
-    job.id = entry.nextID()
+    job.id = oneOff ?? entry.nextID()
+    if oneOff != nil { job.deletion = .orphaning }
     job.name = definition.name
     job.created = time
     job.updated = time
@@ -90,7 +93,7 @@ extension StateMachine {
     output.insert(Keys.key(.job, job.id), job.encoded(definition))
     noteRevision(of: slot, after: nil, &output)
     updateWatch(of: slot, &output)
-    announceJob("job.created", slot, principal, &output)
+    if oneOff == nil { announceJob("job.created", slot, principal, &output) }
     return slot
   }
 
@@ -239,7 +242,7 @@ extension StateMachine {
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
     retireVersions(ofRemoved: slot, &output)
-    if version >= .v6, jobs[job: slot].counts.created > 0 {
+    if version >= .v6, jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }
     for version in versionsInOrder(of: slot) where version != jobs[job: slot].current {

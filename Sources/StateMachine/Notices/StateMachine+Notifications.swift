@@ -10,7 +10,7 @@ extension StateMachine {
   func notifyPolicy(of job: Int32) -> NotifyPolicy? {
     let current = jobs[job: job].current
     if let policy = jobs[version: current].definition.policy.notify { return policy }
-    guard noticeState.hasSubscriptions else { return nil }
+    guard noticeState.hasSubscriptions, !isOneOff(job: job) else { return nil }
     return noticeState.isSubscribed(to: jobs[version: current].definition.module)
       ? NotifyPolicy() : nil
   }

@@ -35,6 +35,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getFlow, listChildResults
   /// Takes a `ListLogsRequest`, and returns a `JointLogPage`.
   case jointLog
+  case getRunPlan, previewRun
   case getOperation, listOperations
   /// Takes a `StartOperationCommand`, and returns it with its count of matching items advanced.
   case operationCount
@@ -94,7 +95,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
       .operationCount, .getFlow, .listQueues, .listPools, .listCalendars, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
-      .listConsumers, .listSecrets, .listHosts, .getHost, .listNotices:
+      .listConsumers, .listSecrets, .listHosts, .getHost, .getRunPlan, .previewRun, .listNotices:
       true
     default: false
     }

@@ -72,6 +72,10 @@ extension StateMachine {
       return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
         try getFlow(request, visibility)
       }
+    case .getRunPlan:
+      return try getRunPlan(GetRunPlanRequest(decoding: query.body), visibility, now: now)
+    case .previewRun:
+      return previewRun(try PreviewRunRequest(decoding: query.body), visibility, now: now)
     case .listChildResults:
       return try listChildResults(ListChildResultsRequest(decoding: query.body), query.principal)
     case .listExecutions:

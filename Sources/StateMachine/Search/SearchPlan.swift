@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// Says where a search looks: the live executions that could not be ruled out in memory, and the
@@ -38,7 +39,8 @@ struct SearchPlan: Sendable {
       names.map { .get(ExecutionIndex.key(removedJob: $0.name)) },
       QueryRun { found in
         var plan = self
-        plan.noteRemovedJobs(found.map { !$0.isEmpty })
+        // The job of a one-off command leaves no record, because there would be one for every command.
+        plan.noteRemovedJobs(zip(names, found).map { !$1.isEmpty || OneOffJob.isName($0.name) })
         return plan.seek(seeks, goal)
       })
   }

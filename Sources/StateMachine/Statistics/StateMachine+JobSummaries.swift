@@ -40,7 +40,7 @@ extension StateMachine {
 
   /// Whether the job appears in lists. An empty `module` matches every module.
   func isListed(_ slot: Int32, in module: String, _ visibility: Visibility) -> Bool {
-    !jobs[job: slot].isHidden && visibility.shows(job: jobs[job: slot].id)
+    !jobs[job: slot].isUnlisted && visibility.shows(job: jobs[job: slot].id)
       && (module.isEmpty || jobs[version: jobs[job: slot].current].definition.module == module)
   }
 

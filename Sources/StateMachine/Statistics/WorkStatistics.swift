@@ -157,11 +157,12 @@ extension StateMachine {
   /// Returns the oldest jobs. All nodes agree on this list, and a job stays in it until the job is
   /// deleted.
   package func oldestJobs(_ limit: Int) -> [(id: RecordID, name: String)] {
-    jobs.order.prefix(limit).map { (jobs.jobs[Int($0)].id, jobs.jobs[Int($0)].name) }
+    jobs.order.prefix(limit).filter { !jobs[job: $0].isOneOff }
+      .map { (jobs.jobs[Int($0)].id, jobs.jobs[Int($0)].name) }
   }
 
   package func isJob(_ id: RecordID, amongOldest limit: Int) -> Bool {
-    guard jobs.slot(of: id) != nil else { return false }
+    guard let slot = jobs.slot(of: id), !jobs[job: slot].isOneOff else { return false }
     return jobs.order.count <= limit || id < jobs.jobs[Int(jobs.order[limit])].id
   }
 }

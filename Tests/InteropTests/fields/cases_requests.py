@@ -44,7 +44,8 @@ JOB_REQUESTS = {
     "approval.expires_after": Acts("3600s", OPERATOR, twice),
 }
 
-for name, more in [("ApproveExecution", {"revision": Guards(1)}), ("RefuseExecution", {})]:
+REVIEWED = {"revision": Guards(1), "fingerprint": Guards("0" * 32)}
+for name, more in [("ApproveExecution", REVIEWED), ("RefuseExecution", {})]:
     method(
         name,
         lambda w: {"execution": rule(w, approval={"by": "OPERATOR"})},

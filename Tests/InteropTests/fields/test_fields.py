@@ -20,6 +20,7 @@ from . import (  # noqa: F401, they add their cases
     cases_executions,
     cases_hosts,
     cases_notices,
+    cases_plans,
     cases_pools,
     cases_secrets,
 )

@@ -5,6 +5,7 @@ import Units
 /// The list of executions that are waiting for approval, and the forms that approve or reject them.
 enum ApprovalPages {
   private static let filter = "approval = WAITING"
+  private static let fingerprintName = "_fingerprint"
 
   /// Returns nil if the leader runs an earlier release, which does not support the filter.
   static func waiting(_ visit: RequestContext) async throws -> ListExecutionsResponse? {
@@ -44,21 +45,28 @@ enum ApprovalPages {
   }
 
   static func approve(_ visit: RequestContext) async throws -> Form {
-    var (form, execution) = try await form("Approve", visit)
+    var (form, execution, plan) = try await form("Approve", visit)
+    if let parts = try await waitingParts(of: execution, visit) { return parts }
     let (id, revision) = (execution.id, execution.approval?.revision ?? 0)
-    // The form posts the revision of the payload that it showed.
+    // The form posts the revision of the payload and the fingerprint of the plan that it showed.
+    let (current, posted) = (plan?.fingerprint ?? "", visit.input[fingerprintName])
     form.version = revision
+    form.about += Form.hidden([Parameters.Pair(name: fingerprintName, value: current)])
+    // An empty fingerprint would skip the check, so a form that showed no plan sends one that fails it.
+    let seen = posted.isEmpty && !current.isEmpty ? "none" : posted
     form.command = CLICommand("execution approve", id).option("note", form["note"])
-      .option("revision", revision == 0 ? "" : String(revision))
+      .option("revision", revision == 0 ? "" : String(revision)).option("fingerprint", current)
     return form.submits("Approve", done: "Approved.") { values in
       try await visit.perform(
         Methods.ExecutionService.approveExecution,
-        ApproveExecutionRequest(execution: id, note: values.text("note"), revision: values.version))
+        ApproveExecutionRequest(
+          execution: id, note: values.text("note"), revision: values.version, fingerprint: seen))
     }
   }
 
   static func refuse(_ visit: RequestContext) async throws -> Form {
-    var (form, execution) = try await form("Reject", visit)
+    var (form, execution, _) = try await form("Reject", visit)
+    if let parts = try await waitingParts(of: execution, visit) { return parts }
     let id = execution.id
     form.destroys = true
     form.command = CLICommand("execution reject", id).option("note", form["note"])
@@ -69,8 +77,26 @@ enum ApprovalPages {
     }
   }
 
+  /// Returns a page that leads to the steps and children that wait for approval, if the execution
+  /// itself does not.
+  private static func waitingParts(of execution: Execution, _ visit: RequestContext) async throws
+    -> Form?
+  {
+    guard visit.purpose == .view, execution.state == .blocked, !execution.awaitsApproval else {
+      return nil
+    }
+    let flow: GetFlowResponse = try await visit.read(
+      Methods.ExecutionService.getFlow, GetFlowRequest(execution: execution.id))
+    let waiting = flow.nodes.compactMap(\.execution).filter(\.awaitsApproval).prefix(50)
+    guard !waiting.isEmpty else { return nil }
+    var form = Form("Approvals in \(execution.job)", [], visit, back: .execution(execution.id))
+    form.about = "The run itself is not waiting for approval, but these parts of it are."
+    form.preview = section(ListExecutionsResponse(executions: Array(waiting)), visit)
+    return form
+  }
+
   private static func form(_ verb: String, _ visit: RequestContext) async throws -> (
-    Form, Execution
+    Form, Execution, RunPlan?
   ) {
     let execution = try await visit.execution(withPayload: true)
     let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
@@ -84,8 +110,16 @@ enum ApprovalPages {
       .execution(execution.id), "\(execution.source)",
       "scheduled for \(HTML.time(execution.dueTime))",
       hosts.isEmpty ? nil : "hosts: \(hosts)", execution.approval?.verdict)
-    if !payload.isEmpty { form.preview = Payload(payload).html(download: link / "payload") }
-    return (form, execution)
+    let plan: RunPlan? =
+      execution.awaitsApproval
+      ? try await visit.readIfServed(
+        Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: execution.id)) : nil
+    var preview = plan?.html ?? ""
+    if !payload.isEmpty {
+      preview += .section("Payload", Payload(payload).html(download: link / "payload"))
+    }
+    if !preview.isEmpty { form.preview = preview }
+    return (form, execution, plan)
   }
 }
 

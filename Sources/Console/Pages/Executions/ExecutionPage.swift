@@ -17,7 +17,10 @@ enum ExecutionPage {
     } else {
       actions.insert(visit.over(execution).button("Cancel…", link / "cancel"), at: 0)
     }
-    let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
+    let title =
+      execution.isOneOff
+      ? HTML.title("One-off command", link, id: execution.id)
+      : HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
       "\(execution.job): \(DisplayName.of(execution.shownState))",
       refresh: (execution.state.hasEnded ? 2 : 1)

@@ -44,6 +44,7 @@ struct FlowSections {
     guard execution.parent.isEmpty else {
       return visit.button("View parent", .execution(execution.parent), for: .viewer)
     }
+    if execution.isOneOff { return OneOffForm.againButton(execution, visit) }
     return visit.over(execution).button(
       unfinished.isEmpty ? "Run again…" : "Run failed parts again…",
       Link.execution(execution.id) / "requeue",

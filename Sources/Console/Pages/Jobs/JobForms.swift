@@ -29,14 +29,21 @@ enum JobForms {
       visit.here.with("as", bySchema == nil ? "" : "json"))
     form.about = .line(
       .excerpt(job.description, bytes: 1_000), job.target?.html, made == nil ? nil : other)
-    @Sendable func request(_ values: FormValues) throws(Failure) -> ExecuteJobRequest {
+    /// The plan does not depend on the payload, which may still be incomplete.
+    @Sendable func planned(_ values: FormValues) throws(Failure) -> EnqueueRequest {
       let on = FilterText.hostSelector(values.text("placement.required"))
       let hosts = try target.read(values, into: job).target
-      return ExecuteJobRequest(
-        job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
+      return EnqueueRequest(
+        job: job.name,
         priority: values.changed.contains("priority") ? try values.number("priority") ?? 0 : 0,
         placement: on.isEmpty ? nil : Placement(required: on),
-        target: hosts == job.target ? nil : hosts,
+        target: hosts == job.target ? nil : hosts)
+    }
+    @Sendable func request(_ values: FormValues) throws(Failure) -> ExecuteJobRequest {
+      let run = try planned(values)
+      return ExecuteJobRequest(
+        job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
+        priority: run.priority, placement: run.placement, target: run.target,
         labels: try values.labels("labels"), force: values.flag("force"))
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
@@ -51,6 +58,9 @@ enum JobForms {
       .option("on", shown.placement?.required ?? "")
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
       .flag("force", if: shown.force)
+    try await form.tryOut(visit) {
+      try await visit.preview(PreviewRunRequest(request: planned($0)))
+    }
     return form.submits("Run") { values in
       let execution: Execution = try await visit.write(
         Methods.JobService.executeJob, request(values))

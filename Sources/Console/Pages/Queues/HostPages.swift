@@ -26,7 +26,9 @@ enum HostPages {
     return Page(
       "Hosts",
       [
-        .heading("Hosts", about: .text(counts.joined(separator: ", "))), tabs(.hosts),
+        .heading(
+          "Hosts", about: .text(counts.joined(separator: ", ")), actions: [OneOffForm.button(visit)]
+        ), tabs(.hosts),
         listing.box(example: "Search by name, or filter: state = ONLINE"),
         table(list.hosts, visit).html(
           ifEmpty: listing.nothing("host", otherwise: "No worker has connected yet.")),

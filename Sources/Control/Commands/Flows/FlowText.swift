@@ -69,6 +69,13 @@ enum FlowText {
       !members.unfinished.isEmpty
     else { return line }
     guard top.requeuedAs.isEmpty else { return "\(line)      requeued as \(top.requeuedAs)" }
+    if top.isOneOff {
+      // A one-off command has no job that could be requeued.
+      let left = members.filter { $0.phase != .completed }.map(\.host)
+      let hosts = LogText.printable(JoinLine.quoted(left.joined(separator: ",")))
+      return left.count > maxNames
+        ? line : "\(line)      to run those again, repeat the command with --on \(hosts)"
+    }
     let flag = [.completed, .cancelled].contains(top.state) ? "" : " --failed"
     return "\(line)      to run those again: clusterctl execution requeue \(top.id)\(flag)"
   }

@@ -1,0 +1,69 @@
+import Messages
+import Units
+
+/// Shows what a run will execute and where.
+extension RunPlan {
+  var html: HTML {
+    guard let run = parts.first else { return "" }
+    let changes = overrides.map { change -> (String, HTML?) in
+      let before: HTML = change.before.isEmpty ? "" : "(the job has: \(change.before))"
+      return (Self.label(ofOverride: change.field), "<b>\(change.after)</b> \(HTML.muted(before))")
+    }
+    let omitted = truncated ? ["The run has further parts that are not listed here."] : []
+    var html = HTML.warnings(warnings + omitted)
+    if !changes.isEmpty { html += .section("Changed for this run", .facts(changes)) }
+    html += .section("What runs", command(of: run) + facts(of: run))
+    guard parts.count > 1 else { return html }
+    let rows = parts.dropFirst().map { part -> HTML in
+      let job: HTML? = part.job.isEmpty || part.job == run.job ? nil : "job \(HTML.job(part.job))"
+      let notes = HTML.muted(.text(part.conditions.joined(separator: ", ")))
+      let title = HTML.line("<b>\(part.path)</b>", job, notes)
+      return "<li><p>\(title)</p>\(command(of: part))\(facts(of: part))</li>"
+    }
+    let hasSteps = parts.dropFirst().contains { !$0.path.hasPrefix("#") }
+    let title = !hasSteps ? "Children" : run.target == nil ? "Steps" : "Steps on each host"
+    return html + .section(title, "<ol>\(rows)</ol>")
+  }
+
+  private static func label(ofOverride field: String) -> String {
+    switch field {
+    case "placement.required": "Hosts"
+    case "placement.preferred": "Preferred hosts"
+    default: DisplayName.field(field)
+    }
+  }
+
+  private func command(of part: Part) -> HTML { Job(command: part.command).commandBlock }
+
+  private func facts(of part: Part) -> HTML {
+    let runsProcess = !(part.command.isEmpty && part.handler.isEmpty)
+    var facts: [(String, HTML?)] = [
+      ("Handler", .code(part.handler)),
+      ("Module", .line(.text(part.module), .code(String(part.bundle.prefix(12))))),
+      ("User", runsProcess ? .code(part.user) : nil),
+      ("Placement", HTML(ownPlacement(of: part).map { .code($0) }, separator: " and ")),
+    ]
+    guard let target = part.target else {
+      let hosts: HTML = "one host (\(part.hostCount.grouped) can run it now)"
+      return .facts(facts + [("Runs on", part.path.isEmpty && runsProcess ? hosts : nil)])
+    }
+    facts.append(("Runs on", "<b>\(part.hostCount.of("host"))</b>: \(target.inWords)"))
+    for wave in part.waves {
+      let names = wave.hosts.map { host -> HTML in
+        "\(HTML.excerpt(host.name))\(if: host.away, " (offline)")"
+      }
+      facts.append(
+        ("Wave \(wave.number)\(wave.isCanary ? " (canary)" : "")", HTML(names, separator: ", ")))
+    }
+    if part.unlistedHosts > 0 { facts.append(("Not listed", .text(part.unlistedHosts.of("host")))) }
+    return .facts(facts)
+  }
+}
+
+extension RequestContext {
+  /// Returns the plan of a request, or nothing if the cluster cannot preview runs yet.
+  func preview(_ request: PreviewRunRequest) async throws -> HTML {
+    let plan: RunPlan? = try await readIfServed(Methods.ExecutionService.previewRun, request)
+    return plan?.html ?? ""
+  }
+}

@@ -1,0 +1,72 @@
+public import Units
+
+/// A one-off command runs as the only execution of a job that is deleted as soon as it is created.
+public enum OneOffJob {
+  public static let namePrefix = "one-off-"
+
+  public static func name(for job: RecordID) -> String { namePrefix + job.text.lowercased() }
+
+  /// Returns whether a name has the form of a one-off command's job. Real IDs begin with a zero, which
+  /// distinguishes them from words of the same length.
+  public static func isName(_ name: String) -> Bool {
+    name.utf8.starts(with: (namePrefix + "0").utf8)
+      && RecordID(text: String(name.dropFirst(namePrefix.count))) != nil
+  }
+}
+
+extension Execution {
+  public var isOneOff: Bool { OneOffJob.isName(job) }
+  public var awaitsApproval: Bool { approval?.decision == .waiting }
+}
+
+extension Target {
+  /// The target in words, such as `all matching hosts, in waves of 2`.
+  public var inWords: String {
+    guard mode == .all || mode == .count else { return "one host" }
+    func counted(_ number: UInt32, _ noun: String) -> String {
+      "\(number) \(noun)\(number == 1 ? "" : "s")"
+    }
+    var words = [mode == .all ? "all matching hosts" : counted(count, "host")]
+    if canary > 0 { words.append("starting with \(counted(canary, "canary host"))") }
+    if wave > 0 { words.append("in waves of \(wave)") }
+    if wavePercent > 0 { words.append("in waves of \(wavePercent)%") }
+    if let wavePause { words.append("\(wavePause.exactText) between waves") }
+    if stopAfter > 0 { words.append("stopping after \(counted(stopAfter, "failure"))") }
+    if let waitForHost { words.append("waiting \(waitForHost.exactText) for an offline host") }
+    if let seenWithin { words.append("including hosts seen within \(seenWithin.exactText)") }
+    return words.joined(separator: ", ")
+  }
+}
+
+extension RunPlan {
+  /// Returns the selectors of a part that the run as a whole does not have.
+  public func ownPlacement(of part: Part) -> [String] {
+    guard !part.path.isEmpty, let run = parts.first else { return part.placement }
+    return part.placement.filter { !run.placement.contains($0) }
+  }
+}
+
+extension RunPlan.Part {
+  /// The listed hosts, grouped by wave.
+  public var waves: [(number: UInt32, isCanary: Bool, hosts: [RunPlan.Host])] {
+    let byWave = Dictionary(grouping: hosts, by: \.wave)
+    return byWave.sorted { $0.key < $1.key }.map { ($0.key, $0.value[0].canary, $0.value) }
+  }
+
+  /// The number of the part's hosts that `hosts` omits.
+  public var unlistedHosts: Int { target == nil ? 0 : max(0, Int(hostCount) - hosts.count) }
+
+  /// Phrases that say when a step or a child runs, and how its outcome counts.
+  public var conditions: [String] {
+    var words: [String] = []
+    if !needs.isEmpty { words.append("after " + needs.joined(separator: " and ")) }
+    if runsOnFailure { words.append("only after a failure") }
+    if runsAlways { words.append("always runs") }
+    if allowFailure { words.append("may fail") }
+    if !forEach.isEmpty { words.append("for each item of \(forEach)") }
+    if needsApproval { words.append("needs its own approval") }
+    if jobMissing { words.append("its job does not exist") }
+    if job.isEmpty { words.append("its job is hidden from you") }
+    return words
+  }
+}

@@ -1,0 +1,108 @@
+import Messages
+import Units
+
+/// Runs a one-off command as the only execution of a job that is deleted from the start. Like any
+/// deleted job, it is removed when that execution has ended.
+extension StateMachine {
+  /// A command that was typed for immediate use must not surprise anyone by starting days later.
+  static let oneOffStartLimit = TimeSpan.hours(1)
+
+  mutating func runCommand(
+    _ request: RunCommandRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    var ids = entry
+    let (definition, draft) = try oneOffJob(request, id: ids.nextID(), "")
+    if let refusal = refuse(new: definition) { throw refusal }
+    try checkLimits(queues: [definition.queue])
+    if let queue = queues.slot(named: definition.queue),
+      // With a queue given, the job's slot is not used.
+      let refusal = checkCapacity(-1, queue: queue)
+    {
+      throw refusal
+    }
+    if let rule = draft.placement { try executions.placements.checkRoom(for: [rule]) }
+    guard request.target?.isSpread != true || flows.hasRoom(for: FlowSize(members: 1)) else {
+      throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
+    }
+    let warnings = request.target?.ignoredFieldWarnings ?? []
+    if request.validateOnly {
+      var execution = Execution()
+      execution.warnings = warnings
+      return answer(output) { execution.encoded() }
+    }
+    let job = entry.nextID()
+    var new = NewExecution(
+      job: create(definition, oneOff: job, principal: command.principal, &output))
+    new.apply(draft, at: time)
+    (new.origin, new.principal, new.trace) = (.manual, command.principal, command.trace)
+    let id = createExecution(new, &output)
+    var audit = AuditRecord(
+      principal: command.principal, origin: command.origin, method: "RunCommand",
+      subject: request.auditSubject(id))
+    audit.note = request.command
+    entry.audit.add(audit)
+    return answer(output) {
+      var execution = Rendering.live(self, id)
+      execution.warnings += warnings
+      return execution.encoded()
+    }
+  }
+
+  /// Validates a request, and returns its job and the fields of its execution.
+  func oneOffJob(_ request: RunCommandRequest, id: RecordID, _ path: String) throws(Refusal)
+    -> (JobDefinition, ExecutionDraft)
+  {
+    guard !request.command.isEmpty else { throw .required("\(path)command") }
+    try LaunchCheck.command(request.command, "\(path)command")
+    try LaunchCheck.user(request.user, "\(path)user")
+    try LaunchCheck.path(request.directory, "\(path)directory")
+    try LaunchCheck.environment(request.environment, "\(path)environment")
+    _ = try Bounds.check(span: request.timeout, "\(path)timeout", .hours(24 * 30))
+    var enqueue = EnqueueRequest()
+    (enqueue.queue, enqueue.priority, enqueue.labels) = (
+      request.queue, request.priority, request.labels
+    )
+    (enqueue.placement, enqueue.target) = (request.placement, request.target)
+    let draft = try ExecutionDraft(enqueue, path)
+    var job = Job(name: OneOffJob.name(for: id))
+    (job.command, job.user, job.directory) = (request.command, request.user, request.directory)
+    (job.environment, job.queue) = (request.environment, request.queue)
+    job.timeouts = Timeouts(attempt: request.timeout, startWithin: Self.oneOffStartLimit)
+    // Nobody has promised that the command is safe to repeat.
+    job.retry = RetryPolicy(onLost: .fail)
+    return (try JobValidation.definition(job, at: version), draft)
+  }
+
+  /// Like a command job without a module, a one-off command requires a role that is not narrowed. The
+  /// handler writes the audit event, because only it knows the id of the execution.
+  var oneOffScope: CommandScope { CommandScope(CommandScope.cluster().items, subject: nil) }
+
+  /// Returns whether apply treats a job as that of a one-off command.
+  func isOneOff(job: Int32) -> Bool { version >= .v10 && jobs[job: job].isOneOff }
+}
+
+extension JobState {
+  /// A job that a user has given such a name does not count while it is in service.
+  var isOneOff: Bool {
+    deletion != .none && name.utf8.starts(with: OneOffJob.namePrefix.utf8)
+      && name == OneOffJob.name(for: id)
+  }
+
+  /// Whether lists, totals and health reports omit the job.
+  var isUnlisted: Bool { isHidden || isOneOff }
+}
+
+extension RunCommandRequest {
+  /// Returns a subject such as `0000000D80001 target=all user=root on='role = "web"'`. It omits the
+  /// values of environment variables, which may be passwords.
+  fileprivate func auditSubject(_ execution: RecordID) -> String {
+    let selector = placement?.required ?? ""
+    let fields = [
+      ("target", target?.hostsText ?? ""), ("user", user), ("queue", queue),
+      ("on", selector.isEmpty ? "" : "'\(selector)'"), ("directory", directory),
+      ("environment", environment.map(\.key).joined(separator: ",")),
+    ]
+    return ([execution.text] + fields.filter { !$0.1.isEmpty }.map { "\($0)=\($1)" })
+      .joined(separator: " ")
+  }
+}

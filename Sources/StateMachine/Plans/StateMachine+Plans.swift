@@ -1,0 +1,98 @@
+import Messages
+import Units
+
+/// Tells users what a run will execute and where, and ties an approval to that plan.
+extension StateMachine {
+  func getRunPlan(_ request: GetRunPlanRequest, _ visibility: Visibility, now: Instant)
+    throws(Failure) -> QueryStep
+  {
+    let id = try queriedID(request.execution, "execution", "execution")
+    guard let slot = executions.slot(of: id),
+      visibility.shows(job: jobs[job: executions[slot].job].id)
+    else {
+      throw Failure(
+        .notFound, .notFound,
+        "execution \(id) has no plan, because it has finished or does not exist")
+    }
+    // Hosts that have left are forgotten as time passes, even while nothing is written.
+    var machine = self
+    machine.time = now
+    var plan = machine.runPlan(of: machine.plannedPart(of: slot), visibility)
+    plan.fixed = executions[slot].isFixed
+    // Earlier machine versions do not fix a run, so an approval cannot be tied to its plan.
+    if version < .v10 { plan.fingerprint = "" }
+    return .answer(plan.encoded())
+  }
+
+  func previewRun(_ request: PreviewRunRequest, _ visibility: Visibility, now: Instant) -> QueryStep
+  {
+    // A request may need a queue or a job that does not exist yet. They are added to a copy.
+    var machine = self
+    machine.time = now
+    do throws(Refusal) {
+      let new = try machine.addRun(of: request, visibility)
+      var plan = machine.runPlan(of: machine.plannedPart(of: new, below: .none), visibility)
+      plan.fingerprint = ""
+      plan.warnings += machine.resolveFlow(of: new).options.target?.ignoredFieldWarnings ?? []
+      return .answer(plan.encoded())
+    } catch {
+      return .refused(error)
+    }
+  }
+
+  private mutating func addRun(of preview: PreviewRunRequest, _ visibility: Visibility)
+    throws(Refusal) -> NewExecution
+  {
+    var output = ApplyOutput()
+    if let command = preview.command {
+      guard preview.request == nil else { throw .exclusive("command", other: "request") }
+      let id = RecordID(.max)
+      let (definition, draft) = try oneOffJob(command, id: id, "command.")
+      var new = NewExecution(job: create(definition, oneOff: id, principal: "", &output))
+      new.apply(draft, at: time)
+      return new
+    }
+    guard let request = preview.request else { throw .required("request") }
+    guard request.job.isEmpty || shows(job: request.job, to: visibility) else {
+      throw .notFound(.job, name: request.job)
+    }
+    var new = NewExecution(job: try job(request.job, "request.job"))
+    new.apply(try ExecutionDraft(request, "request."), at: time)
+    return resolveQueue(of: new, named: request.queue, &output)
+  }
+
+  private func runPlan(of run: PlannedPart, _ visibility: Visibility) -> RunPlan {
+    var plan = PlanWalk(run, in: self, showingTo: visibility).plan
+    plan.overrides = overrides(of: run)
+    return plan
+  }
+
+  // MARK: Approval
+
+  /// Refuses an approval of a plan that the execution no longer has.
+  func checkPlan(of slot: Int32, against fingerprint: String) throws(Refusal) {
+    guard version >= .v10, !fingerprint.isEmpty,
+      PlanWalk(plannedPart(of: slot), in: self, showingTo: nil).plan.fingerprint != fingerprint
+    else { return }
+    throw .approval(ApprovalRefusal(.planChanged))
+  }
+
+  /// Selects the hosts of a run that has just been approved, because a later command of the same entry
+  /// could add a host. If the selection fails, the flow fails when it is next advanced.
+  mutating func selectApprovedHosts(of slot: Int32, _ output: inout ApplyOutput) {
+    guard version >= .v10, let flow = flows[executions[slot].id], flow.source.kind == .hosts,
+      !flow.progress.hasMembers
+    else { return }
+    var budget = StateMachine.flowWorkPerEntry
+    _ = planMembers(slot, flow.source, &budget, &output)
+  }
+
+  /// Returns whether a step or a child of the execution, at any depth, is waiting for approval.
+  func hasPartAwaitingApproval(_ id: RecordID) -> Bool {
+    flows[id]?.members.contains { member in
+      guard let slot = executions.slot(of: member.execution) else { return false }
+      return executions[slot].blocks.contains(.approval)
+        || hasPartAwaitingApproval(member.execution)
+    } ?? false
+  }
+}
