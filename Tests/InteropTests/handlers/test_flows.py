@@ -7,11 +7,11 @@ import subprocess
 from modules import PATH, NodeCase, write
 from nodes import BIN, ROOT, eventually
 
-# Finds its host in the name of its worker's folder. It waits while HOST.hold exists.
+# Waits while HOST.hold exists.
 INSTALL = """
     #!/bin/sh
     cd "$(dirname "$0")"
-    host=$(echo "$CARILLON_PAYLOAD" | grep -o '/hv[0-9]/' | tr -d /)
+    host=$CARILLON_HOST
     [ -e $host.full ] && exit 100
     echo "begin $host $*" | tee -a journal
     while [ -e $host.hold ]; do sleep 0.05; done
@@ -36,11 +36,23 @@ READERS = {
           .[1][-1].state]' "$CARILLON_RESULTS" "$CARILLON_CHILDREN" >&3
     """,
 }
+# In each language, `echo` returns its host and item, and `results` returns the results that it received.
+ECHOES = {
+    "echo.py": "def run(c):\n    return [c.host, c.item]\n",
+    "echo.ts": "export default (c: any) => [c.host, c.item];",
+    "echo.sh": """
+        #!/bin/sh
+        jq -n '[env.CARILLON_HOST, (env.CARILLON_ITEM_JSON | fromjson)]' >&3
+    """,
+    "results.py": "def run(c):\n    return c.results\n",
+    "results.ts": "export default (c: any) => c.results;",
+    "results.sh": '#!/bin/sh\ncat "$CARILLON_RESULTS" >&3',
+}
 
 
 class FlowCase(NodeCase):
-    def host(self, name):
-        labels = ["--label", f"host={name}", "--label", "role=hypervisor"]
+    def host(self, name, role="hypervisor"):
+        labels = ["--label", f"host={name}", "--label", f"role={role}"]
         return self.worker(name, *labels, "--worker-path", PATH)
 
     def json(self, *arguments):
@@ -133,6 +145,100 @@ class Flows(FlowCase):
         self.assertEqual(texts("--part", "tidy", "--follow"), ["three"])
         self.assertEqual(texts("--part", "hv1/work", "--stream", "stdout", "--tail", 1), ["one"])
         self.assertIn("'hv2'", self.ctl("logs", self.top("joint"), "--part", "hv2").stderr)
+
+
+class Steps(FlowCase):
+    maxDiff = None
+
+    def apply(self, jobs, files=None):
+        manifest = json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})
+        module = write(self.folder / "m", (files or {}) | {"module.json": manifest})
+        self.ctl("module", "apply", module)
+
+    def test_every_kind_of_handler_gets_its_host_its_item_and_nested_results(self):
+        kinds = {"py": ".py#run", "ts": ".ts", "sh": ".sh"}
+        jobs = [
+            {"name": f"{name}-{kind}", "handler": name + ending, "retries": 0}
+            for name in ("echo", "results")
+            for kind, ending in kinds.items()
+        ]
+        plain = 'printf \'"%s"\' "$CARILLON_ITEM" >&3; [ "$CARILLON_ITEM" != bad ]'
+        by_host = [
+            {"name": "who", "on": "role = balancer", "command": "jq -n env.CARILLON_HOST >&3"},
+            {"name": "each", "job": "echo-py", "forEach": "/payload/one", "on": "role = balancer"},
+        ]
+        steps = [
+            {"name": "list", "command": """echo '{"items": ["5", {"n": 5}]}' >&3"""},
+            *(
+                {
+                    "name": kind,
+                    "job": f"echo-{kind}",
+                    "forEach": "/results/list/items",
+                    "on": "host = lb",
+                }
+                for kind in kinds
+            ),
+            {"name": "plain", "forEach": "/payload/words", "command": plain, "allowFailure": True},
+            {"name": "none", "forEach": "/payload/none", "command": "false"},
+            {"name": "fleet"},
+        ]
+        needs = [step["name"] for step in steps[1:]]
+        steps += [{"name": f"results-{kind}", "needs": needs} for kind in kinds]
+        web = {"placement": {"required": "role = web"}, "target": {"mode": "all"}}
+        jobs += [{"name": "fleet", "steps": by_host} | web, {"name": "all", "steps": steps}]
+        self.apply(jobs, ECHOES)
+        for name, role in ("lb", "balancer"), ("web1", "web"), ("web2", "web"):
+            self.host(name, role)
+        payload = {"words": ["a b", "bad", "", 7], "none": [], "one": [1]}
+        self.ctl("run", "all", "--payload", json.dumps(payload), "--wait")
+        expected = {kind: [["lb", "5"], ["lb", {"n": 5}]] for kind in kinds} | {
+            "plain": ["a b", "bad", "", "7"],
+            "none": [],
+            "fleet": {"web1": None, "web2": None},
+            "fleet/who": {"web1": "web1", "web2": "web2"},
+            "fleet/each": {"web1": [["web1", 1]], "web2": [["web2", 1]]},
+        }
+        for kind in kinds:
+            self.assertEqual(self.result_of(f"results-{kind}"), expected, kind)
+
+    def test_cleanup_steps_follow_a_success_a_failure_and_a_cancellation(self):
+        trace = self.folder / "trace"
+        work = f"""
+            echo work >> {trace}
+            case $(cat) in
+              *fail*) echo 'disk full' >&2; exit 1 ;;
+              *hang*) trap 'sleep 0.3; echo stopped >> {trace}; exit 1' TERM
+                echo hanging >> {trace}; sleep 60 & wait ;;
+            esac
+        """
+        alert = f"""jq -r '.[] | select(.error != "").error' "$CARILLON_CHILDREN" >> {trace}"""
+        steps = [
+            {"name": "work", "command": work},
+            {"name": "next", "needs": ["work"], "command": f"echo next >> {trace}"},
+            {"name": "alert", "when": "failure", "command": alert},
+            {
+                "name": "tidy",
+                "when": "always",
+                "needs": ["alert"],
+                "command": f"echo tidy >> {trace}",
+            },
+        ]
+        self.apply([{"name": "flow", "steps": steps}])
+        self.host("hv1")
+        for payload, state, lines in [
+            ("pass", "COMPLETED", ["work", "next", "tidy"]),
+            ("fail", "FAILED", ["work", "disk full", "tidy"]),
+            ("hang", "CANCELLED", ["work", "hanging", "stopped", "tidy"]),
+        ]:
+            with self.subTest(payload):
+                trace.write_text("")
+                run = self.execute("flow", payload)
+                if state == "CANCELLED":
+                    eventually("the first step", lambda: "hanging" in trace.read_text())
+                    self.ctl("execution", "cancel", run)
+                self.assertEqual(self.ended(run)["state"], state)
+                eventually("the last step", lambda: "tidy" in trace.read_text())
+                self.assertEqual(trace.read_text().splitlines(), lines)
 
 
 class Fleet(FlowCase):
