@@ -283,6 +283,8 @@ class Cluster:
         self.lock, self.is_closed = threading.RLock(), False
         self._reservations: list[Reservation] = []
         self._is_founded = False
+        # The machine version that `start` waits for. An earlier release has a lower one.
+        self.machine_version = MACHINE_VERSION
         open_clusters.append(self)
         # The caller's endpoints, certificates, token and settings are meant for another cluster.
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith("CARILLON_")}
@@ -350,12 +352,14 @@ class Cluster:
         voters = "member", "list", "--wait-voters", len(self.nodes), "--timeout", "2s"
         self._wait("all nodes vote", lambda: self._ask(*voters).returncode == 0, seconds)
         if not self._is_founded:
-            self._wait(f"machine version {MACHINE_VERSION}", self._has_machine_version, seconds)
+            self._wait(
+                f"machine version {self.machine_version}", self._has_machine_version, seconds
+            )
             self._is_founded = True
         return self
 
     def _has_machine_version(self) -> bool:
-        return int(self._status().get("machineVersion", 0)) >= MACHINE_VERSION
+        return int(self._status().get("machineVersion", 0)) >= self.machine_version
 
     def _wait(self, what: str, probe: Callable[[], bool], seconds: float) -> None:
         def check() -> bool:

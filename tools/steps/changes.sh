@@ -18,7 +18,7 @@ watched_paths=(
   'package: '{cluster/{package,container},tools/package,Tests/PackageTests}
   'hosts: '{Sources/{Sandbox,CLinux,Worker},Tests/HostTests}
   'failover: '{Sources/{FaultLab,failover},cluster/scenarios}
-  'upgrade: '{tools/{rolling,upgrade},proto/carillon}
+  'upgrade: '{tools/{rolling,upgrade},proto/carillon,Sources/StateMachine/Flows}
 )
 
 # Prints the steps whose paths have changed, committed or not, since this branch left the upstream branch. In a

@@ -236,7 +236,7 @@ step_kit() {
   tests own_network "$kit/rolling" $bin
 }
 
-describe upgrade slow releases "tools/rolling from the newest release: a rolling upgrade while clients call every write method" \
+describe upgrade slow releases "rolling upgrades from the newest release: while clients call every write method, and while flows run" \
   "from every release"
 step_upgrade() {
   local kit from=("${kits[@]}")
@@ -246,6 +246,7 @@ step_upgrade() {
     echo "from ${kit##*/}"
     tests own_network tools/rolling "$kit/bin" $bin
   done
+  tests tools/upgrade/flows.py "${kits[-1]}/bin" $bin
 }
 
 describe failover slow failover "what clients see when the leader or all nodes are killed" \

@@ -1,0 +1,179 @@
+#!/usr/bin/env python3
+"""Tests that flows which an earlier release began finish after a rolling upgrade.
+
+The workers stay at the earlier release, as they do in a real upgrade, and finally run a flow with the
+new kinds of steps. The earlier release must be 0.3.0 or later. Its programs may be compressed, as in
+clusterd.xz.
+"""
+
+import argparse
+import json
+import lzma
+import shutil
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "Tests/InteropTests"))
+from nodes import MACHINE_VERSION, Cluster, eventually, interrupt_on_signals  # noqa: E402
+
+HOSTS = ["h1", "h2", "h3"]
+# Writes its arguments, its worker and any earlier results to the trace. `held` then waits for the upgrade.
+RECORD = """#!/bin/sh
+cd "$(dirname "$0")"
+worker=$(echo "$CARILLON_PAYLOAD" | grep -o '/h[0-9]/' | tr -d /)
+echo "$(cat "$CARILLON_PAYLOAD") $* $worker $(cat "${CARILLON_RESULTS:-/dev/null}")" >> trace
+while [ "$1" = held ] && [ ! -e upgraded ]; do sleep 0.1; done
+echo 7 >&3
+"""
+
+
+def unpack(source: Path, folder: Path) -> Path:
+    if (source / "clusterd").exists():
+        return source
+    for name in "clusterd", "clusterctl":
+        with lzma.open(source / f"{name}.xz") as packed, open(folder / name, "wb") as program:
+            shutil.copyfileobj(packed, program)
+        (folder / name).chmod(0o755)
+    return folder
+
+
+class Flows(unittest.TestCase):
+    maxDiff = None
+    old: Path
+    new: Path
+
+    def setUp(self) -> None:
+        old = unpack(self.old, Path(self.enterContext(tempfile.TemporaryDirectory())))
+        self.cluster = self.enterContext(Cluster(3, "--workers", 0, programs=old))
+        self.cluster.machine_version = 9
+        self.cluster.start()
+        self.ctl, self.record = self.cluster.ctl, self.cluster.directory / "record"
+        self.record.write_text(RECORD)
+        self.record.chmod(0o755)
+        (self.cluster.directory / "trace").touch()
+        for host in HOSTS:
+            self.cluster.add_worker(host, "--label", f"host={host}", "--slots", 8)
+
+    def json(self, *arguments: str) -> list[Any]:
+        return [json.loads(line) for line in self.ctl(*arguments, "-o", "json").splitlines()]
+
+    def create(self, job: str, *flags: str) -> None:
+        self.ctl("job", "create", job, "--command", f"{self.record} {job}", *flags)
+
+    def begin(self, job: str, name: str, *flags: str) -> str:
+        """Starts a run. Its payload is its name, which begins each of its lines in the trace."""
+        [run] = self.json("execution", "run", job, "--payload", json.dumps(name), *flags)
+        return str(run["id"])
+
+    def trace(self, name: str) -> list[str]:
+        lines = (self.cluster.directory / "trace").read_text().splitlines()
+        return [line.split(" ", 1)[1].strip() for line in lines if line.startswith(f'"{name}" ')]
+
+    def wait_until_completed(self, run: str) -> None:
+        def ended() -> Any:
+            [execution] = self.json("execution", "get", run)
+            return execution if "endTime" in execution else None
+
+        end = eventually(f"the end of {run}", ended, 120)
+        self.assertEqual(end["state"], "COMPLETED", end)
+
+    def upgrade(self) -> None:
+        self.cluster.programs = self.new
+        for node in self.cluster.nodes.values():
+            node.stop()
+            node.program = self.new / "clusterd"
+            self.cluster.start()
+        eventually(
+            "the new machine version",
+            lambda: int(self.json("status")[0]["machineVersion"]) == MACHINE_VERSION,
+        )
+
+    def test_flows_finish_after_the_upgrade(self) -> None:
+        # The attempts outlast an election, however slow the machine is.
+        self.create("held", "--on", "host=h1", "--without-contact", "10m")
+        for job in "first", "last":
+            self.create(job, "--on", "host=h1")
+        self.create("waves", "--target", "all", "--wave", "2", "--wave-pause", "8s")
+        self.create("gated", "--target", "all", "--wave", "1", "--approval", "operator")
+        steps = "--step", "first", "--step", "held:first", "--step", "last:first,held"
+        self.ctl("job", "create", "chain", *steps, "--concurrency", "1")
+        self.ctl("job", "create", "release", "--step", "first", "--step", "gated:first")
+        children = self.cluster.directory / "children.json"
+        children.write_text(
+            json.dumps([{"job": job, "payload": "family"} for job in ("first", "held")])
+        )
+        runs = [
+            self.begin("chain", "steps"),
+            self.begin("chain", "queued"),
+            self.begin("gated", "approval"),
+            self.begin("release", "step-approval"),
+            self.begin("last", "family", "--children", str(children)),
+            self.begin("waves", "fleet"),
+        ]
+        before = {
+            "steps": 2,
+            "queued": 0,
+            "approval": 0,
+            "step-approval": 1,
+            "family": 2,
+            "fleet": 2,
+        }
+
+        def counts() -> dict[str, int]:
+            return {name: len(self.trace(name)) for name in before}
+
+        eventually("each flow is under way", lambda: counts() == before)
+        # This keeps the second wave back even if the upgrade takes longer than the pause.
+        self.ctl("job", "disable", "waves")
+        eventually("two approvals", lambda: len(self.json("execution", "approvals")) == 2)
+
+        self.upgrade()
+        self.assertEqual(counts(), before)
+        (self.cluster.directory / "upgraded").touch()
+        self.ctl("job", "enable", "waves")
+        for waiting in self.json("execution", "approvals"):
+            self.ctl("execution", "approve", waiting["id"])
+        for run in runs:
+            self.wait_until_completed(run)
+
+        chain = ["first h1", 'held h1 {"first":7}', 'last h1 {"first":7,"held":7}']
+        self.assertEqual(self.trace("steps"), chain)
+        self.assertEqual(self.trace("queued"), chain)
+        self.assertEqual(self.trace("approval"), [f"gated {host}" for host in HOSTS])
+        gated = [f'gated {host} {{"first":7}}' for host in HOSTS]
+        self.assertEqual(self.trace("step-approval"), ["first h1", *gated])
+        family, fleet = self.trace("family"), self.trace("fleet")
+        self.assertEqual([*sorted(family[:2]), *family[2:]], ["first h1", "held h1", "last h1 {}"])
+        self.assertEqual([*sorted(fleet[:2]), *fleet[2:]], [f"waves {host}" for host in HOSTS])
+        self.check_new_steps_on_old_workers()
+
+    def check_new_steps_on_old_workers(self) -> None:
+        command = f'{self.record} "$CARILLON_HOST" "$CARILLON_ITEM"'
+        step = {"name": "each", "on": "host = h3", "forEach": "/payload", "command": command}
+        job = {"name": "new", "placement": {"required": "host != h3"}, "steps": [step]}
+        job["target"] = {"mode": "ALL"}
+        self.ctl("job", "apply", "-f", "-", stdin=json.dumps(job))
+        [run] = self.json("execution", "run", "new", "--payload", '["a"]')
+        self.wait_until_completed(run["id"])
+        lines = (self.cluster.directory / "trace").read_text().splitlines()
+        self.assertEqual(sorted(lines[-2:]), ['["a"] h1 a h3 ', '["a"] h2 a h3 '])
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("old", type=Path, help="the directory with the earlier release's programs")
+    parser.add_argument("new", type=Path, help="the directory with the new build's programs")
+    options = parser.parse_args()
+    Flows.old, Flows.new = options.old.resolve(), options.new.resolve()
+    interrupt_on_signals()
+    result = unittest.TextTestRunner().run(unittest.defaultTestLoader.loadTestsFromTestCase(Flows))
+    print("1 passed, 0 failed" if result.wasSuccessful() else "0 passed, 1 failed")
+    return int(not result.wasSuccessful())
+
+
+if __name__ == "__main__":
+    sys.exit(main())
