@@ -6,6 +6,8 @@ from .cases import Acts, Tested, Warns, method, pages
 FLOWS = "StateMachineTests/FlowTests.swift:"
 TARGETS = "StateMachineTests/TargetTests.swift:"
 AWAY = Tested(TARGETS + "manifestSetsHowLongHostsCount")
+PARTS = "InteropTests/fields/test_flow_parts.py:test_"
+WAVES = Tested(PARTS + "a_canary_runs_first_and_waves_are_a_percentage")
 ONE = {"mode": "ONE"}
 TARGET = {
     "mode=ONE": Tested(TARGETS + "requestChangesTheTargetOfItsJob"),
@@ -13,6 +15,8 @@ TARGET = {
     "mode=COUNT": Tested(TARGETS + "requestChoosesHosts"),
     "count": Warns(3, ONE),
     "wave": Warns(2, ONE),
+    "wave_percent": WAVES,
+    "canary": WAVES,
     "wave_pause": Warns("1s", ONE),
     "stop_after": Warns(1, ONE),
     "wait_for_host": AWAY,
@@ -23,9 +27,17 @@ CHILD_POLICY = {
     "child_policy=CONTINUE": Tested(FLOWS + "requeueKeepsWhatCompletedWithItsResults"),
     "child_policy=IGNORE": Tested(FLOWS + "ignoredFailureReachesTheNextStep"),
 }
+STEP_TESTS = {
+    "name job needs payload": FLOWS + "scheduledStepsOfAManifestGetPayloadAndCause",
+    "command on timeout retries": PARTS + "a_step_has_its_own_command_limits_and_workers",
+    "when=SUCCESS when=FAILURE when=ALWAYS allow_failure": PARTS
+    + "conditions_decide_which_steps_run",
+    "for_each parallel": PARTS + "a_step_fans_out_over_a_list",
+}
 STEPS = {
-    f"steps.{field}": Tested(FLOWS + "scheduledStepsOfAManifestGetPayloadAndCause")
-    for field in ("name", "job", "needs", "payload")
+    f"steps.{field}": Tested(test)
+    for fields, test in STEP_TESTS.items()
+    for field in fields.split()
 }
 FAMILY = {
     "parent": Acts(lambda w: w.waiting),

@@ -48,6 +48,16 @@ class Handlers(Case):
         self.assertEqual(ended.logs, "printed\n")
         self.assertEqual(json.loads(ended.result), json.loads(printed)["result"])
 
+    def test_a_step_gets_its_host_its_item_and_the_results_of_all_items(self):
+        handlers = {"item": lambda c: [c.host, c.item], "gather": lambda c: c.results}
+        self.work(handlers, labels={"host": "db1"})
+        for name in handlers:
+            self.client.ensure_job(name)
+        steps = [{"name": "item", "for_each": "/payload"}, {"name": "gather", "needs": ["item"]}]
+        self.ended(self.begin("fan-out", ["5", 5], steps=steps))
+        [gathered] = self.client.executions("job = gather")
+        self.assertEqual(self.client.result(gathered.id, 20), {"item": [["db1", "5"], ["db1", 5]]})
+
     def test_a_listener_of_a_module(self):
         (self.folder / "hear.py").write_text("def run(context): pass")
         listener = {"name": "hear", "event": "bell.rang", "handler": "hear.py#run"}

@@ -29,7 +29,7 @@ extension ProcessTests {
     }
 
     private func waitForNewestVersion(_ cluster: LiveCluster) async throws {
-      try await eventually("machine version 9") { try await cluster.status().machineVersion >= 9 }
+      try await eventually("machine version 10") { try await cluster.status().machineVersion >= 10 }
     }
 
     @Test func theGuidesProgramRuns() async throws {
@@ -97,6 +97,8 @@ extension ProcessTests {
         }
         worker.handle("child") { _ in 2 }
         worker.handle("parent") { try $0.children.map { try $0.result(as: Int.self) } }
+        worker.labels = ["host": "db1"]
+        worker.handle("item") { [seen] in seen.add("\($0.host) \(try $0.item(as: Int.self) ?? 0)") }
         try await worker.running(concurrency: 16) {
           let ended = try await client.finish("reports")
           #expect(ended.state == .completed && seen.count("reports") == 3, "\(ended.error)")
@@ -117,13 +119,18 @@ extension ProcessTests {
               && (400_000..<420_000).contains(flood.logDroppedBytes),
             "\(flood.logDroppedBytes)")
 
-          for name in ["child", "parent"] {
+          for name in ["child", "parent", "item"] {
             try await client.ensure(Job(name: name, handler: name))
           }
           let parent = try await client.enqueue("parent") {
             $0.children = Array(repeating: EnqueueRequest(job: "child"), count: 120)
           }
           #expect(try await client.wait(for: parent).result(as: [Int].self).reduce(0, +) == 240)
+
+          let step = FlowStep(name: "item", payload: Bytes("[4,5]".utf8), forEach: "/payload")
+          try await client.ensure(Job(name: "each", steps: [step]))
+          _ = try await client.wait(for: client.enqueue("each"))
+          #expect(seen.count("db1 4") == 1 && seen.count("db1 5") == 1)
         }
       }
     }
