@@ -22,6 +22,7 @@ actor RunPrinter {
   private var top: Execution?
   private var lastLineTime = Instant.epoch
   private var announcedAttempt: UInt32 = 0
+  private var loggedAttempt: UInt32 = 0
   private var isAnnounced = false
   /// The work in progress, which a terminal shows below the last line.
   private var status = ""
@@ -32,7 +33,12 @@ actor RunPrinter {
   func show(_ line: LogLine) async {
     // The output of parts that a requeue kept is not news. Ids sort by age.
     if !line.part.isEmpty, line.execution < id { return }
-    if flow != nil, !line.part.isEmpty, startTimes[line.execution] == nil {
+    if line.part.isEmpty {
+      // An attempt of the parent's own handler follows everything that its children did.
+      if line.attempt > loggedAttempt { _ = try? await poll() }
+      loggedAttempt = line.attempt
+      release(until: .distantFuture)
+    } else if flow != nil, startTimes[line.execution] == nil {
       if nodeCount <= Self.maxNodesToPollEarly { _ = try? await poll() }
       if startTimes[line.execution] == nil { startTimes[line.execution] = .epoch }
     }
