@@ -24,7 +24,12 @@ extension WireMessage {
     case let answer as RequeueExecutionsResponse:
       answer.warnings + (answer.operation?.warnings ?? [])
     case let answer as ApplyJobsResponse:
-      answer.items.flatMap { item in item.after?.warnings.map { "\(item.job): \($0)" } ?? [] }
+      answer.items.flatMap { item -> [String] in
+        if let after = item.after { return after.warnings.map { "\(item.job): \($0)" } }
+        // A pruned job is the subject of a warning if flows need it.
+        let all = item.before?.codedWarnings ?? []
+        return all.filter { $0.code == .stepJobMissing && $0.subjects == [item.job] }.map(\.message)
+      }
     default: []
     }
   }

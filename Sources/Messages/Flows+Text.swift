@@ -18,36 +18,6 @@ extension Target {
   }
 }
 
-extension FlowStep {
-  /// Parses `NAME[=JOB][:NEED,NEED] [PAYLOAD]`.
-  public init?(text: String) {
-    let line = text.drop(while: \.isWhitespace)
-    let head = line.prefix { !$0.isWhitespace }
-    let payload = Bytes(line[head.endIndex...].drop(while: \.isWhitespace).utf8)
-    let parts = head.split(separator: ":", omittingEmptySubsequences: false)
-    let names = parts[0].split(separator: "=", omittingEmptySubsequences: false)
-    let needs = parts.dropFirst().flatMap {
-      $0.split(separator: ",", omittingEmptySubsequences: false)
-    }
-    guard parts.count <= 2, names.count <= 2, !(names + needs).contains(""),
-      payload.isEmpty || (try? JSON.validate(payload)) != nil
-    else { return nil }
-    self.init(
-      name: String(names[0]), job: names.count == 2 ? String(names[1]) : "",
-      needs: needs.map(String.init), payload: payload)
-  }
-
-  /// The step on one line, in the form that `init(text:)` parses.
-  public var text: String {
-    var text = name
-    if !job.isEmpty { text += "=" + job }
-    if !needs.isEmpty { text += ":" + needs.joined(separator: ",") }
-    guard !payload.isEmpty else { return text }
-    // Dropping line breaks is safe, because JSON has them only between tokens.
-    return text + " " + String(decoding: payload.filter { $0 != 0x0A && $0 != 0x0D }, as: UTF8.self)
-  }
-}
-
 extension FlowNode {
   /// The progress of a step, a host or a child. Summaries list the phases in this order.
   public enum Phase: String, CaseIterable, Sendable {

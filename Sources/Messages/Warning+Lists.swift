@@ -3,6 +3,17 @@ extension Warning {
     self.init(code: code, subjects: subjects, message: message)
   }
 
+  /// Names the flows that cannot run without a job. Returns nil if there are none.
+  public init?(removing job: String, usedBy flows: [String]) {
+    guard !flows.isEmpty else { return nil }
+    let names = flows.prefix(10).map { "'\($0)'" }.joined(separator: ", ")
+    let more = flows.count > 10 ? " and \(flows.count - 10) more" : ""
+    let subject = flows.count == 1 ? "the flow" : "the flows"
+    self.init(
+      .stepJobMissing, about: job,
+      message: "\(subject) \(names)\(more) cannot run without job '\(job)', which a step runs")
+  }
+
   /// Returns the same warning with `name` in front of its message, for a list that covers several jobs.
   public func prefixed(with name: String) -> Warning {
     Warning(code: code, subjects: subjects, message: "'\(name)': \(message)")

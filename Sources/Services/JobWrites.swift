@@ -53,7 +53,8 @@ struct JobWrites {
     let all = AnswerWarnings(Job.self) { answer in
       answer.codedWarnings +=
         found
-        + answer.launchWarnings(deniesNetwork: namesNetwork && answer.resources?.network != true)
+        + answer.withoutShownDefaults(except: mask).launchWarnings(
+          deniesNetwork: namesNetwork && answer.resources?.network != true)
     }
     return Converted(
       kind: .updateJob, body: body, warnings: all,
@@ -84,8 +85,11 @@ struct JobWrites {
   private static func warnings(aboutWhole job: Job, _ encoded: [WireView], _ checks: Checks)
     -> [Warning]
   {
-    warnings(about: job, checks)
-      + job.launchWarnings(
+    // A job with both defaults is most likely a copy of a response.
+    let stated = job.withoutShownDefaults()
+    let isCopy = stated.retry != job.retry && stated.timeouts != job.timeouts
+    return warnings(about: job, checks)
+      + (isCopy ? stated : job).launchWarnings(
         deniesNetwork: job.resources?.network == false && hasNetworkField(encoded))
   }
 

@@ -28,11 +28,19 @@ import Units
     "", "2027-02-29", "02-30", "13-01", "00-10", "0000-01-01", "24.12.2027", "1-1", "12-24..",
     "12024",
     "12-24..2027-12-26", "2027-12-26..2027-12-24", "12-24.12-26", "-----", " 12-24", "12-24,x",
+    "2027-12-20 .. 2027-12-31", "2027-12-20 ..31", "12-20 - 12-31 Break", "12-20 – 12-31",
+    "12-20 to 01-02", "2027-12-20 2027-12-31",
   ])
   mutating func aBadDayIsRefusedWithItsPlace(_ day: String) {
     let calendar = Calendar(name: "c", days: ["02-29", day])
     let outcome = node.send(.createCalendar, CreateCalendarRequest(calendar: calendar))
     #expect(outcome.failure?.violations.first?.field == "calendar.days[1]")
+  }
+
+  @Test(arguments: ["07-04 - 4th of July", "12-24 ... and eve", "12-24 12-24 Eve", "05-08 1945"])
+  mutating func aNameMayContainDigitsAndDashes(_ day: String) {
+    let calendar = Calendar(name: "c", days: [day])
+    #expect(node.send(.createCalendar, CreateCalendarRequest(calendar: calendar)).isSuccess)
   }
 
   @Test func daysMayOverlap() throws {

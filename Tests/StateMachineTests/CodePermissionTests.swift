@@ -44,6 +44,8 @@ import Units
     let boxed = Self.job {
       ($0.isolation, $0.masking) = (.sandbox, MaskingPolicy(defaults: true, rules: ["a"]))
     }
+    func flow(_ step: FlowStep) -> Job { Self.job { ($0.handler, $0.steps) = ("", [step]) } }
+    let (own, other) = (flow(FlowStep(name: "s", command: "x")), flow(FlowStep(name: "ours")))
     let secret = [SecretReference(name: "s")]
     let guarded: [(Job, (inout Job) -> Void)] = [
       (Self.plain, { $0 = command }), (Self.plain, { $0.environment = [Label("LD_PRELOAD", "x")] }),
@@ -59,6 +61,10 @@ import Units
       (boxed, { $0.resources = ResourceLimits(network: true) }),
       (boxed, { $0.masking?.rules = ["b"] }),
       (boxed, { $0.masking?.defaults = nil }), (command, { $0.keepBackground = true }),
+      (other, { $0 = own }), (other, { $0.steps[0].on = "host = h" }),
+      (own, { $0.steps[0].command = "y" }), (own, { $0.steps[0].forEach = "/payload" }),
+      (own, { $0.target = Target(mode: .all) }),
+      (own, { $0.placement = Placement(required: "host = h") }),
     ]
     for (index, (old, change)) in guarded.enumerated() {
       #expect(outcomes(old, narrowing, change) == [!narrowing.modules.isEmpty], "case \(index)")
@@ -68,6 +74,8 @@ import Units
     }
     #expect(
       outcomes(command, narrowing) { ($0.schedule, $0.enabled) = ("@daily", false) } == [true])
+    #expect(outcomes(own, narrowing) { $0.priority = 1 } == [true])
+    #expect(outcomes(other, narrowing) { $0.steps[0].allowFailure = true } == [true])
     #expect(outcomes(Self.plain, narrowing) { $0 = boxed } == [true])
     #expect(outcomes(Self.plain, narrowing) { $0.handler = "b.sh" } == [true])
   }

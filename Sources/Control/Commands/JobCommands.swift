@@ -202,7 +202,7 @@ enum JobText {
     lines += HealthText.lines(job.health)
     if job.isCommand || !job.steps.isEmpty {
       add("command", block: job.command)
-      add("steps", block: job.steps.map(\.text).joined(separator: "\n"))
+      add("steps", block: StepFlags.block(job.steps))
       add("module", job.module)
     } else {
       add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
@@ -210,15 +210,16 @@ enum JobText {
     add("input", block: job.input)
     let variables = job.environment.map { LogText.printable("\($0.key)=\($0.value)") }
     add("environment", block: variables.joined(separator: "\n"))
+    add("used by", job.usedBy.joined(separator: ", "))
     add("owner", job.owner)
     add("runtime", job.runtime)
     add("enabled", job.enabled ?? true ? "yes" : "no")
     if let off = job.disabled { lines += ModuleText.disabled(off) }
     add("queue", "\(job.queue), priority \(job.priority)")
-    // A job with steps has no attempts.
-    if job.steps.isEmpty {
+    // A job whose steps all run other jobs has no attempts.
+    if job.steps.isEmpty || job.hasStepCommands {
       let timeout = job.timeouts?.attempt.map { DurationText.exact($0) }
-      add("timeout", timeout ?? (job.isCommand ? "none" : ""))
+      add("timeout", timeout ?? (job.runsCommands ? "none" : ""))
       if let retries = job.retry?.retries { add("retries", "\(retries)") }
     }
     lines += StatedJob.values(of: job).lines(of: StatedJob.type, except: ownLines)
@@ -264,6 +265,8 @@ struct JobCreate: ClusterCommand {
         clusterctl job create nightly --handler sync --schedule '30 2 * * *' --zone \
       Europe/Berlin
         clusterctl job create release --step build --step test:build --step ship=deploy:test
+        clusterctl job create restart --on role=web --target all --wave 25% --canary 1 \\
+          --step 'stop -- systemctl stop app' --step 'start when=always -- systemctl start app'
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -368,6 +371,10 @@ struct JobDelete: ClusterCommand {
   var live = Live.refuse
 
   func run(on cluster: Cluster) async throws {
+    let found: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
+    if let broken = Warning(removing: found.name, usedBy: found.usedBy) {
+      Terminal.warn([broken.message])
+    }
     try confirmation.ask("delete job \(job) and its schedules")
     let policy: DeleteJobRequest.LiveExecutions =
       switch live {

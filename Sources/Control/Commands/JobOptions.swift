@@ -56,12 +56,9 @@ enum JobOptions: FlagTable {
       row.read = { ["secrets": .list(try $0.map { FieldValues(of: try secret($0)) })] }
     case "steps":
       row.completion = Completion.steps
-      row.help +=
-        """
-         For example, 'ship=deploy:test' is a step named ship that runs the job deploy after the step \
-        test. To give a step a payload, append a space and the JSON.
-        """
-      row.read = { ["steps": .list(try $0.map { FieldValues(of: try FlowFlags.step($0)) })] }
+      row.help = StepFlags.help
+      row.read = { ["steps": .list(try $0.map { FieldValues(of: try StepFlags.step($0)) })] }
+    case "target.wave", "target.wave_percent": row = FlowFlags.adapting(wave: row)
     case "target":
       row.completion = .list(["all", "one"])
       row.read = { try FlowFlags.target($0[0]) }
@@ -178,11 +175,11 @@ enum JobOptions: FlagTable {
     return IndexedLabel(key: String(parts[0]), pointer: parts.count == 1 ? "" : String(parts[1]))
   }
 
-  private static func script(_ path: String) throws -> String {
+  static func script(_ path: String, instead: String = "use --command") throws -> String {
     guard let bytes = try JSONFile.text(path, limit: 1 << 20) else {
       throw Problem(
         "file \(path) does not exist",
-        hint: "to give a command line instead of a file, use --command", status: .missing)
+        hint: "to give a command line instead of a file, \(instead)", status: .missing)
     }
     let name = path == "-" ? "standard input" : path
     guard !bytes.isEmpty else { throw Problem("\(name) is empty", status: .data) }
@@ -232,7 +229,8 @@ struct JobUpdate: ClusterCommand {
     discussion: """
       An empty value, such as --retry-delay '', resets a setting to its default. A flag that \
       can be repeated replaces the whole list: --label replaces all labels, and --env all \
-      environment variables. To change a single variable, use --set-env or --unset-env.
+      environment variables. To change a single variable, use --set-env or --unset-env. To change \
+      a single step, use --set-step or --unset-step.
 
       Examples:
         clusterctl job update backup --schedule '0 3 * * *' --zone Europe/Berlin
@@ -254,6 +252,14 @@ struct JobUpdate: ClusterCommand {
     help: ArgumentHelp(
       "Remove one environment variable and keep the others. Can be repeated.", valueName: "key"))
   var unsetEnv: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "Replace the step of this name or add it, written as for --step. Can be repeated.",
+      valueName: "step"))
+  var setStep: [String] = []
+  @Option(
+    help: ArgumentHelp("Remove one step and keep the others. Can be repeated.", valueName: "name"))
+  var unsetStep: [String] = []
   @Flag(help: "Validate the change without applying it.") var dryRun = false
 
   /// The fields that the flags change.
@@ -261,6 +267,7 @@ struct JobUpdate: ClusterCommand {
     let given = settings.given.paths
     return given
       + (setEnv.isEmpty && unsetEnv.isEmpty || given.contains("environment") ? [] : ["environment"])
+      + (setStep.isEmpty && unsetStep.isEmpty || given.contains("steps") ? [] : ["steps"])
   }
 
   func run(on cluster: Cluster) async throws {
@@ -293,6 +300,13 @@ struct JobUpdate: ClusterCommand {
     for variable in try setEnv.map({ try Label(flag: $0, of: "--set-env") }) {
       job.environment = job.environment.filter { $0.key != variable.key } + [variable]
     }
+    // A job has only one kind of work, so steps would silently replace its command or handler.
+    guard setStep.isEmpty || !job.steps.isEmpty else {
+      throw Problem(
+        "--set-step: job \(stored.name) has no steps",
+        hint: "to replace its command or handler with steps, use --step", status: .usage)
+    }
+    job.steps = try StepFlags.steps(job.steps, setting: setStep, unsetting: unsetStep)
     return UpdateJobRequest(
       job: job, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)
   }

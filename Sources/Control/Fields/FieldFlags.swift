@@ -24,6 +24,10 @@ struct FlagRow: Sendable {
   var aliases: [String] = []
   /// Whether the help omits the flag because a better one has replaced it.
   var isHidden = false
+  /// The path of a field that cannot be set together with this one. The flag clears it.
+  var rival: String?
+  /// Returns whether a value of the flag sets the rival field instead of its own.
+  var isRivalValue: (@Sendable (String) -> Bool)?
 
   init(
     _ path: String, _ flag: String, _ help: String, valueName: String? = nil,
@@ -126,13 +130,14 @@ struct GivenFields: Sendable {
   func applied(to values: FieldValues, time: ReadTime) async throws -> FieldValues {
     var values = values
     for (row, texts) in rows {
-      let rivals = rows.filter { $0.row.path == row.path }
+      let rivals = rows.filter { $0.row.path == row.path || $0.row.path == row.rival }
         .map { $0.texts.isEmpty ? $0.row.clearFlag ?? "" : $0.row.flag }
       guard rivals.count == 1 else {
         throw Problem("--\(rivals[0]) and --\(rivals[1]) cannot be used together", status: .usage)
       }
       let (kind, flag) = (row.kind(in: type), "--\(row.flag)")
       values[row.path] = nil
+      if let rival = row.rival { values[rival] = nil }
       if case .message = kind, texts == [""] {
         values = values.filter { !$0.key.isOrIsIn(row.path) }
       }
@@ -182,7 +187,13 @@ struct GivenFields: Sendable {
           try container.decode(Option<String?>.self, forKey: key).wrappedValue.map { [$0] }
           ?? []
       }
-      if !texts.isEmpty { rows.append((row, texts)) }
+      if let text = texts.last {
+        var given = row
+        if let rival = row.rival, row.isRivalValue?(text) == true {
+          (given.path, given.rival) = (rival, row.path)
+        }
+        rows.append((given, texts))
+      }
       if isUpdate, let clear = row.clearFlag,
         try container.decode(Flag<Bool>.self, forKey: FlagKey(stringValue: clear)).wrappedValue
       {

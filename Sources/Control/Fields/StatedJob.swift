@@ -33,7 +33,7 @@ enum StatedJob {
     if waits.contains(where: { values[$0] != nil }), values[jitter] == nil {
       values[jitter] = .number(0)
     }
-    let usual = job.isCommand ? commandDefaults : defaults
+    let usual = job.runsCommands ? commandDefaults : defaults
     return values.filter { usual[$0.key] != $0.value }
   }
 

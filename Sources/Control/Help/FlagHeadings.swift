@@ -44,7 +44,8 @@ extension ExecutionRun: HasFlagHeadings {
       FlagHeading(
         "Start and finish times", "not-before start-by start-within finish-by finish-within"),
       FlagHeading(
-        "Hosts", "prefer target wave wave-pause stop-after wait-for-host seen-within"),
+        "Hosts",
+        "prefer target wave wave-percent canary wave-pause stop-after wait-for-host seen-within"),
       FlagHeading("Children", "parent children child-policy"),
       FlagHeading("Deduplication", "dedup-key on-duplicate dedup-pointer dedup-window force"),
       FlagHeading("Pools and keys", "pool concurrency-key fairness-key fairness-weight"),

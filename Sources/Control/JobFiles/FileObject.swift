@@ -76,7 +76,17 @@ struct FileObject {
         throw member.problem("the field is given more than once")
       }
       guard member.json != .null else { continue }
-      if case .message(let name) = field.kind {
+      if type.name == Target.typeName, field.name == "wave", let text = member.json.text,
+        text.hasSuffix("%")
+      {
+        guard let percent = Target.percent(in: text) else {
+          throw member.problem("invalid percentage", hint: "use a whole number from 1% to 100%")
+        }
+        guard self["wavePercent"] == nil, self["wave_percent"] == nil else {
+          throw member.problem("wave and wavePercent cannot be used together")
+        }
+        values["wave_percent"] = .number(UInt64(percent))
+      } else if case .message(let name) = field.kind {
         for (path, value) in try member.values(of: MessageType(named: name)) {
           values["\(field.name).\(path)"] = value
         }

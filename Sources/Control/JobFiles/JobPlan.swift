@@ -120,6 +120,7 @@ struct JobPlan {
     var values = new.job
     for (path, value) in FieldValues(of: stored ?? Job()) where old?.job[path] == new.job[path] {
       if case .bytes = value { values[path] = value }
+      if path == "steps" { values[path] = value }
     }
     self.job = try StatedJob.job(values)
     self.job.enabled = wanted.job.enabled

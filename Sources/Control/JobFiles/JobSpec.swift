@@ -40,6 +40,7 @@ struct JobSpec: Hashable {
       guard let tree = try? JSON(parsing: bytes) else { continue }
       plain[path] = tree == .null ? nil : .bytes(Bytes(tree.encoded.utf8))
     }
+    if case .list(let steps)? = values["steps"] { plain["steps"] = .list(steps.map(Self.plain)) }
     return plain
   }
 

@@ -4,7 +4,11 @@ internal import Units
 
 /// Builds the lease that a cluster would grant for a job in a manifest, for `module run`.
 struct LocalLease {
-  private let definition: JobDefinition
+  private var definition: JobDefinition
+  private let definitions: [JobDefinition]
+  /// The step to run, and the item that it runs for.
+  private var step: FlowStep?
+  private var item: Bytes = []
   /// The pattern of the events that a listener handles, or nil if the job is not a listener.
   let pattern: String?
 
@@ -28,12 +32,60 @@ struct LocalLease {
           ? "the manifest defines no jobs" : "available jobs: \(names.joined(separator: ", "))",
         status: job == nil ? .usage : .missing)
     }
-    definition = found
+    (definition, definitions) = (found, check.definitions)
     pattern = module.listeners.first { $0.job == found.name }?.event
+  }
+
+  /// Narrows the lease to one step of the job. A job with steps cannot run as a whole.
+  mutating func select(step name: String?, item: Bytes) throws(Problem) {
+    let (job, steps) = (definition.name, definition.definedSteps)
+    guard name != nil || !steps.isEmpty || !item.isEmpty else { return }
+    guard !steps.isEmpty else {
+      throw Problem("'\(job)' has no steps, so --step and --item do not apply", status: .usage)
+    }
+    guard let found = steps.first(where: { $0.name == name }) else {
+      throw Problem(
+        name.map { "'\(job)' has no step '\($0)'" }
+          ?? "'\(job)' has steps, so it can run as a whole only on a cluster",
+        hint: """
+          choose one step with --step (\(steps.map(\.name).joined(separator: ", "))), and use \
+          --result to supply the results that it depends on
+          """, status: name == nil ? .usage : .missing)
+    }
+    guard found.forEach.isEmpty == item.isEmpty else {
+      throw Problem(
+        item.isEmpty
+          ? "step '\(found.name)' runs once for each item of a list: give one item with --item"
+          : "--item applies only to a step with forEach", status: .usage)
+    }
+    (step, self.item) = (found, item)
+    guard found.runsJob else { return }
+    guard let other = definitions.first(where: { $0.name == found.jobName }),
+      other.definedSteps.isEmpty
+    else {
+      throw Problem(
+        "step '\(found.name)' runs job '\(found.jobName)', which is a flow or is not in this manifest",
+        hint: "run that job, or one of its steps, from its own module", status: .usage)
+    }
+    definition = other
   }
 
   /// - Parameter event: For a listener, the name of the event that carries `payload`.
   func lease(payload: Bytes, config: Bytes?, event: String?, due: Instant, now: Instant) -> Lease {
+    var lease = leaseOfJob(payload: payload, config: config, event: event, due: due, now: now)
+    guard let step else { return lease }
+    if !step.runsJob { definition.describeProcess(ofStep: step.name, in: &lease) }
+    (lease.step, lease.item) = (step.name, item)
+    if !step.payload.isEmpty { lease.payload = step.payload }
+    if step.runsJob, !item.isEmpty { lease.payload = item }
+    if let timeout = step.timeout { (lease.timeout, lease.deadlineTime) = (timeout, now + timeout) }
+    if let retries = step.retries { lease.maxAttempts = retries + 1 }
+    return lease
+  }
+
+  private func leaseOfJob(
+    payload: Bytes, config: Bytes?, event: String?, due: Instant, now: Instant
+  ) -> Lease {
     var lease = Lease(execution: LocalLease.id, token: 1, grant: 1, job: definition.name)
     (lease.module, lease.handler, lease.queue) = (
       definition.module, definition.handler, definition.queue

@@ -25,12 +25,27 @@ extension AccessService {
         denial = Denial(
           principal, rights, method: String(method.name), needs: method.role, for: kind,
           named: request.resource)
+      } else if AccessService.startsRuns.contains(method),
+        let job = node.readMachine({
+          $0.stepJob(of: request.resource, beyond: rights, method.role)
+        })
+      {
+        denial = Denial(
+          principal, rights, method: String(method.name), needs: method.role, for: .job, named: job)
       }
     }
     return CheckAccessResponse(
       allowed: denial == nil, binding: denial == nil ? grant?.binding ?? "" : "",
       reason: denial?.sentence ?? "", accessEnabled: node.access.isOn)
   }
+
+  /// The methods that also need their role over the jobs of a flow's steps.
+  private static let startsRuns = [
+    Methods.JobService.executeJob, Methods.ExecutionService.enqueue,
+    Methods.ExecutionService.enqueueBatch, Methods.ExecutionService.requeueExecutions,
+    Methods.ScheduleService.createSchedule, Methods.ScheduleService.updateSchedule,
+    Methods.ScheduleService.triggerSchedule, Methods.ScheduleService.backfillSchedule,
+  ]
 
   private static func method(named name: String) throws(Failure) -> Messages.Method {
     let found = Methods.all.first { method in

@@ -15,8 +15,11 @@ extension ServiceContext {
   /// command needs no check.
   func stateCheck(of command: Command) -> StateCheck? {
     switch command.header.kind {
-    case .createJob, .updateJob, .rollbackJob, .applyJobs: schemaChangeCheck(of: command)
-    case .applyModule: eventSchemaCheck(of: command, then: schemaChangeCheck(of: command))
+    case .createJob, .updateJob, .rollbackJob, .applyJobs:
+      stepPayloadCheck(of: command, after: schemaChangeCheck(of: command))
+    case .applyModule:
+      stepPayloadCheck(
+        of: command, after: eventSchemaCheck(of: command, then: schemaChangeCheck(of: command)))
     case .createEventType, .updateEventType: eventSchemaCheck(of: command)
     case .createSchedule, .updateSchedule, .triggerSchedule: schedulePayloadCheck(of: command)
     case .skipDueTimes: dueTimeCheck(of: command)

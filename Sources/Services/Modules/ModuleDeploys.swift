@@ -82,15 +82,38 @@ struct ModuleDeploys {
           job.writablePaths = paths.compactMap(\.text)
         }
         if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
+        if case .array(let steps)? = item["steps"] {
+          job.steps = steps.map {
+            FlowStep(name: $0["name"]?.text ?? "", command: $0["command"]?.text ?? "")
+          }
+        }
+        job.target = item["target"].flatMap(target)
+        if item["placement"] != nil { job.placement = Placement() }
         let name = (item["name"] ?? item["handler"])?.text ?? ""
         warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
           .map { $0.prefixed(with: name) }
-        guard case .array(let steps)? = item["steps"], !steps.isEmpty else { continue }
+        guard job.onlyRunsJobs else { continue }
         warnings += Job.idleKeysBesideSteps.filter { item[$0] != nil }
           .map { Job.warning(besideSteps: $0).prefixed(with: name) }
       }
     }
     return warnings
+  }
+
+  /// Reads the values of a manifest's target that decide whether its waves have an effect.
+  private static func target(_ json: JSON) -> Target? {
+    guard json != .null else { return nil }
+    func number(_ key: String) -> UInt32 { UInt32(clamping: json[key]?.integer ?? 0) }
+    var target = Target(
+      count: number("count"), wave: number("wave"), stopAfter: number("stopAfter"))
+    let isSingle = json["mode"]?.text?.lowercased() == "one"
+    target.mode = isSingle ? .one : target.count > 0 ? .count : .all
+    target.wavePercent = json["wave"]?.text.flatMap(Target.percent(in:)) ?? number("wavePercent")
+    target.canary = number("canary")
+    target.wavePause =
+      json["wavePause"]?.text.flatMap { TimeSpan(text: $0) }
+      ?? json["wavePause"]?.integer.map { .milliseconds(Int64(UInt32(clamping: $0))) }
+    return target
   }
 
   private typealias Handlers = [(job: String, handler: String)]

@@ -10,6 +10,10 @@ struct Payload: Sendable {
   /// The path of the message that contains the payload, including the trailing dot. Empty for the
   /// request itself.
   var path = ""
+  /// The JSON pointer to this value in the request's payload, if it is an item of a list there.
+  var pointer = ""
+
+  var field: String { "\(path)payload\(pointer.prefix(bytes: 240))" }
 }
 
 /// The payload schema of a job or an event type. It is safe to use on any thread, and is compiled
@@ -25,7 +29,7 @@ final class PayloadSchema: Sendable {
   static let budgetOnLoop = WorkBudget(units: 100_000)
   static let budget = WorkBudget(units: 100_000_000)
   /// The work units charged for parsing one byte.
-  private static let unitsPerByte = 4
+  static let unitsPerByte = 4
 
   init(job: String, source: Bytes) {
     (name, isOfJob) = (job, true)
@@ -81,7 +85,7 @@ final class PayloadSchema: Sendable {
         value = try JSON(parsing: payload.bytes)
       } catch {
         return .field(
-          "\(payload.path)payload", .jsonSyntax, error.description.withoutNUL.prefix(bytes: 200))
+          payload.field, .jsonSyntax, error.description.withoutNUL.prefix(bytes: 200))
       }
     }
     let mismatches = try schema.mismatches(of: value, maximum: 10, budget: &budget)
@@ -93,20 +97,25 @@ final class PayloadSchema: Sendable {
     do throws(WorkBudget.Exceeded) {
       return try refusal(of: payload, &budget)
     } catch {
-      let why =
-        switch error {
-        case .work: "takes too long: send less data per request, or simplify the schema"
-        case .depth: "passes through too many nested schemas: nest the payload less deeply"
-        }
-      return .field(
-        "\(payload.path)payload", .schemaMismatch,
-        "validating the payload against the schema of \(owner) \(why)")
+      return failure(error, in: payload)
     }
+  }
+
+  /// Returns the refusal of a payload whose check has exceeded its budget.
+  func failure(_ exceeded: WorkBudget.Exceeded, in payload: Payload) -> Failure {
+    let why =
+      switch exceeded {
+      case .work: "takes too long: send less data per request, or simplify the schema"
+      case .depth: "passes through too many nested schemas: nest the payload less deeply"
+      }
+    return .field(
+      payload.field, .schemaMismatch, "validating the payload against the schema of \(owner) \(why)"
+    )
   }
 
   /// Builds a failure that stays within the 8 KiB of metadata that standard gRPC clients accept.
   private func failure(_ mismatches: [Mismatch], in payload: Payload) -> Failure {
-    let field = "\(payload.path)payload"
+    let field = payload.field
     var violations: [FieldViolation] = []
     var sentences: [String] = []
     var size = 0

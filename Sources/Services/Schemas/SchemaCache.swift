@@ -1,3 +1,4 @@
+internal import Messages
 internal import Node
 internal import StateMachine
 internal import Units
@@ -8,6 +9,8 @@ final class SchemaCache {
   private struct Entry {
     var number: UInt64
     var schema: PayloadSchema?
+    /// The steps of a job that run other jobs, and so pass payloads on.
+    var steps: [FlowStep] = []
   }
 
   private var entries: [RecordID: Entry] = [:]
@@ -19,28 +22,35 @@ final class SchemaCache {
 
   /// Returns nil if the job has no schema or does not exist.
   func schema(of job: JobReference, at node: Node) -> PayloadSchema? {
+    definition(of: job, at: node)?.schema
+  }
+
+  /// Returns nil if the job does not exist.
+  func definition(of job: JobReference, at node: Node) -> PayloadRule.Definition? {
     guard let stamp = node.stamp(of: job) else { return nil }
     let known = entries[stamp.job]
-    if let known, known.number == stamp.number { return known.schema }
+    if let known, known.number == stamp.number { return (known.schema, known.steps) }
     let schema = node.readMachine { $0.payloadSchema(ofJob: stamp.job) }.map { found in
       known?.schema.flatMap { $0.source == found.schema ? $0 : nil }
         ?? PayloadSchema(job: found.job, source: found.schema)
     }
-    store(schema, of: stamp.job, number: stamp.number)
-    return schema
+    let steps = node.readMachine { $0.jobSteps(ofJob: stamp.job) } ?? []
+    store(Entry(number: stamp.number, schema: schema, steps: steps), of: stamp.job)
+    return (schema, steps)
   }
 
   func schema(ofEvent name: String, at node: Node) -> PayloadSchema? {
     guard let found = node.readMachine({ $0.schema(ofEvent: name) }) else { return nil }
     if let known = entries[found.id], known.number == found.version { return known.schema }
     let schema = PayloadSchema(eventType: found.type, source: found.source)
-    store(schema, of: found.id, number: found.version)
+    store(Entry(number: found.version, schema: schema), of: found.id)
     return schema
   }
 
-  private func store(_ schema: PayloadSchema?, of id: RecordID, number: UInt64) {
+  private func store(_ entry: Entry, of id: RecordID) {
     if weight > SchemaCache.maxWeight { (entries, weight) = ([:], 0) }
-    weight += 256 + (schema.map { 8_192 + 16 * $0.source.count } ?? 0)
-    entries[id] = Entry(number: number, schema: schema)
+    weight += 256 + (entry.schema.map { 8_192 + 16 * $0.source.count } ?? 0)
+    weight += entry.steps.reduce(0) { $0 + 256 + $1.payload.count }
+    entries[id] = entry
   }
 }

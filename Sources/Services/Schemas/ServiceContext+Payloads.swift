@@ -77,16 +77,19 @@ extension Payloads {
     }
   }
 
-  /// Pairs each payload that has a schema with that schema.
+  /// Pairs each payload with each rule that applies to it.
   fileprivate func paired(
-    _ byJob: [JobReference: PayloadSchema], _ byEvent: [String: PayloadSchema]
-  ) -> [(PayloadSchema, Payload)] {
-    var pairs = list().compactMap { job, payload in byJob[job].map { ($0, payload) } }
+    _ byJob: [JobReference: [PayloadRule]], _ byEvent: [String: PayloadSchema]
+  ) -> [(PayloadRule, Payload)] {
+    var pairs = list().flatMap { job, payload in byJob[job, default: []].map { ($0, payload) } }
     for (index, event) in events.enumerated() {
       guard let schema = byEvent[event.name] else { continue }
       let path = eventPath.map { "\($0)[\(index)]." } ?? ""
       pairs.append(
-        (schema, Payload(bytes: event.payload, contentType: event.contentType, path: path)))
+        (
+          PayloadRule(schema: schema),
+          Payload(bytes: event.payload, contentType: event.contentType, path: path)
+        ))
     }
     return pairs
   }
@@ -110,9 +113,11 @@ extension ServiceContext {
 
   /// Returns nil if none of the payloads has a schema.
   func stateCheck(of payloads: Payloads) -> StateCheck? {
-    var found: [JobReference: PayloadSchema] = [:]
+    var found: [JobReference: [PayloadRule]] = [:]
     func find(_ job: JobReference) {
-      if let schema = schemas.schema(of: job, at: node) { found[job] = schema }
+      guard found[job] == nil else { return }
+      let rules = payloadRules(of: job)
+      if !rules.isEmpty { found[job] = rules }
     }
     switch payloads.ofJobs {
     case .one(let item): find(item.job)
@@ -128,7 +133,8 @@ extension ServiceContext {
       return nil
     }
     return { [found] done in
-      if size <= ServiceContext.largePayloadsSize, found.values.allSatisfy(\.isCompiled),
+      if size <= ServiceContext.largePayloadsSize,
+        found.values.joined().allSatisfy(\.schema.isCompiled),
         byEvent.values.allSatisfy(\.isCompiled)
       {
         switch ServiceContext.checkOnLoop(payloads.paired(found, byEvent)) {
@@ -137,22 +143,18 @@ extension ServiceContext {
         }
       }
       checkOffLoop(bytes: size, then: done) {
-        var budget = PayloadSchema.budget
-        for (schema, payload) in payloads.paired(found, byEvent) {
-          if let refusal = schema.finalRefusal(of: payload, &budget) { return refusal }
-        }
-        return nil
+        PayloadRule.finalRefusal(of: payloads.paired(found, byEvent))
       }
     }
   }
 
   private static func checkOnLoop(
-    _ pairs: [(PayloadSchema, Payload)]
+    _ pairs: [(PayloadRule, Payload)]
   ) -> Result<Failure?, WorkBudget.Exceeded> {
     var budget = PayloadSchema.budgetOnLoop
     do throws(WorkBudget.Exceeded) {
-      for (schema, payload) in pairs {
-        if let refusal = try schema.refusal(of: payload, &budget) {
+      for (rule, payload) in pairs {
+        if let refusal = try rule.refusal(of: payload, &budget) {
           return .success(refusal)
         }
       }

@@ -13,8 +13,8 @@ extension Job {
     let outside = "it applies only in a sandbox; set the job's isolation to sandbox"
     let isOutside = isolation != .sandbox
     for (path, isIdle, why) in [
-      ("shell", !isCommand && !shell.isEmpty, "the job has no command"),
-      ("input", !isCommand && !input.isEmpty, "the job has no command"),
+      ("shell", !runsCommands && !shell.isEmpty, "the job has no command"),
+      ("input", !runsCommands && !input.isEmpty, "the job has no command"),
       ("writable_paths", isOutside && !writablePaths.isEmpty, outside),
       ("resources.network", isOutside && deniesNetwork, outside),
       (
@@ -25,10 +25,12 @@ extension Job {
       warnings.append(
         Warning(.fieldWithoutEffect, about: path, message: "\(path) has no effect: \(why)"))
     }
-    warnings += flowWarnings
-    if command.contains("\r\n") {
+    warnings += targetWarnings + stepWarnings
+    let commands =
+      [("the command", command)] + steps.map { ("the command of step '\($0.name)'", $0.command) }
+    for (subject, command) in commands where command.contains("\r\n") {
       let text = """
-        the command has Windows (CRLF) line endings, which a shell does not understand: convert \
+        \(subject) has Windows (CRLF) line endings, which a shell does not understand: convert \
         them to LF
         """
       warnings.append(Warning(.windowsLineEndings, message: text))
@@ -36,36 +38,60 @@ extension Job {
     return warnings
   }
 
-  private var flowWarnings: [Warning] {
-    guard !steps.isEmpty else {
-      return (target?.ignoredFieldWarnings ?? []).map {
-        Warning(.fieldWithoutEffect, about: "target", message: $0)
-      }
+  private var targetWarnings: [Warning] {
+    guard let target else { return [] }
+    return target.ignoredFieldWarnings.map {
+      Warning(.fieldWithoutEffect, about: "target", message: $0)
     }
+      + target.fieldsWithoutWaves.map {
+        Warning(.fieldWithoutEffect, about: $0.path, message: $0.warning)
+      }
+  }
+
+  /// Whether the job has steps, and none of them uses the job's settings for workers.
+  var onlyRunsJobs: Bool { !steps.isEmpty && !hasStepCommands }
+
+  /// Returns the job without the default retries and timeout, which responses show although nobody
+  /// has set them.
+  /// - Parameter mask: the fields that a request names, and therefore does set.
+  func withoutShownDefaults(except mask: [String] = []) -> Job {
+    var job = self
+    let defaults = JobDefinition()
+    if retry?.retries == defaults.attempts - 1, !mask.contains("retry.retries") {
+      job.retry?.retries = nil
+    }
+    if timeouts?.attempt == defaults.timeout, !mask.contains("timeouts.attempt") {
+      job.timeouts?.attempt = nil
+    }
+    return job
+  }
+
+  private var stepWarnings: [Warning] {
+    guard onlyRunsJobs else { return [] }
     let fields: [(path: String, isSet: Bool)] = [
-      ("config", !config.isEmpty), ("placement", placement != nil), ("resources", resources != nil),
+      ("config", !config.isEmpty), ("placement", placement != nil && target?.isSpread != true),
+      ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
       ("pools", !pools.isEmpty), ("rate", rate != nil),
       ("concurrency.limit_per_key", concurrency?.limitPerKey ?? 0 > 0),
-      // A manifest gives its jobs retries by default.
-      ("retry.retries", module.isEmpty && retry?.retries ?? 0 > 0),
+      ("retry.retries", retry?.retries ?? 0 > 0),
       ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
       ("timeouts.progress", timeouts?.progress ?? .zero > .zero),
     ]
     return fields.filter(\.isSet).map { Job.warning(besideSteps: $0.path) }
   }
 
-  /// The fields that `flowWarnings` checks, under their names in a manifest.
+  /// The fields other than `placement` that `stepWarnings` checks, under their names in a manifest.
   static let idleKeysBesideSteps = [
-    "config", "placement", "resources", "secrets", "environment", "user", "pools", "rate",
+    "config", "resources", "secrets", "environment", "user", "pools", "rate",
     "concurrencyPerKey", "retries", "timeout", "progressTimeout",
   ]
 
   static func warning(besideSteps field: String) -> Warning {
     let text =
       """
-      \(field) has no effect: a job with steps does not itself run on a worker; set the field \
-      on the steps' jobs instead
+      \(field) has no effect: a job whose steps all run other jobs does not itself run on a \
+      worker; set the field on the steps' jobs instead
       """
     return Warning(.fieldWithoutEffect, about: field, message: text)
   }

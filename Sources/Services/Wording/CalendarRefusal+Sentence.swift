@@ -6,7 +6,7 @@ extension CalendarRefusal {
     case .badDay:
       """
       invalid day '\(text)': use a date (2027-12-24), a yearly date (12-24) or a range \
-      (2027-12-24..2028-01-02)
+      without spaces (2027-12-24..2028-01-02)
       """
     case .inUse:
       "the calendar is used by schedule '\(text)': remove the calendar from the schedule first"

@@ -126,6 +126,13 @@ public struct Visibility: Sendable {
       execution.attempts[index].session = ""
       execution.attempts[index].token = 0
     }
+    // As in GetFlow, a part of a hidden job shows only its place in this flow and its state.
+    if isLimited, let part = execution.failedPart, let id = RecordID(text: part.execution),
+      !shows(jobNamed: part.job, in: id)
+    {
+      execution.failedPart = FailedPart(
+        path: String(part.path.prefix { $0 != "/" }), state: part.state)
+    }
     return execution
   }
 

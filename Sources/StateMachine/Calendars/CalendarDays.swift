@@ -40,6 +40,21 @@ public struct CalendarDays: Hashable, Sendable {
     }
   }
 
+  /// Returns whether the name in a line looks like the end of a range that was written with spaces,
+  /// as in `2027-12-20 .. 2027-12-31` or `12-20 to 12-31`.
+  static func isSpacedRange(_ line: String) -> Bool {
+    func isDigit(_ byte: UInt8) -> Bool { byte &- UInt8(ascii: "0") < 10 }
+    let first = Bytes(line.utf8.prefix { $0 != UInt8(ascii: " ") })
+    let name = Bytes(line.utf8.dropFirst(first.count))
+    guard let start = name.firstIndex(where: isDigit) else { return false }
+    let link = name[..<start].filter { $0 > 0x20 }
+    if link.starts(with: "..".utf8), link.allSatisfy({ $0 == UInt8(ascii: ".") }) { return true }
+    let last = name[start...].prefix { isDigit($0) || $0 == UInt8(ascii: "-") }
+    let links = ["", "-", "--", "–", "—", "…", "/", "to", "until", "through"]
+    return links.contains { $0.utf8.elementsEqual(link) } && day(last) != nil
+      && !first.starts(with: last)
+  }
+
   public var isEmpty: Bool { entries.isEmpty }
 
   /// Returns the name of the entry that contains the date. The result is empty if the entry has no

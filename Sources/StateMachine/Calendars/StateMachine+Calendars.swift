@@ -81,6 +81,11 @@ extension StateMachine {
       base, given, mask.isEmpty ? table.fields.map(\.path) : mask, keys: ["name"], of: .calendar,
       at: version)
     try table.check(merged, "calendar", at: version)
+    // Days that an earlier release accepted are kept, so that their calendar can still be changed.
+    for (index, line) in merged.days.prefix(CalendarDays.maxCount).enumerated()
+    where version >= .v10 && CalendarDays.isSpacedRange(line) && !base.days.contains(line) {
+      throw .calendar(CalendarRefusal(.badDay, line, field: "calendar.days[\(index)]"))
+    }
     return merged
   }
 

@@ -82,13 +82,7 @@ extension StateMachine {
       response.warnings = [warning]
     }
     if let target = request.target { response.warnings += warnings(about: target, of: job) }
-    if !request.pools.isEmpty, flowDefinition(of: job)?.steps.isEmpty == false {
-      response.warnings.append(
-        """
-        pools has no effect, because a job with steps does not run on a worker: set it on the \
-        steps' jobs instead
-        """)
-    }
+    if hasFlow(job: job) { response.warnings += warnings(aboutOptionsOf: request, job: job) }
     return .success(response.encoded())
   }
 

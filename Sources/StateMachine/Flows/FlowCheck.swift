@@ -116,6 +116,13 @@ enum FlowCheck {
     } else if step.listSource == nil {
       throw .flow(FlowRefusal(.badListPointer, forEach, names: [step.forEach]))
     }
+    guard case .payload(let path) = step.listSource, !step.payload.isEmpty else { return }
+    do {
+      _ = try FanOutList.members(at: path, in: step.payload, job: "", maxCount: maxWidth)
+    } catch {
+      let rule: FlowRefusal.Rule = error == .notAList ? .notAList : .listTooLong
+      throw .flow(FlowRefusal(rule, forEach, names: [step.name, step.forEach], limit: maxWidth))
+    }
   }
 
   /// Sorts the steps so that each follows the steps that it needs, and otherwise keeps their order.

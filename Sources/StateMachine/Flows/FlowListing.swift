@@ -77,7 +77,7 @@ private struct FlowListing: Sendable {
         else { continue }
         Rendering.fill(&execution, record)
         (execution.result, execution.error) = ([], execution.error.prefix(bytes: 1_024))
-        response.nodes[item.index].execution = execution
+        response.nodes[item.index].execution = visibility.view(of: execution)
       }
       let all = response.nodes.compactMap(\.execution) + [top]
       let withCanary = Set(all.filter { $0.target?.canary ?? 0 > 0 }.map(\.id))
@@ -86,7 +86,8 @@ private struct FlowListing: Sendable {
         response.nodes[index].canary = true
       }
       if page.after == 0 {
-        var node = FlowNode(execution: top, parent: top.parent, step: top.step, host: top.host)
+        var node = FlowNode(
+          execution: visibility.view(of: top), parent: top.parent, step: top.step, host: top.host)
         node.execution?.attempts = []
         response.nodes.insert(node, at: 0)
       }

@@ -53,8 +53,10 @@ extension StateMachine {
   /// Returns warnings about target fields that have no effect. `Services` cannot produce these,
   /// because the effect of a target without a mode depends on the job.
   func warnings(about target: Target, of job: Int32) -> [String] {
-    guard version >= .v9, target.mode == .unspecified else { return [] }
-    return target.over(flowDefinition(of: job)?.target).ignoredFieldWarnings
+    guard version >= .v9 else { return [] }
+    let merged = target.over(flowDefinition(of: job)?.target)
+    return (target.mode == .unspecified ? merged.ignoredFieldWarnings : [])
+      + (version >= .v10 ? merged.fieldsWithoutWaves.map(\.warning) : [])
   }
 
   // MARK: Definitions

@@ -19,6 +19,14 @@ extension JobDefinition {
   /// cluster.
   public func describeProcess(in lease: inout Lease) { lease.describeProcess(of: message) }
 
+  /// Like `describeProcess(in:)`, for a step with a command of its own.
+  public func describeProcess(ofStep name: String, in lease: inout Lease) {
+    lease.describeProcess(of: message.running(step: name))
+  }
+
+  /// The job's steps as they were written.
+  public var definedSteps: [FlowStep] { message.steps }
+
   /// Makes the job run the files in the module's bundle, or the worker's own files if `module` is
   /// nil.
   mutating func useFiles(of module: ModuleState?) {

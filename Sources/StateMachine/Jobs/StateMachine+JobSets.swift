@@ -48,8 +48,11 @@ extension StateMachine {
       response.items.append(
         carryOut(plan, request, principal: command.principal, &output))
     }
+    let broken = warnings(
+      aboutRemoving: pruned, beside: plans.map(\.message.name), for: command.principal)
     for slot in pruned {
-      let before = Rendering.job(self, slot)
+      var before = Rendering.job(self, slot)
+      if let warning = broken[slot] { before.codedWarnings.append(warning) }
       response.items.append(
         ApplyJobsResponse.Item(
           job: before.name, change: .deleted, changedFields: [], before: before, after: nil))

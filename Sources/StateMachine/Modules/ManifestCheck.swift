@@ -50,6 +50,8 @@ public struct ManifestCheck: Sendable {
         }
         return
       } catch {
+        // The same error again means that the last repair did not work.
+        if refusals.contains(error) { return }
         refusals.append(error)
         guard let tree = try? JSON(parsing: rest) else { return }
         let path = ManifestCheck.pointer(error).split(separator: "/").map { String($0) }
@@ -66,7 +68,7 @@ public struct ManifestCheck: Sendable {
 
   /// Returns `tree` without the member at `path`. A list item that would be invalid without that
   /// member is replaced by a valid one, so that the other items keep their indexes.
-  /// - Parameter list: the key that holds `tree`.
+  /// - Parameter list: the key that holds `tree`, or the list of which `tree` is an item.
   private static func without(
     _ path: ArraySlice<String>, in tree: JSON, _ number: Int, list: String = ""
   ) -> JSON? {
@@ -75,11 +77,15 @@ public struct ManifestCheck: Sendable {
     case .array(var items):
       guard let index = Int(key), items.indices.contains(index) else { return nil }
       if ["writablePaths", "rules", "to", "on"].contains(list) { return .array([]) }
+      if list == "steps" {
+        return .array(without(path.dropFirst(), inStep: index, of: items, number))
+      }
       let needed =
         list == "routes"
-        ? ["name", "event"] : ["key", "name", "handler", "command", "event", "cron", "every", "at"]
+        ? ["name", "event"]
+        : ["key", "name", "handler", "command", "event", "cron", "every", "at", "pool", "span"]
       let isWhole = path.count == 1 || path.count == 2 && needed.contains(path.last ?? "")
-      let item = isWhole ? nil : without(path.dropFirst(), in: items[index], number)
+      let item = isWhole ? nil : without(path.dropFirst(), in: items[index], number, list: list)
       var right = [
         JSON.Member("name", .string("mended-\(number)")), JSON.Member("handler", .string("x")),
       ]
@@ -89,6 +95,10 @@ public struct ManifestCheck: Sendable {
       if list == "secrets" { right.removeLast() }
       if list == "emitters" { right = [JSON.Member("event", .string("x"))] }
       if list == "indexedLabels" { right = [JSON.Member("key", .string("mended-\(number)"))] }
+      if list == "pools" { right = [JSON.Member("pool", .string("mended-\(number)"))] }
+      if list == "exclusions" {
+        right = [JSON.Member("cron", .string("@daily")), JSON.Member("span", .string("1h"))]
+      }
       items[index] = item ?? (list == "by" ? .string("") : .object(right))
       return .array(items)
     case .object(var members):
@@ -105,9 +115,39 @@ public struct ManifestCheck: Sendable {
         members[index].value = .string("mended")
       } else {
         members.remove(at: index)
+        // A job that loses its steps needs something else to run.
+        if key == "steps", ["handlers", "listeners"].contains(list), tree["handler"] == nil,
+          tree["command"] == nil
+        {
+          members.append(JSON.Member("command", .string("true")))
+        }
       }
       return .object(members)
     default: return nil
+    }
+  }
+
+  /// Returns the steps without a key of one step. The step keeps its name if it can, because other
+  /// steps refer to it.
+  private static func without(
+    _ path: ArraySlice<String>, inStep index: Int, of steps: [JSON], _ number: Int
+  ) -> [JSON] {
+    var steps = steps
+    if case .object(let members) = steps[index], let key = path.first, key != "name" {
+      steps[index] = .object(
+        members.filter { $0.key != key && !(key == "forEach" && $0.key == "parallel") })
+      return steps
+    }
+    let old = steps[index]["name"]
+    var members = [JSON.Member("name", .string("mended-\(number)"))]
+    if case .object(let own) = steps[index] { members += own.filter { $0.key != "name" } }
+    steps[index] = .object(members)
+    return steps.map { step in
+      guard case .object(var members) = step, case .array(let needs)? = step["needs"] else {
+        return step
+      }
+      members.removeAll { $0.key == "needs" }
+      return .object(members + [JSON.Member("needs", .array(needs.filter { $0 != old }))])
     }
   }
 }

@@ -52,6 +52,10 @@ extension StateMachine {
     // A disabled module has no registered jobs, so there are no changes to report.
     if enables { response.changes = plan.changes }
     response.changes += changesOfAttachedJobs(of: module)
+    let omitted = plan.omitted.map(\.slot)
+    let broken = warnings(
+      aboutRemoving: omitted, beside: module.definitions.map(\.name), for: command.principal)
+    response.codedWarnings += omitted.compactMap { broken[$0] }
     if request.validateOnly {
       response.module = Rendering.module(module)
       return answer(output) { response.encoded() }

@@ -24,7 +24,9 @@ extension StateMachine {
       }
       return found({ () throws(Refusal) in try shownJob(request.job) }) {
         var reader = HealthReader(at: now)
-        return reader.job($0, in: self, visibility).encoded()
+        var job = reader.job($0, in: self, visibility)
+        job.usedBy = users(ofJob: job.name, visibility)
+        return job.encoded()
       }
     case .listJobs: return try listJobs(ListJobsRequest(decoding: query.body), visibility, now: now)
     case .summarizeJobs:

@@ -7,6 +7,7 @@ struct ExecutionList: Sendable {
   private let page: Page
   private let withPayloads: Bool
   private let time: Instant
+  private let visibility: Visibility
   private var found: [Found] = []
   private var bytes = 0
   private var note: ListNote?
@@ -19,7 +20,8 @@ struct ExecutionList: Sendable {
     var hasLargeResult: Bool
   }
 
-  init(_ page: Page, withPayloads: Bool, time: Instant) {
+  init(_ page: Page, withPayloads: Bool, time: Instant, _ visibility: Visibility) {
+    self.visibility = visibility
     self.page = page
     self.withPayloads = withPayloads
     self.time = time
@@ -49,6 +51,7 @@ struct ExecutionList: Sendable {
         &message, live.execution, queue: live.queue, version: live.version, at: time)
     }
     if let ended = execution.ended { Rendering.fill(&message, ended) }
+    if visibility.isLimited { message = visibility.view(of: message) }
     if !withPayloads {
       message.payload = []
       message.result = []

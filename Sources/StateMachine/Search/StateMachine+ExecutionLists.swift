@@ -26,7 +26,7 @@ extension StateMachine {
     if request.deadLettersOnly { filter.onlyDeadLetters = true }
     if request.state != .unspecified { filter.keepStates { Rendering.state($0) == request.state } }
 
-    var list = ExecutionList(page, withPayloads: request.includePayloads, time: time)
+    var list = ExecutionList(page, withPayloads: request.includePayloads, time: time, visibility)
     if let job = filter.job {
       list.counts = jobs.slot(of: job).map { executionCounts(ofJob: $0) } ?? []
     } else if !visibility.isLimited {

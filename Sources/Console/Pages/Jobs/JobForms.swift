@@ -101,9 +101,10 @@ enum JobForms {
     let live = Field(
       "live_executions", "If executions are waiting or running", .choice(choices), "REFUSE")
     var form = Form("Delete \(job.name)", [live], visit, back: job.link)
+    let broken = Warning(removing: job.name, usedBy: job.usedBy).map { " Note that \($0.message)." }
     form.about = """
       The job and its schedules are deleted permanently. It has \(job.count("RUNNING").grouped) \
-      running and \(job.count("WAITING").grouped) waiting executions.
+      running and \(job.count("WAITING").grouped) waiting executions.\(broken ?? "")
       """
     (form.destroys, form.version) = (true, job.version)
     form.command = CLICommand("job delete", job.name)

@@ -20,7 +20,7 @@ struct PortableJob: Sendable {
       .unspecified, "", nil, nil
     )
     (job.counts, job.codedWarnings, job.usualDuration, job.disabled) = ([], [], nil, nil)
-    (job.nextRunSkipped, job.health) = (false, nil)
+    (job.nextRunSkipped, job.health, job.usedBy) = (false, nil, [])
     self.schedules = schedules.sorted { $0.name < $1.name }.map { stored in
       var one = stored
       (one.id, one.version, one.job, one.creator, one.words, one.warnings) = ("", 0, "", "", "", [])

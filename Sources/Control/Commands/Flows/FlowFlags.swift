@@ -29,14 +29,27 @@ enum FlowFlags {
     ]
   }
 
-  static func step(_ text: String) throws(Problem) -> FlowStep {
-    guard let step = FlowStep(text: text) else {
-      throw Problem(
-        "invalid step '\(Table.cut(text, to: 80))' for --step",
-        hint: #"use a form such as build, test:build, or 'ship=deploy:build,test {"to":"eu"}'"#,
-        status: .usage)
+  /// Gives `--wave` its form with a percentage. A wave has one size, so `--wave` and `--wave-percent`
+  /// replace each other's value.
+  static func adapting(wave row: FlagRow) -> FlagRow {
+    let (hosts, percent) = ("target.wave", "target.wave_percent")
+    var row = row
+    row.rival = row.path == hosts ? percent : hosts
+    guard row.path == hosts else { return row }
+    (row.valueName, row.help) = (
+      "n|percent", row.help + " A percentage of the hosts, such as 25%, also works."
+    )
+    row.isRivalValue = { $0.hasSuffix("%") }
+    row.read = { texts in
+      if let count = UInt32(texts[0]) { return [hosts: .number(UInt64(count))] }
+      guard let share = Target.percent(in: texts[0]) else {
+        throw Problem(
+          "--wave: invalid size '\(Table.cut(texts[0], to: 80))'",
+          hint: "use a number of hosts such as 2, or a percentage from 1% to 100%", status: .usage)
+      }
+      return [percent: .number(UInt64(share))]
     }
-    return step
+    return row
   }
 
   private static func children(in file: String) throws -> [FieldValues] {

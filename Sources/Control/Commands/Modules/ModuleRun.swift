@@ -16,6 +16,7 @@ struct ModuleRun: AsyncParsableCommand {
       Examples:
         clusterctl module run ./billing invoice --payload '{"customer": 7}'
         clusterctl module run ./vmware on-vm-created --payload @vm.json -o json
+        clusterctl module run ./fleet restart --step check --host web1
       """)
 
   @Argument(help: "The directory that contains module.json.", completion: .directory)
@@ -52,6 +53,15 @@ struct ModuleRun: AsyncParsableCommand {
     help: ArgumentHelp(
       "The result of a step that the job depends on. Can be repeated.", valueName: "step=json"))
   var result: [String] = []
+  @Option(help: ArgumentHelp("The step to run, if the job has steps.", valueName: "name"))
+  var step: String?
+  @Option(
+    help: ArgumentHelp("The item for a step with forEach: JSON or @FILE.", valueName: "json"))
+  var item = ""
+  @Option(
+    help: ArgumentHelp(
+      "The host that the job or step runs for, as in a run on several hosts.", valueName: "name"))
+  var host = ""
   @Option(
     name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp("The output format: table, json or yaml.", valueName: "format"))
@@ -59,7 +69,8 @@ struct ModuleRun: AsyncParsableCommand {
 
   func run() async throws {
     let manifest = try ModuleManifest(in: directory)
-    let local = try LocalLease(job: job, of: manifest, in: directory)
+    var local = try LocalLease(job: job, of: manifest, in: directory)
+    try local.select(step: step, item: ModuleRun.json(item, "--item"))
     guard event == nil || local.pattern != nil else {
       throw Problem("--event applies only to listeners, not to jobs", status: .usage)
     }
@@ -69,13 +80,7 @@ struct ModuleRun: AsyncParsableCommand {
       config: try config.map { try ModuleRun.json($0, "--config") }, event: event,
       due: try due.map { try MomentText.local(.past, now: now).read($0, "--due").local } ?? now,
       now: now)
-    guard !lease.handler.isEmpty || lease.launch?.command.isEmpty == false else {
-      throw Problem(
-        "'\(lease.job)' has steps, so it can run only on a cluster",
-        hint:
-          "run the job of a single step, and use --result to supply the results that it depends on",
-        status: .usage)
-    }
+    lease.host = host
     lease.children = try result.map {
       let given = try Label(flag: $0, of: "--result")
       return ChildResult(

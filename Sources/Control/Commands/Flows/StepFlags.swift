@@ -1,0 +1,64 @@
+internal import Messages
+internal import Units
+
+/// Reads the steps that flags define, and shows them in `job get`.
+enum StepFlags {
+  static let help =
+    """
+    A step of a flow. For example, 'ship=deploy:test' is a step named ship that runs the job deploy \
+    after the step test, and 'stop:drain -- systemctl stop app' runs a command of its own ('-- @FILE' \
+    reads it from a file). A JSON payload and these options can follow the name, after a space: \
+    \(FlowStep.optionForms). Can be repeated.
+    """
+
+  static func step(_ text: String, for flag: String = "--step") throws -> FlowStep {
+    var step: FlowStep
+    do throws(FlowStep.TextError) {
+      step = try FlowStep(parsing: text)
+    } catch {
+      throw Problem(
+        "invalid step '\(Table.cut(LogText.printable(text), to: 80))' for \(flag): \(error.message)",
+        hint: """
+          use a form such as build, test:build, 'ship=deploy:build,test {"to":"eu"}' or \
+          'tidy when=always -- rm -r build'; the options are \(FlowStep.optionForms)
+          """, status: .usage)
+    }
+    if !step.on.isEmpty { step.on = try PlacementFlags.selector([step.on], "step on") }
+    if step.command.hasPrefix("@") {
+      step.command = try JobOptions.script(
+        String(step.command.dropFirst()), instead: "omit the @ after '--'")
+    }
+    return step
+  }
+
+  /// Returns the steps after the changes of `--set-step` and `--unset-step`.
+  static func steps(_ steps: [FlowStep], setting texts: [String], unsetting names: [String]) throws
+    -> [FlowStep]
+  {
+    if let unknown = names.first(where: { name in !steps.contains { $0.name == name } }) {
+      throw Problem(
+        "--unset-step: the job has no step '\(Table.cut(unknown, to: 80))'",
+        hint: "run 'clusterctl job get' to see the job's steps", status: .missing)
+    }
+    var steps = steps.filter { !names.contains($0.name) }
+    for new in try texts.map({ try step($0, for: "--set-step") }) {
+      if let index = steps.firstIndex(where: { $0.name == new.name }) {
+        steps[index] = new
+      } else {
+        steps.append(new)
+      }
+    }
+    return steps
+  }
+
+  /// Returns one line for each step, as `--step` takes it, with its command indented below.
+  static func block(_ steps: [FlowStep]) -> String {
+    steps.flatMap { step -> [String] in
+      var head = step
+      head.command = ""
+      var lines = step.command.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+      if lines.last == "" { lines.removeLast() }
+      return [head.text] + lines.enumerated().map { ($0 == 0 ? "  $ " : "    ") + String($1) }
+    }.joined(separator: "\n")
+  }
+}

@@ -1,0 +1,125 @@
+internal import JSONSchema
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// A schema that a payload must match: that of its own job or event type, or that of a job to which
+/// steps pass the payload or items of it.
+struct PayloadRule: Sendable {
+  let schema: PayloadSchema
+  /// The steps that lead to the schema's job, outermost first.
+  var steps: [FlowStep] = []
+
+  /// The schema of a job, and those of its steps that run other jobs.
+  typealias Definition = (schema: PayloadSchema?, steps: [FlowStep])
+
+  /// Apply rejects a flow with more members than this, so the search can stop there.
+  private static let maxVisits = 10_000
+
+  /// Returns the rules for a payload that `steps` inherit, at any depth.
+  static func rules(through steps: [FlowStep], find: (String) -> Definition?) -> [PayloadRule] {
+    var (rules, seen) = ([PayloadRule](), Set<[String]>())
+    var open = steps.reversed().map { [$0] }
+    while let route = open.popLast(), let step = route.last, seen.count < maxVisits {
+      // A list in a result is not known before the run.
+      if case .result = step.listSource { continue }
+      // A job receives the same payloads on all routes that fan out over the same lists. A request
+      // may still contain a cycle at this point.
+      guard step.runsJob, step.payload.isEmpty,
+        !route.dropLast().contains(where: { $0.jobName == step.jobName }),
+        seen.insert(route.map(\.forEach).filter { !$0.isEmpty } + [step.jobName]).inserted,
+        let found = find(step.jobName)
+      else { continue }
+      if let schema = found.schema { rules.append(PayloadRule(schema: schema, steps: route)) }
+      if route.count < StateMachine.maxFlowDepth {
+        open += found.steps.reversed().map { route + [$0] }
+      }
+    }
+    return rules
+  }
+
+  /// Returns the reason why the payload is rejected, or nil if it satisfies the rule.
+  func refusal(of payload: Payload, _ budget: inout WorkBudget) throws(WorkBudget.Exceeded)
+    -> Failure?
+  {
+    guard !steps.isEmpty else { return try schema.refusal(of: payload, &budget) }
+    var parts = [payload]
+    for step in steps where !step.forEach.isEmpty {
+      try budget.spend(parts.reduce(0) { $0 + $1.bytes.count } * PayloadSchema.unitsPerByte)
+      parts = parts.flatMap { whole in
+        step.items(in: whole.bytes).enumerated().map { index, item in
+          Payload(
+            bytes: item, contentType: "", path: whole.path,
+            pointer: "\(whole.pointer)\(step.forEach.dropFirst("/payload".count))/\(index)")
+        }
+      }
+    }
+    for part in parts {
+      guard var failure = try schema.refusal(of: part, &budget) else { continue }
+      let path = steps.map(\.name).joined(separator: "/").prefix(bytes: 400)
+      failure.message +=
+        " (step '\(path)' passes \(part.pointer.isEmpty ? "it" : "this item") to that job)"
+      failure.metadata.append(Failure.Entry("step", path))
+      return failure
+    }
+    return nil
+  }
+
+  /// Returns the first refusal of any payload. A payload is also rejected if the budget runs out.
+  static func finalRefusal(of pairs: [(PayloadRule, Payload)]) -> Failure? {
+    var budget = PayloadSchema.budget
+    for (rule, payload) in pairs {
+      do throws(WorkBudget.Exceeded) {
+        if let refusal = try rule.refusal(of: payload, &budget) { return refusal }
+      } catch {
+        return rule.schema.failure(error, in: payload)
+      }
+    }
+    return nil
+  }
+}
+
+extension ServiceContext {
+  /// Returns the rules for the payload of a run of the job.
+  func payloadRules(of job: JobReference) -> [PayloadRule] {
+    guard let found = schemas.definition(of: job, at: node) else { return [] }
+    let own = found.schema.map { [PayloadRule(schema: $0)] } ?? []
+    guard !found.steps.isEmpty, node.machineVersion >= .v10 else { return own }
+    return own
+      + PayloadRule.rules(through: found.steps) { schemas.definition(of: .nameOrID($0), at: node) }
+  }
+
+  /// Checks the payloads that a command gives to steps, after `first` has passed.
+  func stepPayloadCheck(of command: Command, after first: StateCheck?) -> StateCheck? {
+    let defined = node.readMachine { $0.definedJobs(of: command) } ?? []
+    guard defined.contains(where: { $0.job.steps.contains { !$0.payload.isEmpty } }) else {
+      return first
+    }
+    var given: [String: PayloadRule.Definition] = [:]
+    for job in defined.map(\.job) {
+      let schema = PayloadSchema(job: job.name, source: job.payloadSchema)
+      given[job.name] = (job.payloadSchema.isEmpty ? nil : schema, job.steps)
+    }
+    var pairs: [(PayloadRule, Payload)] = []
+    for flow in defined {
+      for (index, step) in flow.job.steps.prefix(StateMachine.maxSteps).enumerated()
+      where !step.payload.isEmpty {
+        var inheriting = step
+        inheriting.payload = []
+        let payload = Payload(bytes: step.payload, contentType: "", path: flow.path(ofStep: index))
+        pairs += PayloadRule.rules(through: [inheriting]) {
+          given[$0] ?? schemas.definition(of: .nameOrID($0), at: node)
+        }.map { ($0, payload) }
+      }
+    }
+    guard !pairs.isEmpty else { return first }
+    return { [pairs] done in
+      func check(_ failure: Failure?) {
+        guard failure == nil else { return done(failure) }
+        checkOffLoop(bytes: command.body.count, then: done) { PayloadRule.finalRefusal(of: pairs) }
+      }
+      if let first { first(check) } else { check(nil) }
+    }
+  }
+}

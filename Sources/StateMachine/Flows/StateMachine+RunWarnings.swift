@@ -1,0 +1,72 @@
+import Messages
+import Units
+
+/// Finds the options of a request that reach no part of its run.
+extension StateMachine {
+  /// Options that concern a worker apply to the hosts, items and command steps of the job itself. A
+  /// step that runs another job has that job's settings.
+  func warnings(aboutOptionsOf request: EnqueueRequest, job: Int32) -> [String] {
+    guard let flow = flowDefinition(of: job), !flow.steps.isEmpty, !flow.hasCommands else {
+      return []
+    }
+    var warnings: [String] = []
+    if !request.pools.isEmpty {
+      warnings.append(
+        """
+        pools has no effect, because a job with steps does not run on a worker: set it on the \
+        steps' jobs instead
+        """)
+    }
+    guard version >= .v10 else { return warnings }
+    let timeouts = request.timeouts.orEmpty
+    let options: [(path: String, isSet: Bool)] = [
+      ("timeouts.attempt", timeouts.attempt != nil),
+      ("timeouts.progress", timeouts.progress != nil),
+      ("timeouts.kill_grace", timeouts.killGrace != nil),
+      ("timeouts.without_contact", timeouts.withoutContact != nil),
+      ("retry", request.retry.orEmpty != RetryPolicy()),
+      ("concurrency_key", !request.concurrencyKey.isEmpty),
+    ]
+    warnings += options.filter(\.isSet).map {
+      """
+      \($0.path) has no effect, because every step runs another job with that job's settings: set it \
+      on the steps' jobs instead
+      """
+    }
+    if !request.queue.isEmpty {
+      warnings.append(
+        "queue has no effect on the steps, because every step runs another job in that job's queue")
+    }
+    return warnings
+  }
+}
+
+extension Target {
+  /// The fields that are set although they act only between waves, and all hosts run in one wave.
+  package var fieldsWithoutWaves: [(path: String, warning: String)] {
+    guard isSpread else { return [] }
+    // A run on all hosts may have any number of them.
+    let hosts = mode == .count ? Int(count) : FlowCheck.maxWidth
+    let waves = wave(ofHost: hosts - 1, among: hosts)
+    var fields: [(path: String, warning: String)] = []
+    let remedy = "set target.wave to a smaller number of hosts, such as 1"
+    // The failure of a canary stops the run whatever `stop_after` says.
+    if stopAfter > 0, waves <= (canary > 0 ? 2 : 1) {
+      let why =
+        canary > 0 ? "all hosts other than the canary's start at once" : "all hosts start at once"
+      fields.append(
+        (
+          "target.stop_after",
+          "target.stop_after has no effect, because it stops later waves and \(why): \(remedy)"
+        ))
+    }
+    if pause > .zero, waves == 1 {
+      fields.append(
+        (
+          "target.wave_pause",
+          "target.wave_pause has no effect, because all hosts start at once: \(remedy)"
+        ))
+    }
+    return fields
+  }
+}
