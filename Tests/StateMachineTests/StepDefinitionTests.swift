@@ -199,6 +199,8 @@ import Units
       for part in parts {
         #expect(isShown ? part?.error == "no" : part == FailedPart(path: "hidden", state: .failed))
       }
+      let flow = node.query(.getJob, GetJobRequest(job: "outer"), by: who).message(Job.self)
+      #expect(flow?.health?.cause == (isShown ? "no" : ""))
       let ours = node.query(.getJob, GetJobRequest(job: "ours"), by: who).message(Job.self)
       #expect(ours?.usedBy == (isShown ? ["hidden"] : []))
     }

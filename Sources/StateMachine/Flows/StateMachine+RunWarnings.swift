@@ -42,6 +42,9 @@ extension StateMachine {
 }
 
 extension Target {
+  /// The warnings about all fields without effect, for a target that is complete.
+  var warnings: [String] { ignoredFieldWarnings + fieldsWithoutWaves.map(\.warning) }
+
   /// The fields that are set although they act only between waves, and all hosts run in one wave.
   package var fieldsWithoutWaves: [(path: String, warning: String)] {
     guard isSpread else { return [] }

@@ -84,7 +84,10 @@ extension Rendering {
     var health = problem.message
     if problem.reason == .lastRunFailed {
       let failure = machine.noticeState.watches[machine.jobs[job: job].id].failure
-      health.cause = JobHealth.readable(error: failure?.error ?? "")
+      // The error of a flow may come from a step whose job is hidden.
+      if let failure, failure.part == .none || visibility.shows(job: failure.partJob) {
+        health.cause = JobHealth.readable(error: failure.error)
+      }
     } else if let slot = machine.executions.slot(of: problem.execution),
       machine.executions[slot].phase == .waiting,
       visibility.shows(job: machine.jobs[job: machine.executions[slot].job].id)

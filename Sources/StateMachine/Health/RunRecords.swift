@@ -18,6 +18,7 @@ struct LastFailure: Hashable, Sendable {
   /// For a flow or a fleet run, the first member that failed. The other fields then describe that
   /// member.
   var part = RecordID.none
+  var partJob = RecordID.none
   var step = ""
   /// Set if the job has failed only as a part of other jobs' flows since its last success.
   var incident: FlowIncident?
@@ -39,6 +40,7 @@ struct LastFailure: Hashable, Sendable {
     exitCode = Int32(truncatingIfNeeded: record.signed())
     attempt = UInt16(truncatingIfNeeded: record.number())
     (isExcused, part, step) = (record.flag(), record.id(), record.text())
+    if part != .none { partJob = record.id() }
     guard record.flag() else { return }
     incident = FlowIncident(job: record.id(), run: record.id(), isAllowed: record.flag())
   }
@@ -50,6 +52,7 @@ struct LastFailure: Hashable, Sendable {
     record.flag(isExcused)
     record.id(part)
     record.text(step)
+    if part != .none { record.id(partJob) }
     record.flag(incident != nil)
     guard let incident else { return }
     record.id(incident.job)

@@ -39,7 +39,9 @@ extension StateMachine {
   ) {
     guard failure.attempt > 0 else { return }
     var failure = failure
-    if failure.part == .none { failure.part = execution.id }
+    if failure.part == .none {
+      (failure.part, failure.partJob) = (execution.id, jobs[job: execution.job].id)
+    }
     for (id, member) in enclosingFlows(of: execution) {
       guard !member.rule.allowsFailure, let slot = executions.slot(of: id) else { return }
       if member.kind == .steps { failure.step = member.name }

@@ -24,7 +24,7 @@ extension StateMachine {
     guard request.target?.isSpread != true || flows.hasRoom(for: FlowSize(members: 1)) else {
       throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
     }
-    let warnings = request.target?.ignoredFieldWarnings ?? []
+    let warnings = request.target?.warnings ?? []
     if request.validateOnly {
       var execution = Execution()
       execution.warnings = warnings

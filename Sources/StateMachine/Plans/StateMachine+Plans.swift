@@ -33,7 +33,10 @@ extension StateMachine {
       let new = try machine.addRun(of: request, visibility)
       var plan = machine.runPlan(of: machine.plannedPart(of: new, below: .none), visibility)
       plan.fingerprint = ""
-      plan.warnings += machine.resolveFlow(of: new).options.target?.ignoredFieldWarnings ?? []
+      plan.warnings += machine.resolveFlow(of: new).options.target?.warnings ?? []
+      if let asked = request.request {
+        plan.warnings += machine.warnings(aboutOptionsOf: asked, job: new.job)
+      }
       return .answer(plan.encoded())
     } catch {
       return .refused(error)
