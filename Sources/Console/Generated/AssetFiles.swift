@@ -794,15 +794,17 @@ follow(stream, {
 }
 .matrix tbody :is(th, td) { border-top: 1px solid var(--line) }
 .matrix tbody th { font: 12px/18px var(--mono) }
+.matrix th a { color: var(--link); text-decoration: underline }
+.matrix th a::after { content: none }
 .matrix td a { display: inline-block; padding-block: 2px; text-decoration: none }
 
 /* The timeline of a run */
-.timeline {
+.gantt {
   display: grid; grid-template-columns: fit-content(min(30%, 240px)) minmax(0, 1fr) max-content;
   gap: 0 12px; margin-top: 8px; font-size: 12px; line-height: 24px;
 }
-.timeline > .lane { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid }
-.timeline .lane:hover { background: var(--panel) }
+.gantt > .lane { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid }
+.gantt .lane:hover { background: var(--panel) }
 .lane > :first-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
 .lane > :last-child { color: var(--muted); text-align: right }
 .lane.inner > :first-child { padding-left: 12px }
@@ -812,9 +814,9 @@ follow(stream, {
 }
 .lane.inner > svg { padding-block: 8px }
 .lane path { fill: var(--tone) }
-.timeline .wait { --tone: color-mix(in srgb, var(--edge) 45%, var(--page)) }
-.timeline .x-axis { color: var(--muted); line-height: 16px }
-.timeline .keys { grid-column: 1 / -1 }
+.gantt .wait { --tone: color-mix(in srgb, var(--edge) 45%, var(--page)) }
+.gantt .x-axis { color: var(--muted); line-height: 16px }
+.gantt .keys { grid-column: 1 / -1 }
 
 /* The step editor */
 #steps { gap: 8px }

@@ -70,6 +70,20 @@ extension Rendering {
     list(members.prefix(5).map(\.label), of: members.count)
   }
 
+  /// Returns whether a flow is paused itself, or has only open members that the same job holds back.
+  private static func isStalled(_ flow: Flow, by job: Int32, _ machine: StateMachine) -> Bool {
+    if flow.progress.pausedBy != .none { return true }
+    let open = flow.members.lazy.filter { $0.status == .open }
+    return !open.isEmpty
+      && open.allSatisfy { member in
+        guard let slot = machine.executions.slot(of: member.execution) else { return false }
+        if let inner = machine.flows[member.execution], machine.hasBegunFlow(member.execution) {
+          return isStalled(inner, by: job, machine)
+        }
+        return machine.executions[slot].job == job && machine.executions[slot].phase == .waiting
+      }
+  }
+
   private static func waiting(pausedBy job: Int32, _ machine: StateMachine) -> Waiting {
     let name = machine.jobs[job: job].name
     func paused(_ reason: Waiting.Reason, _ cause: String, _ on: String, _ subject: Waiting.Subject)
@@ -98,7 +112,9 @@ extension Rendering {
       )
     }
     if live.notBefore > machine.time { return waiting(until: live.notBefore) }
-    if flow.progress.pausedBy != .none, let paused = machine.pausedParent(of: live.id) {
+    if let paused = machine.pausedParent(of: live.id),
+      isStalled(flow, by: machine.executions[paused].job, machine)
+    {
       return waiting(pausedBy: machine.executions[paused].job, machine)
     }
     if flow.source.isHostRun, machine.isHostAway(of: live.id) {

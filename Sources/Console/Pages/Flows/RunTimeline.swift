@@ -158,7 +158,7 @@ struct RunTimeline {
     return .section(
       "Timeline", aside: .muted("From \(HTML.exactTime(origin))"),
       """
-      <div class="card timeline">\(lanes)<div class="x-axis">\(axis)</div><div class="keys">\
+      <div class="card gantt">\(lanes)<div class="x-axis">\(axis)</div><div class="keys">\
       <span class="key wait">Waiting or retrying</span>\(keys)</div></div>
       """)
   }
