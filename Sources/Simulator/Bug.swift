@@ -19,6 +19,8 @@ package struct Bug: Sendable {
   package var mutations: SimulatorMutations
   /// The faults that are needed to expose the bug.
   package var needs: [FaultKind] = []
+  /// Whether only the operators of flows can expose the bug.
+  package var needsFlows = false
 
   private static func raft(
     _ name: String, _ mutation: RaftMutations, _ effect: String, needs: [FaultKind] = []
@@ -36,6 +38,12 @@ package struct Bug: Sendable {
     mutations.state = mutation
     mutations.replica = replica
     return Bug(name: name, module: .state, effect: effect, mutations: mutations, needs: needs)
+  }
+
+  private static func flows(_ name: String, _ mutation: StateMutations, _ effect: String) -> Bug {
+    var bug = state(name, mutation, effect)
+    bug.needsFlows = true
+    return bug
   }
 
   private static func replica(
@@ -194,6 +202,19 @@ package struct Bug: Sendable {
     state(
       "notifies-once", .notifiesOnce,
       "A recipient that is added during a problem is not notified of it"),
+    flows(
+      "uses-newest-definitions", .usesNewestDefinitions,
+      "The steps and hosts of a fixed run use the newest versions of their jobs"),
+    flows("purges-begun-runs", .purgesBegunRuns, "A purge also cancels the runs that have begun"),
+    flows(
+      "releases-keys-early", .releasesKeysEarly,
+      "An ended flow releases its key and its place in its schedule while its parts still run"),
+    flows(
+      "passes-rejections", .passesRejections,
+      "A rejected step counts as an ordinary failure, which a policy can ignore"),
+    flows(
+      "approves-own-requests", .approvesOwnRequests,
+      "A requester can approve their own execution although its job forbids that"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),
@@ -299,6 +320,7 @@ package struct Bug: Sendable {
       var options = SimulatorOptions()
       options.mutations = mutations
       options.with = FaultKinds(needs)
+      options.hasFlows = needsFlows
       guard let violation = Simulation(seed: seed, options: options).run().violation else {
         continue
       }

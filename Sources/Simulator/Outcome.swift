@@ -42,6 +42,9 @@ public struct Outcome: Sendable {
     /// The number of attempts that ran to completion although their session's time to live had
     /// passed.
     public var outlasted = 0
+    /// The number of runs that the operators of flows caused, and of their steps, hosts and items.
+    public var runs = 0
+    public var runParts = 0
     public var consumers = ConsumerCounts()
 
     public init() {}
@@ -60,6 +63,8 @@ public struct Outcome: Sendable {
       left.answered += right.answered
       left.undecided += right.undecided
       left.outlasted += right.outlasted
+      left.runs += right.runs
+      left.runParts += right.runParts
       left.consumers += right.consumers
     }
   }

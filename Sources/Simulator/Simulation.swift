@@ -8,7 +8,8 @@ package import Units
 ///
 /// Where to start: `Node/` runs a replica's effects; `Network/`, `Disk/` and `Time/` simulate its
 /// environment; `Faults/` injects faults; `Clients/` uses the cluster and records the answers;
-/// `Oracle/` checks invariants from outside; `Report/` produces the output.
+/// `Oracle/` checks invariants from outside; `Runs/` operates and checks flows; `Report/` produces
+/// the output.
 public final class Simulation {
   public let seed: UInt64
   public let options: SimulatorOptions
@@ -27,6 +28,7 @@ public final class Simulation {
   var steady: (victim: Int, leader: NodeID)?
 
   var clients = Clients()
+  var runs: RunOperators
   var oracle = Oracle()
   var report: Report
 
@@ -63,6 +65,7 @@ public final class Simulation {
     self.options = options
     mix = FaultMix(seed: seed, options)
     random = RandomStreams(seed: seed)
+    runs = RunOperators(jobs: RunJobs(random: SeededGenerator(seed: random.runs.next())))
     report = Report(keepsHistory: options.keepsHistory, echo: options.echo)
     hasMixedBuilds = mix.rate(.upgrade) > 0
     createFirstNodes()
@@ -86,6 +89,7 @@ public final class Simulation {
     heal()
     advance(until: now + mix.busyDuration + .milliseconds(5_500))
     drainConsumers()
+    drainRuns()
     if violation == nil { checkEnd() }
     return outcome
   }

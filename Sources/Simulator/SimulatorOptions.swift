@@ -12,6 +12,8 @@ public struct SimulatorOptions: Sendable {
   public var with: FaultKinds = []
   /// The share of the drawn calls that clients make, in thousandths.
   public var load = 1_000
+  /// Whether operators run flows with every seed, instead of with every sixteenth.
+  public var hasFlows = false
   /// Whether to keep the newest lines of the readable history.
   public var keepsHistory = false
   /// Receives each line of the history immediately, because a process that traps loses the lines

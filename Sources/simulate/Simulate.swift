@@ -27,6 +27,7 @@ struct Simulate: ParsableCommand {
   @Option(help: "Kinds of faults to exclude, comma-separated.") var without: String?
   @Option(help: "Kinds of faults to include in every run, comma-separated.") var with: String?
   @Option(help: "The client load, in thousandths of the load that the seed draws.") var load: Int?
+  @Flag(help: "Run flows with every seed, instead of with every sixteenth.") var flows = false
   @Option(help: "Write the clients' history of the last seed to this file, as JSON lines.")
   var history: String?
   @Option(help: "Write the Raft state changes of the last seed to this file, as JSON lines.")
@@ -122,6 +123,7 @@ struct Simulate: ParsableCommand {
     options.without = try Simulate.kinds(without)
     options.with = try Simulate.kinds(with)
     options.load = load ?? 1_000
+    options.hasFlows = flows
     options.keepsHistory = replay
     return options
   }

@@ -54,10 +54,11 @@ enum ClientCommands {
       .createSchedule, "schedule of \(job)", CreateScheduleRequest(schedule: schedule).encoded())
   }
 
-  static func openSession(worker: Int, number: Int) -> Command {
+  static func openSession(worker: Int, number: Int, runsCommands: Bool = false) -> Command {
     var hello = Hello(name: "w\(worker)", version: "1")
     hello.capacity = UInt32(Clients.capacity)
     hello.anyHandler = true
+    if runsCommands { hello.capabilities = Capabilities(features: ["commands"]) }
     return keyed(.openSession, "open \(number)", OpenSessionRequest(hello: hello).encoded())
   }
 
@@ -68,11 +69,12 @@ enum ClientCommands {
 
   /// Creates a worker's report that an attempt has ended.
   static func report(
-    _ execution: RecordID, _ token: RecordID, _ outcome: Attempt.Outcome, session: RecordID
+    _ execution: RecordID, _ token: RecordID, _ outcome: Attempt.Outcome, session: RecordID,
+    result: String = "{}"
   ) -> Command {
     if outcome == .completed {
       var complete = Complete(execution: execution.text, token: token.rawValue)
-      complete.result = Bytes("{}".utf8)
+      complete.result = Bytes(result.utf8)
       let body = CompleteExecutionRequest(session: session.text, complete: complete).encoded()
       return Command(CommandHeader(.complete, principal: "test", session: session), body: body)
     }

@@ -70,6 +70,8 @@ enum ClientEvent {
   case guardedJobs
   /// An operator sets up, checks or changes `WatchedJobs`.
   case watchedJobs
+  /// An operator starts or interferes with a run of `RunJobs`.
+  case operateRuns
   /// An operator changes what happens to the workload's job when its worker is silent.
   case restrictWork
   /// The importer sends a large batch.
@@ -111,6 +113,7 @@ extension Simulation {
     if mix.consumes { beginConsumers() }
     if hasGuardedJobs { queue.add(.client(.guardedJobs), at: now) }
     if hasWatchedJobs { queue.add(.client(.watchedJobs), at: now) }
+    if mix.hasFlows { queue.add(.client(.operateRuns), at: now) }
     if seed % 8 == 6 { queue.add(.client(.keepQuiet), at: now) }
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
@@ -156,6 +159,7 @@ extension Simulation {
     case .keepQuiet: keepQuiet()
     case .guardedJobs: driveGuardedJobs()
     case .watchedJobs: driveWatchedJobs()
+    case .operateRuns: operateRuns()
     case .restrictWork: restrictWork()
     case .batch: sendBatch()
     case .consumers(let event): handle(event)
@@ -174,8 +178,10 @@ extension Simulation {
       guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }) else {
         return queue.add(.client(.close), at: now + .milliseconds(50))
       }
-      let imported = min(machine.counts.created, UInt64(clients.importer.sizes.reduce(0, +)))
-      clients.closed = (machine.index, machine.time, machine.counts.created - imported)
+      // Imported executions never run, and those of flows may be parents or be cancelled.
+      let others = UInt64(clients.importer.sizes.reduce(0, +) + runs.oracle.parts.count)
+      let created = machine.counts.created - min(machine.counts.created, others)
+      clients.closed = (machine.index, machine.time, created)
     case .finalReads: for plan in clients.workload.finalReads { begin(plan, .finalRead) }
     }
   }

@@ -162,10 +162,11 @@ extension Simulation {
     if UInt64(made) != counts.created || UInt64(ended) != counts.ended.reduce(0, +) {
       fail("\(made) executions were created and \(ended) ended, but the counters say \(counts)")
     }
-    // The checkers do not model parent executions, so `checkGuardedJobs` checks them.
+    // The checkers do not model parent executions, so `checkGuardedJobs` and `RunOracle` check them.
     let parents = Set(
       created.compactMap(Simulation.execution).filter {
         GuardedJobs.parents.contains($0.record.jobName) || $0.record.jobName == WatchedJobs.flow
+          || $0.record.jobName.hasPrefix(RunJobs.prefix)
       }.map(\.id))
     for final in finals
     where !final.attempts.isEmpty || final.state != .completed || !parents.contains(final.execution)

@@ -69,7 +69,9 @@ extension Observation.Event {
   ) {
     // The checkers model neither calendars nor operator actions, so these schedules have their own
     // checks.
-    let isApart = key == QuietJob.schedule || WatchedJobs.schedules.contains(key)
+    let isApart =
+      key == QuietJob.schedule || WatchedJobs.schedules.contains(key)
+      || name.hasPrefix("schedule.") && key.hasPrefix(RunJobs.prefix)
     let name = isApart ? "apart.\(name)" : name
     let isSchedule = name.hasPrefix("schedule.")
     self.init(

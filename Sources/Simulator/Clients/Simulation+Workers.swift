@@ -23,6 +23,7 @@ struct Worker {
     var isInterrupted = false
     /// Whether the attempt continued after the session's time to live had passed.
     var hasOutlasted = false
+    var result = "{}"
   }
 
   /// Whether the supervisor still lets an attempt run.
@@ -91,7 +92,9 @@ extension Simulation {
       let call = clients.recording.begin(.openSession, process: process(number), at: timestamp)
       return ask(
         Ask(
-          request: .command(ClientCommands.openSession(worker: number, number: clients.opens)),
+          request: .command(
+            ClientCommands.openSession(
+              worker: number, number: clients.opens, runsCommands: mix.hasFlows)),
           owner: .open(worker: number), call: call, asked: now))
     }
     if now >= clients.workers[number].confirmed + Clients.ttl, !outlast(number, session) {
@@ -264,7 +267,7 @@ extension Simulation {
       Ask(
         request: .command(
           ClientCommands.report(
-            lease.execution, lease.token, outcome, session: session)),
+            lease.execution, lease.token, outcome, session: session, result: lease.result)),
         owner: .report(worker: number, token: lease.token), call: call, asked: now))
   }
 
@@ -365,11 +368,13 @@ extension Simulation {
       clients.dropped += 1
       return
     }
-    // Only the job of `restrictWork` has no retries.
-    if lease.maxAttempts == 1, !clients.startedOnce.insert(execution).inserted {
+    // Apart from the jobs of flows, only the job of `restrictWork` has no retries.
+    let isOfRun = lease.job.hasPrefix(RunJobs.prefix)
+    if lease.maxAttempts == 1, !isOfRun, !clients.startedOnce.insert(execution).inserted {
       fail("\(execution) must never start twice, but started again under \(token)")
     }
     var plan = clients.workload.attemptPlan()
+    if isOfRun { adjustForRun(&plan) }
     // Only an attempt that is longer than the session's time to live can outlast a silence.
     if lease.withoutContact != nil, !isHealed, random.clients.happens(100) {
       plan.duration = plan.duration + Clients.ttl + .milliseconds(300)
@@ -377,7 +382,8 @@ extension Simulation {
     clients.workers[number].leases.append(
       Worker.HeldLease(
         execution: execution, token: token, until: now + plan.duration, plan: plan,
-        withoutContact: lease.withoutContact ?? .zero))
+        withoutContact: lease.withoutContact ?? .zero, result: isOfRun ? "{\(RunJobs.list)}" : "{}")
+    )
     if lease.withoutContact != nil, now >= clients.workers[number].confirmed + Clients.ttl {
       // A supervisor starts nothing after its session has expired, even an attempt that could
       // continue without contact.

@@ -40,6 +40,8 @@ struct FaultMix: Sendable {
   /// Whether groups of clients use durable consumers. Few seeds do this, because it doubles the
   /// cost of a run.
   var consumes = false
+  /// Whether operators run flows and interfere with them. Few seeds do this, because it is costly.
+  var hasFlows = false
   /// The time from the end of the faults until clients stop starting calls.
   var busyDuration: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
@@ -62,6 +64,7 @@ struct FaultMix: Sendable {
     staysBusy = false
     imports = false
     consumes = false
+    hasFlows = false
     limits.overlayAge = .milliseconds(20)
     limits.flushAge = .milliseconds(200)
     limits.tailEntries = 8
@@ -91,6 +94,7 @@ extension FaultMix {
     drawPacing(&character)
     consumes = seed % 15 == 3
     imports = seed % 16 == 5
+    hasFlows = seed % 16 == 13 || options.hasFlows
     // A segment must hold an entry.
     if imports { segmentSize = 65_536 }
     if let nodes = options.nodes { self.nodes = nodes }

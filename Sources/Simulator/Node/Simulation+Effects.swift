@@ -10,6 +10,7 @@ extension Simulation {
     switch effect {
     case .persist(let persist, let payloads):
       oracle.checkAppend(persist, nodes[position])
+      if mix.hasFlows { keepBatches(persist, payloads) }
       if let first = persist.truncateFrom {
         nodes[position].damagedEntries.removeAll { $0 >= first }
       }

@@ -40,6 +40,12 @@ struct Oracle {
   /// Every entry up to this index has been committed on some node.
   var commit: LogIndex { LogIndex(UInt64(committed.count)) }
 
+  /// Returns nil if the entry after `index` is not committed yet.
+  func committedEntry(after index: LogIndex) -> LogPosition? {
+    index < commit
+      ? LogPosition(term: committed[Int(index.rawValue)].entry, index: index.next()) : nil
+  }
+
   /// Records a violation. Only the first one is kept.
   mutating func fail(_ what: String) { if violation == nil { violation = what } }
 

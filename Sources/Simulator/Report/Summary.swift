@@ -37,6 +37,7 @@ public struct Summary: Sendable {
       \(statistics.snapshots) snapshots, \(statistics.calls) calls, \(statistics.answered) \
       answered, \(statistics.outlasted) attempts survived a loss of contact, \
       \(statistics.undecided) left undecided by checkers
+      flows: \(statistics.runs) runs with \(statistics.runParts) parts
       consumers: \(statistics.consumers)
       faults: \(faults.joined(separator: ", "))
       """
@@ -57,6 +58,7 @@ extension SimulatorOptions {
     if !without.isEmpty { words.append("--without \(without.names)") }
     if !with.isEmpty { words.append("--with \(with.names)") }
     if load != 1_000 { words.append("--load \(load)") }
+    if hasFlows { words.append("--flows") }
     return words.joined(separator: " ")
   }
 }

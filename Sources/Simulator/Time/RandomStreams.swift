@@ -9,6 +9,7 @@ struct RandomStreams {
   var processes: SeededGenerator
   var clients: SeededGenerator
   var consumers: SeededGenerator
+  var runs: SeededGenerator
 
   init(seed: UInt64) {
     func stream(_ number: UInt64) -> SeededGenerator {
@@ -20,6 +21,7 @@ struct RandomStreams {
     processes = stream(4)
     clients = stream(5)
     consumers = stream(6)
+    runs = stream(7)
   }
 }
 

@@ -1,0 +1,189 @@
+import Messages
+import StateMachine
+import Units
+
+/// The invariants of runs.
+extension RunOracle {
+  // MARK: Definitions
+
+  private func role(of id: RecordID, in definitions: Definitions) -> PartRole? {
+    guard let part = parts[id] else { return nil }
+    guard let parent = part.parent else {
+      return definitions.jobs[part.job].map {
+        PartRole($0, target: runs[id]?.request.target ?? $0.target)
+      }
+    }
+    let role = role(of: parent, in: definitions)?.role(of: part, in: definitions)
+    return role?.job.name == part.job ? role : nil
+  }
+
+  /// Keeps those of the run's possible definitions for which `objection` returns nil, and fails if
+  /// none is left. Does nothing for a run that is not fixed.
+  private mutating func check(
+    _ id: RecordID, _ objection: (RunOracle, PartRole, Definitions) -> String?
+  ) {
+    guard let run = parts[id]?.run, let all = runs[run]?.definitions, !all.isEmpty else { return }
+    let objections = all.map { definitions in
+      guard let role = role(of: id, in: definitions) else {
+        return String?("is not in the definitions of its run")
+      }
+      return objection(self, role, definitions)
+    }
+    let left = zip(all, objections).filter { $1 == nil }.map(\.0)
+    if left.isEmpty { return fail("\(name(of: id)) \(objections[0] ?? "")") }
+    runs[run]?.definitions = left
+  }
+
+  private func name(of id: RecordID) -> String {
+    guard let part = parts[id], part.parent != nil else {
+      return "run \(id) of \(parts[id]?.job ?? "")"
+    }
+    let step = part.step.isEmpty ? part.job : "step \(part.step), \(part.job)"
+    return "part \(id) (\(step)) of \(name(of: part.run))"
+  }
+
+  /// Checks that a worker receives the command and the bundle that the run was fixed to.
+  mutating func checkLease(_ lease: Lease, of id: RecordID) {
+    if parts[id]?.needsApproval == true { fail("\(name(of: id)) runs without its approval") }
+    let given = lease.launch?.command ?? ""
+    check(id) { _, role, _ in
+      guard case .command(let command, let job) = role else {
+        return "is a parent, but was given to a worker"
+      }
+      if given != command { return "runs '\(given)', but the run's definition says '\(command)'" }
+      return lease.bundle == job.bundle ? nil : "runs a bundle other than that of its definition"
+    }
+  }
+
+  // MARK: Starts
+
+  /// Checks a new step, host or item.
+  mutating func checkStart(of id: RecordID, priority: UInt32) {
+    guard let part = parts[id], let parent = part.parent, let run = runs[part.run] else { return }
+    for claim in [run.key, run.schedule] {
+      if let claim { self.claim(claim, for: part.run) }
+    }
+    if parts[parent]?.needsApproval == true {
+      fail("\(name(of: parent)) has begun without its approval")
+    }
+    if run.request.priority > 0, priority != run.request.priority {
+      fail("\(name(of: id)) has priority \(priority) instead of \(run.request.priority)")
+    }
+    check(id) { _, _, definitions in
+      definitions.lacksStep(of: run.job) ? "has started, although a step's job was missing" : nil
+    }
+    check(parent) { oracle, role, _ in
+      let open = oracle.children(of: parent).count(where: oracle.isInProgress)
+      if open > role.width { return "has \(open) parts in progress, but allows \(role.width)" }
+      guard case .steps(let job) = role else { return nil }
+      return oracle.objection(toStart: id, among: job.steps, in: parent)
+    }
+  }
+
+  private func objection(toStart id: RecordID, among steps: [FlowStep], in flow: RecordID)
+    -> String?
+  {
+    guard let step = steps.first(where: { $0.name == parts[id]?.step }) else { return nil }
+    if child(step, of: flow) != id { return "has started step \(step.name) twice" }
+    for need in steps.steps(before: step) {
+      guard let needed = child(need, of: flow) else { continue }
+      if isInProgress(needed) { return "has started step \(step.name) before \(need.name) ended" }
+      if !step.isCleanup, hasRejection(needed) {
+        return "has started step \(step.name), which needs the rejected step \(need.name)"
+      }
+    }
+    return nil
+  }
+
+  /// Checks that runs use a key or a schedule strictly one after the other.
+  mutating func claim(_ claim: String, for id: RecordID) {
+    guard let other = holders.updateValue(id, forKey: claim), other != id else { return }
+    if isInProgress(other) || runs[id]?.lostClaims.contains(claim) == true {
+      fail("runs \(other) and \(id) overlap, although they share \(claim)")
+    }
+    runs[other]?.lostClaims.insert(claim)
+  }
+
+  /// Every approval rule of the operators' jobs has `not_self`.
+  mutating func checkApproval(of id: RecordID, by principal: String) {
+    guard let part = parts[id], let run = runs[part.run] else { return }
+    let isOwn =
+      part.parent == nil ? run.requesters.contains(principal) : run.request.principal == principal
+    if isOwn { fail("\(principal) has requested and approved \(name(of: id))") }
+  }
+
+  // MARK: Ends
+
+  mutating func checkEnd(of id: RecordID, _ execution: Execution) {
+    guard let part = parts[id], let run = runs[part.run] else { return }
+    if execution.cancelReason == Self.purgeReason, !children(of: part.run).isEmpty {
+      fail("a purge has cancelled \(name(of: id)) after the run had begun")
+    }
+    if execution.state == .completed, hasRejection(id) {
+      fail("\(name(of: id)) has completed, although one of its parts was rejected")
+    }
+    let allCompleted = part.children.allSatisfy { parts[$0]?.hasCompleted == true }
+    check(id) { oracle, role, definitions in
+      if execution.endReason == "JOB_UNAVAILABLE", !definitions.lacksStep(of: part.job) {
+        return "has failed for lack of a job that existed when the run was fixed"
+      }
+      // A requeued run also counts the parts that it has kept from the earlier run.
+      guard !run.isRequeued, allCompleted else { return nil }
+      if ["CHILD_FAILED", "STOPPED"].contains(execution.endReason) {
+        return "has failed, although all its parts have completed"
+      }
+      return execution.state == .completed ? oracle.missingPart(of: id, role) : nil
+    }
+    guard execution.endReason == "FLOW_ENDED", let parent = part.parent else { return }
+    check(parent) { _, role, _ in
+      guard case .steps(let job) = role else { return nil }
+      let isAlways = job.steps.contains { $0.name == part.step && $0.when == .always }
+      return isAlways ? "has cancelled step \(part.step), which must always run" : nil
+    }
+  }
+
+  /// Describes a part that a flow without any failure should have run.
+  private func missingPart(of id: RecordID, _ role: PartRole) -> String? {
+    switch role {
+    case .command: return nil
+    case .hosts: return children(of: id).isEmpty ? "has completed on no host" : nil
+    case .items:
+      let count = children(of: id).count
+      return count == RunJobs.listCount ? nil : "has completed with \(count) items"
+    case .steps(let job):
+      return job.steps.first { step in
+        child(step, of: id) == nil
+          && !([step] + job.steps.steps(before: step)).contains { $0.when == .failure }
+      }.map { "has completed without step \($0.name)" }
+    }
+  }
+
+  /// Checks that each `always` step has run if a step before it has. Call it when nothing is live.
+  mutating func checkCleanup() {
+    for id in parts.keys.sorted() where !children(of: id).isEmpty {
+      check(id) { oracle, role, _ in
+        guard case .steps(let job) = role else { return nil }
+        return job.steps.first { step in
+          step.when == .always && oracle.child(step, of: id) == nil
+            && job.steps.steps(before: step).contains { oracle.child($0, of: id) != nil }
+        }.map { "has never run step \($0.name), which must always run" }
+      }
+    }
+  }
+
+  // MARK: The tree of a run
+
+  private func children(of id: RecordID) -> [RecordID] { parts[id]?.children ?? [] }
+
+  private func child(_ step: FlowStep, of flow: RecordID) -> RecordID? {
+    children(of: flow).first { parts[$0]?.step == step.name }
+  }
+
+  private func isInProgress(_ id: RecordID) -> Bool {
+    parts[id]?.isLive == true || children(of: id).contains(where: isInProgress)
+  }
+
+  private func hasRejection(_ id: RecordID) -> Bool {
+    parts[id]?.isRejected == true || children(of: id).contains(where: hasRejection)
+  }
+}
