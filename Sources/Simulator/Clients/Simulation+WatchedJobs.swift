@@ -47,10 +47,27 @@ extension Simulation {
     if isHealed {
       // Remove the placement rules, because every execution has to end.
       for job in jobs where job.placement?.required.isEmpty == false { move(job.name, to: nil) }
+      if let step = jobs.first(where: { $0.name == WatchedJobs.step }) {
+        cancelStrandedSteps(of: step, on: leader)
+      }
     } else if WatchedJobs.schedules.allSatisfy({ machine.schedule(named: $0) != nil }) {
       changeWatchedJob()
     } else {
       setUpWatchedJobs(hasJobs: !jobs.isEmpty)
+    }
+  }
+
+  /// A flow that has begun keeps the placement of its step, so an edit cannot free that step.
+  private func cancelStrandedSteps(of job: Job, on index: Int) {
+    guard var replica = nodes[index].replicaBox?.read({ $0 }) else { return }
+    let store = nodes[index].disk.store
+    for record in replica.records(Keys.all(.live), reading: { store.read($0) }) {
+      let id = RecordID(Simulation.number(record.key[1..<9]))
+      guard replica.machine.liveState(of: id) == .pending,
+        let step = replica.machine.liveExecution(id), step.job == job.name,
+        step.jobVersion < job.version
+      else { continue }
+      operate(.cancelExecution, CancelExecutionRequest(execution: id.text))
     }
   }
 
