@@ -40,7 +40,7 @@ struct FaultMix: Sendable {
   /// Whether groups of clients use durable consumers. Few seeds do this, because it doubles the
   /// cost of a run.
   var consumes = false
-  /// Whether operators run flows and interfere with them. Few seeds do this, because it is costly.
+  /// Whether operators run flows and interfere with them.
   var hasFlows = false
   /// The time from the end of the faults until clients stop starting calls.
   var busyDuration: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
@@ -95,6 +95,8 @@ extension FaultMix {
     consumes = seed % 15 == 3
     imports = seed % 16 == 5
     hasFlows = seed % 16 == 13 || options.hasFlows
+    // Flows cost about as much as a larger cluster under a full load, so they take its place.
+    if hasFlows { (nodes, load) = (3, 100) }
     // A segment must hold an entry.
     if imports { segmentSize = 65_536 }
     if let nodes = options.nodes { self.nodes = nodes }

@@ -31,7 +31,7 @@ struct RunRequest {
 struct Run {
   var job: String
   var request: RunRequest
-  /// Who must not approve the run itself: its creator, and whoever replaced its payload last.
+  /// Who must not approve the run or its parts: its creator, and whoever replaced its payload last.
   var requesters: [String]
   var isRequeued = false
   /// The names of the key and of the schedule that the run must not share with another run.
@@ -42,6 +42,7 @@ struct Run {
   /// The definitions that the run may be using. It is empty until the run is fixed. It has several
   /// elements only if the job was edited in the entry that created the run, until a part decides.
   var definitions: [Definitions] = []
+  /// The keys and schedules that a later run has taken over.
   var lostClaims: Set<String> = []
 }
 

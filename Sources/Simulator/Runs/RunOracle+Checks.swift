@@ -107,9 +107,9 @@ extension RunOracle {
   /// Every approval rule of the operators' jobs has `not_self`.
   mutating func checkApproval(of id: RecordID, by principal: String) {
     guard let part = parts[id], let run = runs[part.run] else { return }
-    let isOwn =
-      part.parent == nil ? run.requesters.contains(principal) : run.request.principal == principal
-    if isOwn { fail("\(principal) has requested and approved \(name(of: id))") }
+    if run.requesters.contains(principal) {
+      fail("\(principal) has requested and approved \(name(of: id))")
+    }
   }
 
   // MARK: Ends

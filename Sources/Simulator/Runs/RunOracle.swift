@@ -164,7 +164,6 @@ struct RunOracle {
     let request = requests[record.payload ?? []]
     if let run = runs[id] {
       // Deduplication has replaced the payload.
-      runs[id]?.request.principal = request?.principal
       runs[id]?.requesters = run.requesters.prefix(1) + [request?.principal].compactMap(\.self)
       return
     }

@@ -1,0 +1,63 @@
+import StateMachine
+import TestKit
+import Testing
+import Units
+
+@testable import Simulator
+
+/// Operators interfere with flows and fleet runs, and `RunOracle` checks the runs.
+@Suite struct FlowSeedTests {
+  /// One node without faults or other clients, which is the cheapest way to run many flows.
+  private static var options: SimulatorOptions {
+    var options = SimulatorOptions()
+    (options.hasFlows, options.nodes, options.load, options.without) = (true, 1, 0, .all)
+    options.duration = .seconds(10)
+    options.adjust = { ($0.staysBusy, $0.consumes, $0.imports) = (false, false, false) }
+    return options
+  }
+
+  /// The oracle would pass a run in which the cluster rejects everything that the operators send.
+  @Test func everyKindOfInterferenceTakesEffect() {
+    var missing: Set<CommandKind> = [
+      .applyJobs, .updateJob, .applyModule, .disableJob, .enableJob, .disableModule, .enableModule,
+      .deleteJob, .startPurge, .cancelExecution, .requeue, .freeze, .approveExecution,
+      .refuseExecution, .enqueue, .createSchedule, .triggerSchedule,
+    ]
+    for seed in UInt64(0)..<10 where !missing.isEmpty {
+      let simulation = Simulation(seed: seed, options: Self.options)
+      let outcome = simulation.run()
+      #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
+      #expect(outcome.statistics.runParts > 0)
+      missing.subtract(simulation.runs.oracle.accepted.keys)
+    }
+    #expect(missing == [])
+  }
+
+  private static let invariants = [
+    ("uses-newest-definitions", "definition"),
+    ("purges-begun-runs", "a purge has cancelled"),
+    ("releases-keys-early", "overlap"),
+    ("passes-rejections", "rejected"),
+    ("approves-own-requests", "has requested and approved"),
+  ]
+
+  @Test(arguments: Sample.oneIn(2, of: invariants))
+  func mutationViolatesItsInvariant(name: String, words: String) throws {
+    var options = Self.options
+    options.mutations = try #require(Bug(named: name)).mutations
+    var violation: String?
+    for seed in UInt64(0)..<14 where violation == nil {
+      violation = Simulation(seed: seed, options: options).run().violation
+    }
+    #expect(violation?.contains(words) == true, "\(violation ?? "no seed fails")")
+  }
+
+  @Test func operatorsWaitForTheMachineVersionOfFixedRuns() {
+    var options = Self.options
+    (options.nodes, options.duration) = (3, .seconds(1))
+    let simulation = Simulation(seed: 14, options: options)
+    #expect(simulation.run().violation == nil)
+    #expect(simulation.oracle.version == StateMachine.firstVersion)
+    #expect(simulation.runs.oracle.accepted.isEmpty)
+  }
+}
