@@ -37,11 +37,11 @@ enum FanOutList {
 
   /// Returns a short name for an item: the beginning of a string's content, or else of the JSON.
   static func label(of item: Bytes) -> String {
-    let text = item.first == UInt8(ascii: "\"") ? (try? JSON(parsing: item))?.text : nil
+    guard let json = try? JSON(parsing: item) else { return "" }
     // A name must be visible and fit on one line, and clients reject a message that contains a NUL.
-    if let text, !text.isEmpty, text.utf8.allSatisfy({ $0 >= 0x20 }) {
+    if case .string(let text) = json, !text.isEmpty, text.utf8.allSatisfy({ $0 >= 0x20 }) {
       return text.prefix(bytes: 40)
     }
-    return String(decoding: item.filter { $0 >= 0x20 }, as: UTF8.self).prefix(bytes: 40)
+    return json.encoded.prefix(bytes: 40)
   }
 }

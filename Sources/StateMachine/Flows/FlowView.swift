@@ -148,7 +148,9 @@ extension Rendering {
       parts.append("\(wave) for \(list(open))")
     }
     let away = flow.members.filter { !$0.isOver && $0.awaySince != .epoch }
-    if !away.isEmpty { parts.append("hosts away: \(list(away))") }
+    if !away.isEmpty {
+      parts.append(flow.source.kind == .hosts ? "hosts away: \(list(away))" : "the host is away")
+    }
     waiting.detail = parts.joined(separator: "; ")
     return waiting
   }

@@ -150,7 +150,7 @@ class FlowParts(unittest.TestCase):
                 (one["item_number"], one["label"], "id" in one["execution"])
                 for one in self.nodes(run, 2)
             ],
-            [(1, "a b", True), (2, '{"n": 1}', True), (3, '""', False), (4, r'"nul\u0000"', False)],
+            [(1, "a b", True), (2, '{"n":1}', True), (3, '""', False), (4, r'"nul\u0000"', False)],
         )
         *parts, last = self.finish(run, lambda lease: [parsed(lease, "item")])
         self.assertEqual([parsed(one, "item") for one in parts], items)
