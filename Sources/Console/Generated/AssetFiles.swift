@@ -746,6 +746,7 @@ follow(stream, {
 .flow .step text + text { fill: var(--tone, var(--muted)) }
 .flow + .table { margin-top: 8px }
 .names { width: max-content; max-width: min(440px, 60vw); white-space: normal }
+td:has(> .names) { max-width: none; padding-block: 4px }
 
 /* The grid of hosts. The icons are drawn in CSS, so that a thousand cells need little markup. */
 .hosts, .hosts p { display: flex; flex-wrap: wrap; align-items: center }

@@ -59,7 +59,7 @@ class Flows(ConsoleTest):
         self.press("New flow…")
         self.fill({"Name": "thumbnails"})
         self.fill_step(
-            1, name="list", command="""echo '["a.png", "b.png"]' >&3 # a://u:hunter2@h"""
+            1, name="list", command="""echo '["a.png", "b.png"]' >&3 # a://u:s3cr3t8@h"""
         )
         self.add_step(name="resize", command='test "$CARILLON_ITEM" = a.png', allow_failure=True)
         self.fill_step(2, for_each="/results/list", parallel="1", on="rack = a1", retries="0")
@@ -78,7 +78,7 @@ class Flows(ConsoleTest):
             self.field("Name").press("Enter")
         self.sees("for each item of /results/list", "allowed to fail", within=self.row("test "))
         self.sees("on failure", "timeout 1m30s", within=self.row("rotate-keys"))
-        self.assertNotIn("hunter2", self.page.content())
+        self.assertNotIn("s3cr3t8", self.page.content())
         self.look("job-step-commands")
         stored = self.site.get("/jobs/thumbnails")["steps"]
         resize = {"forEach": "/results/list", "parallel": 1, "on": "rack = a1", "retries": 0}
@@ -87,7 +87,7 @@ class Flows(ConsoleTest):
         self.assertEqual(stored[2], undo | {"name": "undo", "timeout": "90s"})
 
         self.press("Edit…")
-        self.assertNotIn("hunter2", self.page.content())
+        self.assertNotIn("s3cr3t8", self.page.content())
         self.fill({"Description": "Makes thumbnails"})
         self.press("Save", "Edit…")
         self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], stored)
