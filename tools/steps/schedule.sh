@@ -2,7 +2,7 @@
 # Defines the order of the steps, and which of them run in parallel.
 
 run_schedule() {
-  local newest='' older='' kit
+  local first='' others='' kit
 
   # Without root, sudo may ask for a password, which it can only do in the foreground.
   if ! is_root && is_selected setup; then
@@ -26,10 +26,13 @@ run_schedule() {
   # and the emulator.
   side_by_side 'failpoints power-cuts processes console' 'commands notices handlers python package'
   side_by_side hosts 'rest fuzz'
-  for kit in "${kits[@]}"; do older+=" $newest" newest=kit-${kit##*/}; done
-  if has_namespaces; then side_by_side "$older" "$newest upgrade"; else alone "$older $newest upgrade"; fi
+  for kit in "${kits[@]}"; do
+    if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi
+  done
+  if has_namespaces; then side_by_side "$others" upgrade; else alone "$others upgrade"; fi
   wait_for_idle_time
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
-  alone load failover py-library languages alarms neighbours cost
+  # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
+  alone "$first" load failover py-library languages alarms neighbours cost
 }
