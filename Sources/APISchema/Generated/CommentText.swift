@@ -108,7 +108,7 @@ extension Comments {
     carillon.v1.ApprovalState.expire_time When the execution expires if no decision has been made.
     carillon.v1.ApprovalState.not_self Whether requesters are barred from approving, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.note The note that was given with the decision.
-    carillon.v1.ApprovalState.requesters The principals that requested the execution and that last replaced its payload.
+    carillon.v1.ApprovalState.requesters The principals that requested the execution, that last replaced its payload, or that published or replayed its event.
     carillon.v1.ApprovalState.revision The number of times that deduplication has replaced the payload.
     carillon.v1.ApprovalState.role The role that may decide, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.time When the decision was made.
@@ -902,7 +902,7 @@ extension Comments {
     carillon.v1.FollowExecutionRequest.children If true, the stream also includes the states of the executions below this one. When the stream resumes from a `position`, each of these states is sent again.
     carillon.v1.FollowExecutionRequest.execution The ID of the execution.
     carillon.v1.FollowExecutionRequest.omit_logs If true, the stream omits log lines.
-    carillon.v1.FollowExecutionRequest.part_logs If true, the stream also includes the log lines of the execution's steps, hosts and children.
+    carillon.v1.FollowExecutionRequest.part_logs If true, the stream also includes the log lines of the execution's steps, hosts and children. It then ends after the last part, which may outlive a cancelled execution.
     carillon.v1.FollowExecutionRequest.position The position of the last item that the client received. If it is empty, the stream starts at the beginning.
     carillon.v1.FollowExecutionResponse.execution The ID of the execution that the item belongs to.
     carillon.v1.FollowExecutionResponse.line A log line.
@@ -1053,7 +1053,7 @@ extension Comments {
     carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
     carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
     carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
-    carillon.v1.Job.counts Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have ended in each final state.
+    carillon.v1.Job.counts Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have ended in each final state. A run with its hosts, items and command steps counts once.
     carillon.v1.Job.create_time Output only. When the job was created.
     carillon.v1.Job.creator Output only. The principal that created the job.
     carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other.
@@ -1385,7 +1385,7 @@ extension Comments {
     carillon.v1.ListLogsRequest.execution The ID of the execution.
     carillon.v1.ListLogsRequest.page_size The maximum number of log chunks in the page, at most 1,000. The default is 50. A chunk holds the lines that the worker sent together.
     carillon.v1.ListLogsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
-    carillon.v1.ListLogsRequest.parts If true, the response is the joint log of the execution and all its steps, hosts and children.
+    carillon.v1.ListLogsRequest.parts If true, the response is the joint log of the execution and all its steps, hosts and children. It contains all attempts, so `attempt` must not be set. `page_size` then counts lines, and any page may be short or empty.
     carillon.v1.ListLogsRequest.stream Returns only the lines of this stream. The default is all streams.
     carillon.v1.ListLogsRequest.tail If true, the first page holds the end of the log, and later pages lead backwards.
     carillon.v1.ListLogsResponse.dropped_bytes The number of bytes that were dropped from the log.
@@ -1787,7 +1787,7 @@ extension Comments {
     carillon.v1.QueueService.ListPools Lists pools.
     carillon.v1.QueueService.ListQueues Lists queues.
     carillon.v1.QueueService.PauseQueue Pauses a queue. It still accepts executions, but none of them starts. Running attempts continue.
-    carillon.v1.QueueService.PurgeQueue Starts an operation that cancels the executions that wait in a queue.
+    carillon.v1.QueueService.PurgeQueue Starts an operation that cancels the executions that wait in a queue. It spares flows that have begun, and their parts.
     carillon.v1.QueueService.ReleaseHold Ends a hold early.
     carillon.v1.QueueService.ReprioritizeQueue Starts an operation that changes the priority of the executions that wait in a queue.
     carillon.v1.QueueService.ResumeQueue Resumes a paused queue.
@@ -1847,7 +1847,7 @@ extension Comments {
     carillon.v1.RequeueDeadLettersRequest.selection The dead letters to deliver again. `ids` may hold event IDs or offsets.
     carillon.v1.RequeueDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.RequeueExecutionsRequest.content_type The media type of `payload`. The default is `application/json`.
-    carillon.v1.RequeueExecutionsRequest.failed_only If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued.
+    carillon.v1.RequeueExecutionsRequest.failed_only If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued, and flows that completed although a part failed.
     carillon.v1.RequeueExecutionsRequest.keep_definition If true, each new execution uses the job definition and bundle of the original, instead of the newest ones.
     carillon.v1.RequeueExecutionsRequest.payload A payload that replaces the original one.
     carillon.v1.RequeueExecutionsRequest.selection The executions to run again. If both IDs and a filter are given, only the IDs that match the filter are requeued.

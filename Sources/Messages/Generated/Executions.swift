@@ -969,7 +969,8 @@ public struct ApprovalState: WireMessage {
   /// Whether requesters are barred from approving, as the job specified it when the execution was
   /// created.
   public var notSelf: Bool = false
-  /// The principals that requested the execution and that last replaced its payload.
+  /// The principals that requested the execution, that last replaced its payload, or that published or
+  /// replayed its event.
   public var requesters: [String] = []
   /// The number of times that deduplication has replaced the payload.
   public var revision: UInt64 = 0
@@ -1355,7 +1356,8 @@ public struct RequeueExecutionsRequest: WireMessage {
   /// If true, each new execution uses the job definition and bundle of the original, instead of the
   /// newest ones.
   public var keepDefinition: Bool = false
-  /// If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued.
+  /// If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued, and flows that
+  /// completed although a part failed.
   public var failedOnly: Bool = false
   /// A payload that replaces the original one.
   public var payload: Bytes = []
@@ -1551,7 +1553,9 @@ public struct ListLogsRequest: WireMessage {
   public var pageToken: String = ""
   /// If true, the first page holds the end of the log, and later pages lead backwards.
   public var tail: Bool = false
-  /// If true, the response is the joint log of the execution and all its steps, hosts and children.
+  /// If true, the response is the joint log of the execution and all its steps, hosts and children. It
+  /// contains all attempts, so `attempt` must not be set. `page_size` then counts lines, and any page may
+  /// be short or empty.
   public var parts: Bool = false
 
   public init(execution: String = "", attempt: UInt32 = 0, stream: LogLine.Stream = .unspecified, pageSize: UInt32 = 0, pageToken: String = "", tail: Bool = false, parts: Bool = false) {
@@ -1608,7 +1612,8 @@ public struct FollowExecutionRequest: WireMessage {
   /// If true, the stream also includes the states of the executions below this one. When the stream
   /// resumes from a `position`, each of these states is sent again.
   public var children: Bool = false
-  /// If true, the stream also includes the log lines of the execution's steps, hosts and children.
+  /// If true, the stream also includes the log lines of the execution's steps, hosts and children. It
+  /// then ends after the last part, which may outlive a cancelled execution.
   public var partLogs: Bool = false
 
   public init(execution: String = "", position: String = "", omitLogs: Bool = false, children: Bool = false, partLogs: Bool = false) {

@@ -178,7 +178,7 @@ public struct Job: WireMessage {
   /// Output only. The hash of the bundle that new executions use.
   public var bundle: String = ""
   /// Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have
-  /// ended in each final state.
+  /// ended in each final state. A run with its hosts, items and command steps counts once.
   public var counts: [Count] = []
   /// Output only. The median duration of the last five attempts that completed.
   public var usualDuration: TimeSpan?

@@ -556,7 +556,8 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:resume", body: "*")],
       since: 1, requestRules: MessageRules(201), responseRules: MessageRules(193))
-    /// Starts an operation that cancels the executions that wait in a queue.
+    /// Starts an operation that cancels the executions that wait in a queue. It spares flows that have
+    /// begun, and their parts.
     public static let purgeQueue = Method(
       path: "/carillon.v1.QueueService/PurgeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
