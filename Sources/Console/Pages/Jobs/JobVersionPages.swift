@@ -23,7 +23,8 @@ enum JobVersionPages {
         number,
         [
           .text(number), .time(revision.createTime), .excerpt(revision.author),
-          "\(DisplayName.of(revision.action))\(differences(revision.changes))", action,
+          "\(revision.action.prefix(1).uppercased() + revision.action.dropFirst())\(differences(revision.changes))",
+          action,
         ])
     }
     let about: HTML = """
