@@ -66,8 +66,8 @@ class Logs(ConsoleTest):
     def test_a_flow_has_one_live_log_with_the_name_of_each_step(self):
         go = self.site.directory / "joint.go"
         wait = f"seq -f 'line %g' 0 299; until [ -e {go} ]; do sleep 0.05; done"
-        steps = [f"--step=first -- {wait}", "--step=second:first -- seq -f 'line %g' 300 309"]
-        self.site.ctl("job", "create", "joint", *steps)
+        second = {"name": "second", "needs": ["first"], "command": "seq -f 'line %g' 300 309"}
+        self.site.post("/jobs", name="joint", steps=[{"name": "first", "command": wait}, second])
         execution = self.site.enqueue("joint")
         path = f"/executions/{execution}"
         eventually(

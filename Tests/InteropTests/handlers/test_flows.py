@@ -70,6 +70,7 @@ class FlowCase(NodeCase):
         process = subprocess.Popen(
             command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
         )
+        self.addCleanup(process.stdout.close)
         self.addCleanup(process.kill)
         return process
 
@@ -127,8 +128,11 @@ class Flows(FlowCase):
 
     def test_the_joint_log_has_the_cleanup_of_a_cancelled_run_and_can_be_narrowed(self):
         self.host("hv1")
-        steps = ["work -- echo one; echo two >&2; sleep 60", "tidy when=always -- echo three"]
-        self.ctl("job", "create", "joint", "--target", "all", *(f"--step={step}" for step in steps))
+        steps = [
+            {"name": "work", "command": "echo one; echo two >&2; sleep 600"},
+            {"name": "tidy", "command": "echo three", "when": "ALWAYS"},
+        ]
+        self.api.ok("POST", "/jobs", {"name": "joint", "steps": steps, "target": {"mode": "ALL"}})
         run = self.follow("run", "joint")
         said = next(line for line in run.stdout if "hv1/work | two" in line)
         self.ctl("execution", "cancel", self.top("joint"))
