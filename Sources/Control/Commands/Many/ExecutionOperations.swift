@@ -111,7 +111,9 @@ struct ExecutionRequeue: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
-  @Flag(name: [.customLong("failed"), .long], help: "Requeue only the executions that failed.")
+  @Flag(
+    name: [.customLong("failed"), .long],
+    help: "Requeue only the executions that failed or have failed parts.")
   var failedOnly = false
   @Flag(
     help: "When you select with flags such as --job, also requeue the executions that succeeded.")

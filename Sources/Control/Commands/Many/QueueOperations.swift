@@ -6,6 +6,8 @@ struct QueuePurge: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "purge", abstract: "Cancel the executions that are waiting in a queue.",
     discussion: """
+      A flow that has begun continues, and so do its waiting steps and hosts.
+
       Examples:
         clusterctl queue purge nightly --dry-run
         clusterctl queue purge default --job ingest --until 1h --yes
