@@ -119,7 +119,9 @@ extension SingleNode {
       stored.compactMap { LedgerEntry($0)?.id }.sorted()
         == ended.filter { machine.deadLetters.job(of: $0) == nil }, sourceLocation: index)
     var sums: [Ledger.SeriesID: Volume] = [:]
-    for record in stored {
+    // The entry of a run's part is stored under the id of the run, and belongs to no series.
+    let runs = Set(ended)
+    for record in stored where !runs.contains(Keys.id(record.key) ?? .none) {
       let entry = try #require(LedgerEntry(record))
       let id = Ledger.SeriesID(job: Keys.id(record.key) ?? .none, group: OutcomeGroup(entry.state))
       sums[id, default: Volume()].add(entry.volume)
