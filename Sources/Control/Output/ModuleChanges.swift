@@ -101,7 +101,7 @@ struct ModuleChanges {
       """
       : """
       ; \(counts): running executions will finish, and waiting ones will start when the \
-      module is enabled
+      module is enabled. A flow pauses before its next step or wave
       """
   }
 

@@ -68,9 +68,16 @@ extension StateMachine {
     return version >= .v10 ? max(min(live, 1), live - jobs[job: job].liveParts) : live
   }
 
+  /// Divides `liveRuns` into those that wait and those that are in progress.
+  func runCounts(of job: Int32) -> (waiting: UInt64, running: UInt64) {
+    let live = liveRuns(of: job)
+    let running = min(live, runningRuns(of: job))
+    return (UInt64(max(0, live - running)), UInt64(max(0, running)))
+  }
+
   /// Returns how many of `liveRuns` are in progress. A flow of steps, hosts or items is in progress once it
   /// has begun.
-  func runningRuns(of job: Int32) -> Int {
+  private func runningRuns(of job: Int32) -> Int {
     guard version >= .v10, jobs[job: job].liveParts > 0 else {
       return jobs[job: job].running + (version >= .v10 ? flows.running[jobs[job: job].id] ?? 0 : 0)
     }

@@ -124,11 +124,10 @@ extension Rendering {
 
   /// Returns the numbers of the job's runs by state, with the live states first.
   private static func counts(of slot: Int32, in machine: StateMachine) -> [Count] {
-    let (state, live) = (machine.jobs[job: slot], machine.liveRuns(of: slot))
-    let running = min(live, machine.runningRuns(of: slot))
+    let (state, live) = (machine.jobs[job: slot], machine.runCounts(of: slot))
     var counts = [
-      Count(name: "WAITING", count: UInt64(max(0, live - running))),
-      Count(name: "RUNNING", count: UInt64(max(0, running))),
+      Count(name: "WAITING", count: live.waiting),
+      Count(name: "RUNNING", count: live.running),
     ]
     for ended in ExecutionState.allCases where ended.isTerminal {
       counts.append(Count(name: ended.name, count: state.counts.ended[Int(ended.rawValue)]))

@@ -165,10 +165,11 @@ extension StateMachine {
         ModulePlan.OmittedJob(
           slot: slot, disableRecord: disableRecord(of: slot, declared: declaration?.definition),
           lastDeclaration: declaration))
+      let runs = runCounts(of: slot)
       plan.changes.append(
         ModulePlan.Change(
           kind: "job", name: job.name, change: "deleted",
-          waiting: UInt64(max(0, job.live - job.running)), running: UInt64(max(0, job.running))))
+          waiting: runs.waiting, running: runs.running))
       for id in job.schedules {
         guard let index = schedules.index(of: id) else { continue }
         plan.changes.append(

@@ -48,8 +48,8 @@ extension StateMachine {
         (change.change, change.disabled) = ("enabled", job.disableRecord?.message)
       } else if !module.isEnabled, job.deletion == .none {
         change.change = "disabled"
-        change.waiting = UInt64(max(0, job.live - job.running))
-        change.running = UInt64(max(0, job.running))
+        let runs = runCounts(of: slot)
+        (change.waiting, change.running) = (runs.waiting, runs.running)
       }
       if !change.change.isEmpty { changes.append(change) }
     }

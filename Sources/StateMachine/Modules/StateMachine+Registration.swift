@@ -84,11 +84,12 @@ extension StateMachine {
     for slot in jobs.order where jobs[job: slot].isDeclared(by: module.id) {
       let job = jobs[job: slot]
       guard job.deletion == .none || job.deletion.allowsStarts && job.live > 0 else { continue }
+      let runs = runCounts(of: slot)
       suspendJob(slot, .moduleDisabled, &output)
       changes.append(
         ApplyModuleResponse.Change(
           kind: "job", name: job.name, change: "disabled",
-          waiting: UInt64(max(0, job.live - job.running)), running: UInt64(max(0, job.running))))
+          waiting: runs.waiting, running: runs.running))
     }
     module.isEnabled = false
     return changes
