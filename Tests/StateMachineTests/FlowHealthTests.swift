@@ -22,7 +22,7 @@ import Units
     #expect(node.alerts == [])
     node.idle(for: .seconds(4))
     #expect(node.alerts == ["slow"])
-    #expect(node.shownJob().health?.execution == id.text)
+    #expect(node.rolloutJob.health?.execution == id.text)
   }
 
   @Test func longerThanIncludesTheChildren() throws {
@@ -41,7 +41,7 @@ import Units
     try node.settleFlows()
     node.idle(for: .seconds(11))
     #expect(node.alerts == ["late"])
-    #expect(node.shownJob().health?.step == (parts == .hosts ? "" : "one"))
+    #expect(node.rolloutJob.health?.step == (parts == .hosts ? "" : "one"))
   }
 
   @Test(arguments: [OwnParts.hosts, .hostByHost])
@@ -53,7 +53,7 @@ import Units
     try node.settleFlows()
     node.idle(for: .seconds(11))
     #expect(node.alerts == ["late"])
-    #expect(node.shownJob().health?.reason == .noWorker)
+    #expect(node.rolloutJob.health?.reason == .noWorker)
   }
 
   @Test func flowThatWaitsForItsTurnIsReported() throws {
@@ -64,7 +64,7 @@ import Units
     _ = try node.startPart()
     node.idle(for: .seconds(11))
     #expect(node.alerts == ["late"])
-    let health = node.shownJob().health
+    let health = node.rolloutJob.health
     #expect(health?.reason == .waitingTooLong && health?.execution == ids[1].text)
   }
 
@@ -72,7 +72,7 @@ import Units
     var node = SingleNode.rollingOut(.commandSteps) { $0.steps[0].allowFailure = true }
     _ = try node.newExecution("f")
     for _ in 0..<2 { node.fail(try node.startPart()) }
-    #expect(node.shownJob().health?.step == "two")
+    #expect(node.rolloutJob.health?.step == "two")
   }
 
   @Test func cleanupThatBlocksANightlyScheduleIsReportedAtOnce() throws {
@@ -88,7 +88,7 @@ import Units
     node.tick(after: .hours(2))
     var output = ApplyOutput(wantsAnswers: false)
     node.machine.noteSkip(.overlap, count: 1, of: 0, &output)
-    let health = node.shownJob().health
+    let health = node.rolloutJob.health
     #expect(health?.reason == .runsSkipped && health?.execution == cleanup.execution.text)
   }
 }

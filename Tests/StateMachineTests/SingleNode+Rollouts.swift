@@ -58,10 +58,11 @@ extension SingleNode {
     return id
   }
 
-  func shownJob(_ name: String = "f") -> Job {
+  /// The job `f` with its health at the current time.
+  var rolloutJob: Job {
     guard
       case .answer(let bytes) = machine.begin(
-        Query(.getJob, GetJobRequest(job: name).encoded()), now: clock)
+        Query(.getJob, GetJobRequest(job: "f").encoded()), now: clock)
     else { return Job() }
     return (try? Job(decoding: bytes)) ?? Job()
   }

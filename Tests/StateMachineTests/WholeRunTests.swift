@@ -10,14 +10,14 @@ import Units
   func jobCountsRunsAndNotTheirParts(parts: OwnParts) throws {
     var node = SingleNode.rollingOut(parts)
     func counts() -> [String] {
-      node.shownJob().counts.filter { $0.count > 0 }.map { "\($0.name) \($0.count)" }
+      node.rolloutJob.counts.filter { $0.count > 0 }.map { "\($0.name) \($0.count)" }
     }
     let failed = try node.rollOut(failsLast: true)
     _ = try node.newExecution("f")
     node.complete(try node.startPart())
     try node.settleFlows()
     #expect(counts() == ["RUNNING 1", "FAILED 1"])
-    #expect((node.shownJob().lastExecution, node.shownJob().lastState) == (failed.text, .failed))
+    #expect((node.rolloutJob.lastExecution, node.rolloutJob.lastState) == (failed.text, .failed))
     let deletion = node.send(.deleteJob, DeleteJobRequest(job: "f"))
     guard case .refused(let refusal) = deletion else { throw Refusal.executionGone }
     #expect(refusal == .jobHasLiveExecutions(job: "f", live: 1))
