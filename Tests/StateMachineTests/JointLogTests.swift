@@ -108,7 +108,7 @@ struct JointLogTests {
       $0.target = Target(mode: .all)
       $0.steps[1].forEach = "/payload"
     }
-    let id = node.enqueue("f") { $0.payload = Bytes(#"["x",""]"#.utf8) } ?? .none
+    let id = node.enqueue("f") { $0.payload = Bytes(#"["x",12]"#.utf8) } ?? .none
     var (expected, tails) = ([String](), [(cursor: JointLogCursor, after: Int)]())
     for step in ["a", "b"] {
       let grants = try start()
@@ -117,7 +117,7 @@ struct JointLogTests {
         tails.append((try tailCursor(id), expected.count))
         let grant = grants[Int.random(in: grants.indices, using: &random)]
         let live = try #require(node.machine.liveExecution(grant.execution))
-        let item = live.item.isEmpty ? "" : live.item.count == 3 ? "/x" : "/#2"
+        let item = live.item.isEmpty ? "" : live.item.count == 3 ? "/x" : "/12"
         let texts = (0..<Int.random(in: 0...4, using: &random)).map {
           "\(expected.count + $0)" + (Bool.random(using: &random) ? "!" : "")
         }
