@@ -135,13 +135,13 @@ import Units
     (Target(mode: .count, count: 3, wave: 2, stopAfter: 1), []),
   ])
   mutating func fieldsThatNeedWavesAreReported(target: Target, idle: [String]) {
-    node.job("a")
+    _ = node.job("a")
     let made = node.send(.executeJob, ExecuteJobRequest(job: "a", target: target))
     #expect(made.message(Execution.self)?.warnings.map { String($0.prefix { $0 != " " }) } == idle)
   }
 
   @Test mutating func optionsThatReachNoStepAreReported() {
-    node.job("a")
+    _ = node.job("a")
     node.flowJob("jobs", ["a": []])
     node.flowJob("mixed", ["a": []]) { $0.steps.append(FlowStep(name: "b", command: "x")) }
     let idle = ["timeouts.attempt", "retry", "concurrency_key", "queue"]

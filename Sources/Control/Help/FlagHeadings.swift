@@ -5,7 +5,8 @@ extension JobCreate: HasFlagHeadings {
     FieldGroup.allCases.map { group in
       var flags = JobOptions.rows.filter { $0.group == group }.flatMap { row -> [String] in
         // Only `job update` has the flags that change or remove part of a value.
-        let single = row.path == "environment" ? ["set-env", "unset-env"] : []
+        let single =
+          ["env", "step"].contains(row.flag) ? ["set-\(row.flag)", "unset-\(row.flag)"] : []
         return [row.flag] + single + (row.clearFlag.map { [$0] } ?? [])
       }
       if group == .common { flags.append("dry-run") }
