@@ -64,6 +64,7 @@ FORMS = [
     ("executions-requeue", "/executions/-/requeue?filter=dead_letter=true", "1 execution"),
     ("executions-cancel", "/executions/-/cancel?filter=state=RUNNING", "2 executions"),
     ("executions-discard", "/executions/-/discard?filter=dead_letter=true", "1 execution"),
+    ("one-off", "/executions/-/command", "clusterctl run"),
     ("execution-requeue", "/executions/{failed}/requeue", "clusterctl execution requeue"),
     ("execution-approve", "/executions/{running}/approve", "clusterctl execution approve"),
     ("execution-refuse", "/executions/{running}/refuse", "clusterctl execution reject"),

@@ -94,7 +94,7 @@ enum AccessPages {
           .exactTime(event.time), narrowing("principal", event.principal, label: event.principal),
           narrowing("method", event.method, label: DisplayName.method(event.method)),
           .line(
-            .excerpt(event.subject), .muted(.excerpt(event.note)),
+            .excerpt(event.subject), .muted(.excerpt(Passwords.hiding(inText: event.note))),
             event.count > 1 ? "\(event.count) times" : nil),
           event.code == 0
             ? Badge.html("Succeeded", .done)
