@@ -15,6 +15,7 @@ enum JobVersionPages {
       [.init("Version", .named), "When", .init("By", .named), .init("Changes", .wide), .actions])
     for revision in page.versions {
       let number = String(revision.version)
+      let cause = revision.action.prefix(1).uppercased() + revision.action.dropFirst()
       let action: HTML =
         revision.version == job.version
         ? .muted("current")
@@ -23,8 +24,7 @@ enum JobVersionPages {
         number,
         [
           .text(number), .time(revision.createTime), .excerpt(revision.author),
-          "\(revision.action.prefix(1).uppercased() + revision.action.dropFirst())\(differences(revision.changes))",
-          action,
+          .text(cause) + differences(revision.changes), action,
         ])
     }
     let about: HTML = """
