@@ -183,6 +183,27 @@ import Units
     #expect(node.flowTop(id).error == "2 of 4 hosts did not complete: h2, h4 (away)")
   }
 
+  @Test(arguments: ["the run", "the host"])
+  mutating func cleanupAfterACancellationGivesUpOnALostHost(cancelled: String) throws {
+    let worker = node.worker(on: "far")
+    node.stepJob("f", ["stop", "start always"]) {
+      ($0.target, $0.placement) = (Target(mode: .all), Placement(required: "host = far"))
+    }
+    let id = node.enqueue("f")
+    let stop = try #require(try node.startParts().first).grant
+    let host = RecordID(text: node.machine.liveExecution(stop.execution)?.parent ?? "")
+    node.cancel(cancelled == "the run" ? id : host)
+    try node.settleFlows()
+    node.fail(stop, .cancelled)
+    node.disconnect(worker)
+    try node.settleFlows()
+    node.tick(after: .seconds(5))
+    #expect(node.machine.flows.all.count == 2, "the cleanup step waits for its host")
+    node.tick(after: .minutes(5))
+    try node.settleFlows()
+    #expect(node.machine.flows.all.count == 0 && node.machine.executions.count == 0)
+  }
+
   @Test mutating func cancelledRolloutPutsItsHostsBackBeforeTheNextBegins() throws {
     rollout(Target(mode: .all, wave: 1))
     let id = node.enqueue("f")

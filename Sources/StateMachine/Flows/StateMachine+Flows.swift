@@ -220,6 +220,10 @@ extension StateMachine {
       }
       budget -= 1
     }
+    if version >= .v10, !open.isEmpty, let source = flows[id]?.source, source.kind == .hosts {
+      // Otherwise a cleanup step on a lost host would keep the run and its key forever.
+      watchHosts(of: id, source.options.target ?? Target(), &budget, &output)
+    }
     if cleanup.isEmpty { return open.isEmpty }
     start(readyMembers(of: id, remaining: cleanup, &output), of: id, &budget, &output)
     return flows[id]?.members.allSatisfy(\.isOver) ?? true

@@ -126,7 +126,17 @@ extension StateMachine {
     }
     guard let progress = flows[id]?.progress else { return }
     guard progress.waveStart <= time else { return flows.wake(id, at: progress.waveStart, &output) }
-    var check = progress.hostCheck
+    watchHosts(of: id, target, &budget, &output)
+    guard mayWork(budget) else { return }
+    start(
+      memberIndexes(in: id) { $0.status == .planned && $0.wave == wave }, of: id, &budget, &output)
+  }
+
+  /// Checks the hosts of a fleet run if that is due, and wakes the run for the next check.
+  mutating func watchHosts(
+    of id: RecordID, _ target: Target, _ budget: inout Int, _ output: inout ApplyOutput
+  ) {
+    guard var check = flows[id]?.progress.hostCheck else { return }
     if check <= time {
       checkHosts(of: id, wait: target.hostWait, &budget, &output)
       guard mayWork(budget) else { return }
@@ -134,8 +144,6 @@ extension StateMachine {
       flows.update(id, &output) { $0.hostCheck = check }
     }
     flows.wake(id, at: check, &output)
-    start(
-      memberIndexes(in: id) { $0.status == .planned && $0.wave == wave }, of: id, &budget, &output)
   }
 
   func isHostAway(of child: RecordID) -> Bool {
@@ -169,8 +177,14 @@ extension StateMachine {
     of id: RecordID, wait: TimeSpan, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
     for index in memberIndexes(in: id, where: { $0.status == .open }) where mayWork(budget) {
-      guard let member = flows[id]?.members[index], let slot = executions.slot(of: member.execution)
-      else { continue }
+      guard let member = flows[id]?.members[index] else { continue }
+      guard let slot = executions.slot(of: member.execution) else {
+        // The member has ended, but its cleanup steps may be waiting for the host.
+        if flows[member.execution]?.source.endedParent != nil {
+          checkHosts(of: member.execution, wait: wait, &budget, &output)
+        }
+        continue
+      }
       guard member.kind == .hosts || executions[slot].options.flow?.staysOnHost == true else {
         continue
       }
