@@ -45,11 +45,12 @@ import Units
   func mutationViolatesItsInvariant(name: String, words: String) throws {
     var options = Self.options
     options.mutations = try #require(Bug(named: name)).mutations
-    var violation: String?
-    for seed in UInt64(0)..<14 where violation == nil {
-      violation = Simulation(seed: seed, options: options).run().violation
+    // With some seeds, another consequence of the mutation is noticed first.
+    var violations: [String] = []
+    for seed in UInt64(0)..<14 where violations.last?.contains(words) != true {
+      violations.append(Simulation(seed: seed, options: options).run().violation ?? "none")
     }
-    #expect(violation?.contains(words) == true, "\(violation ?? "no seed fails")")
+    #expect(violations.last?.contains(words) == true, "\(violations)")
   }
 
   @Test func operatorsWaitForTheMachineVersionOfFixedRuns() {
