@@ -240,6 +240,7 @@ struct JointLogTests {
     try check(id, ["b:2"])
     #expect(ask(.listLogs, request).message(ListLogsResponse.self)?.truncated == true)
     if byRetention {
+      node.set(Retention(keepLast: 0))
       node.tick(after: .seconds(400 * 86_400))
       node.clean()
     } else {
