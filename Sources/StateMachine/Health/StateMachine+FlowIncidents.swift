@@ -56,8 +56,8 @@ extension StateMachine {
     }
   }
 
-  /// Returns whether a job's only problem is a failure within a flow that allows it or is itself reported.
-  /// Lists of what needs attention leave such a job out.
+  /// Returns whether a job's only problem is a failure within a flow that allows it or is itself
+  /// reported. Lists of what needs attention leave such a job out.
   ///
   /// - Parameter isListed: whether the job in a slot is in the same list.
   func isReportedByFlow(_ job: Int32, _ problems: [JobProblem], isListed: (Int32) -> Bool) -> Bool {

@@ -170,6 +170,8 @@ class TickedJobs(ConsoleTest):
         self.site.job("valve", "complain.sh")
         steps = [{"name": "drain", "job": "rotate-keys"}, {"name": "valve", "needs": ["drain"]}]
         self.site.post("/jobs", name="flush", steps=steps)
+        for job in "valve", "flush":
+            self.addCleanup(self.site.ctl, "job", "delete", job, "--yes")
         self.site.enqueue("flush", "FAILED", payload="jammed")
         self.open("/")
         row = self.row("valve", "#attention")
