@@ -115,12 +115,13 @@ import Units
     }
   }
 
-  @Test func stepsDoNotInheritThePlacementThatTheApprovalOfTheirFlowHasFixed() throws {
+  @Test func stepsKeepThePlacementOfTheirOwnJobFromWhenTheirFlowWasApproved() throws {
     var node = cluster()
     node.flowJob("flow", ["a": []]) { $0.approval = Approval(by: .operator) }
     node.approve(node.enqueue("flow")?.text ?? "")
-    #expect(try node.runRound() == [])
     try move(&node, to: "new")
+    #expect(try node.runRound() == [])
+    node.join("old")
     #expect(try node.runRound() == ["a"])
   }
 

@@ -40,6 +40,14 @@ extension Rendering {
     let version = machine.jobs[job: job].current
     guard rule != nil || machine.jobs[version: version].requirements != nil else { return nil }
     let kind = machine.jobs.kindName(version, queue ?? machine.jobs[version: version].queue, rule)
+    // Steps that run other jobs need only a matching host, whatever its workers serve.
+    if let flow = machine.flowDefinition(of: job), !flow.steps.isEmpty, !flow.hasCommands,
+      machine.sessions.candidates(for: kind.requirements).contains(where: { index in
+        kind.requirements?.selectors.allSatisfy { $0.matches(machine.sessions[index]) } ?? true
+      })
+    {
+      return nil
+    }
     return unmet(kind, in: machine).map { "executions will wait, because \($0)" }
   }
 
