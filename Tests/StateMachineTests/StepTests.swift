@@ -70,7 +70,7 @@ import Units
     #expect([id, next].map { node.flowTop($0).state } == [.cancelled, .completed])
   }
 
-  @Test(arguments: ["reject", "cancel", "expire"])
+  @Test(arguments: ["reject", "cancel", "expire", "cancel inner"])
   mutating func noPolicyPassesAStepThatWasNotApproved(how: String) throws {
     node.singleTryJobs("gate") { $0.approval = Approval(by: .admin, expiresAfter: .hours(1)) }
     node.stepJob("inner", ["gate job optional"]) { $0.childPolicy = .ignore }
@@ -81,10 +81,36 @@ import Units
     switch how {
     case "reject": node.send(.refuseExecution, RefuseExecutionRequest(execution: gate))
     case "cancel": node.cancel(RecordID(text: gate))
-    default: node.tick(after: .hours(2))
+    case "expire": node.tick(after: .hours(2))
+    default: node.cancel(RecordID(text: node.flowNodes(id)[1].execution?.id ?? ""))
     }
     #expect(try node.runToEnd() == "end")
-    #expect(node.flowTop(id).failedPart?.path == "inner/gate")
+    #expect(node.flowTop(id).failedPart?.path == (how == "cancel inner" ? "inner" : "inner/gate"))
+  }
+
+  @Test mutating func neitherAnEarlyEndNorARequeuePassesAnApproval() throws {
+    node.singleTryJobs("gate") { $0.approval = Approval(by: .admin) }
+    node.stepJob("inner", ["a", "gate:a job"])
+    node.stepJob("f", ["inner job optional", "ship:inner"])
+    _ = node.enqueue("f")
+    #expect(try node.runToEnd(failing: ["a"]) == "a")
+    node.stepJob("g", ["gate job optional", "b optional", "ship:gate"])
+    let id = node.enqueue("g")
+    node.cancel(id)
+    try node.settleFlows()
+    _ = node.repeatFlow(id)
+    #expect(try node.runToEnd() == "b")
+  }
+
+  @Test mutating func totalTimeoutRunsTheFailureStepsOfEachHost() throws {
+    node.stepJob("f", ["a optional", "undo failure"]) {
+      ($0.target, $0.timeouts) = (Target(mode: .count, count: 1), Timeouts(total: .seconds(9)))
+    }
+    _ = node.enqueue("f")
+    let first = try node.startParts()[0].grant
+    node.tick(after: .seconds(10))
+    node.fail(first, .cancelled)
+    #expect(try node.runToEnd() == "undo@h1")
   }
 
   // MARK: Fan-out
@@ -128,7 +154,7 @@ import Units
   @Test mutating func invalidStepsAreRefused() {
     let table = [
       ["a /items"], ["a /results"], ["a /results/b"], ["a /results/a"], ["a parallel=2"],
-      ["a on=("],
+      ["a on=("], ["a /payload", "b /results/a"],
     ]
     for steps in table { #expect(node.stepJob("f", steps).failure != nil, "\(steps)") }
     #expect(node.stepJob("f", ["a"]) { $0.steps[0].job = "b" }.failure != nil)

@@ -38,6 +38,11 @@ extension FlowRefusal {
       invalid pointer '\(first)': use /payload/KEY for a list in the payload, or /results/STEP/KEY \
       for a list in the result of an earlier step
       """
+    case .listOfFanOut:
+      """
+      step '\(first)' runs once for each item, so it has no single result to take a list from: add \
+      a step that collects its results into one list
+      """
     case .notAList:
       """
       step '\(first)' runs once for each item of \(names.last ?? ""), but the payload has no list \

@@ -72,7 +72,7 @@ extension StateMachine {
 
   /// Returns the children, at any depth, that a requeued flow will create again.
   private func unfinishedChildren(in members: [FlowMember]) -> [NewExecution] {
-    members.filter { !$0.hasSucceeded }.flatMap { member -> [NewExecution] in
+    members.filter { !$0.isDone }.flatMap { member -> [NewExecution] in
       let child = member.kind == .children ? try? plan(child: member, "").0 : nil
       return (child.map { [$0] } ?? []) + unfinishedChildren(in: member.inner)
     }

@@ -79,10 +79,16 @@ enum FlowCheck {
       throw .tooLarge(path, bytes: UInt64(commandBytes), maximum: UInt64(maxCommandBytes))
     }
     for (index, step) in steps.enumerated() {
-      if case .result(let source, _) = step.listSource, !names.contains(Bytes(source.utf8)) {
-        let names = [source.prefix(bytes: 255)] + steps.map(\.name)
-        let key = separator(in: path) == "/" ? "forEach" : "for_each"
-        throw .flow(FlowRefusal(.unknownStep, field(path, index, key), names: names))
+      if case .result(let source, _) = step.listSource {
+        let key = field(path, index, separator(in: path) == "/" ? "forEach" : "for_each")
+        guard names.contains(Bytes(source.utf8)) else {
+          let names = [source.prefix(bytes: 255)] + steps.map(\.name)
+          throw .flow(FlowRefusal(.unknownStep, key, names: names))
+        }
+        if source != step.name, steps.contains(where: { $0.name == source && !$0.forEach.isEmpty })
+        {
+          throw .flow(FlowRefusal(.listOfFanOut, key, names: [source]))
+        }
       }
       var seen: Set<String> = []
       for need in step.needs {

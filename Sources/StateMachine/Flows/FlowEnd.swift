@@ -50,7 +50,9 @@ extension [FlowMember] {
   /// The failed members. Those that were cancelled count only if no other member has failed, because
   /// they were usually cancelled as a consequence.
   fileprivate var causesOfFailure: [FlowMember] {
-    let causes = filter { $0.isFailure && ($0.state != .cancelled || $0.isRejected) }
+    let causes = filter {
+      $0.isFailure && ($0.state != .cancelled || $0.isRejected && $0.reason != FlowReason.flowEnded)
+    }
     return causes.isEmpty ? filter(\.isFailure) : causes
   }
 

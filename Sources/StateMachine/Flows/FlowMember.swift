@@ -80,11 +80,13 @@ struct FlowMember: Sendable, Hashable {
   /// Whether the member has failed and was not allowed to.
   var isFailure: Bool { hasFailed && (!rule.allowsFailure || isRejected) }
   var hasSucceeded: Bool { status == .ended && !isFailure }
+  /// Whether a requeue keeps the member's outcome. A cancelled step has not had its chance to succeed.
+  var isDone: Bool { hasSucceeded && state != .cancelled }
   var label: String { kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name }
 
   /// The member as it is carried over into a requeued flow.
   var repeated: FlowMember {
-    guard !hasSucceeded else {
+    guard !isDone else {
       var kept = self
       (kept.isKept, kept.wave) = (true, 0)
       return kept

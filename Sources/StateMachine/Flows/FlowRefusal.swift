@@ -22,6 +22,8 @@ public struct FlowRefusal: Hashable, Sendable {
     case notAList = 10
     /// `names` holds the step and its `for_each`.
     case listTooLong = 11
+    /// `names` holds a step with `for_each` whose result another step fans out over.
+    case listOfFanOut = 12
   }
 
   public let rule: Rule
@@ -47,7 +49,8 @@ public struct FlowRefusal: Hashable, Sendable {
   var status: (StatusCode, Reason) {
     switch rule {
     case .cycle: (.invalidArgument, .flowCycle)
-    case .unknownStep, .tooDeep, .takesNoChildren, .notForChild, .badListPointer, .notAList,
+    case .unknownStep, .tooDeep, .takesNoChildren, .notForChild, .badListPointer, .listOfFanOut,
+      .notAList,
       .listTooLong:
       (.invalidArgument, .fieldInvalid)
     case .childRequeued: (.failedPrecondition, .fieldInvalid)

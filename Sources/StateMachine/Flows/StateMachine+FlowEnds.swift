@@ -42,7 +42,6 @@ extension StateMachine {
     let (isParent, isNew) = (ended.flow != nil, version >= .v10)
     let isRejected =
       live.options.approval.map { $0.decision != .approved } == true
-      && reason != FlowReason.flowEnded
       && !mutations.contains(.passesRejections)
     flows.update(member: index, of: options.parent, &output) {
       ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
@@ -133,6 +132,7 @@ extension StateMachine {
     var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
     for index in members.indices where !members[index].isOver { members[index].status = .skipped }
     let endedParent = parentExecution(of: id)
+    let lacksApproval = members.contains(where: \.isRejected) || hasUnreachedApproval(flow, members)
     flows.remove(id, &output)
     // Followers of the joint log wait for the last part, which may end after the parent.
     if version >= .v10 { output.leaderEffects.append(.changed(execution: id)) }
@@ -151,7 +151,7 @@ extension StateMachine {
     if let index = options.memberIndex {
       flows.update(member: index, of: options.parent, &output) {
         ($0.status, $0.inner) = (.ended, members)
-        if $0.state != .completed, members.contains(where: \.isRejected) { $0.isRejected = true }
+        if $0.state != .completed, lacksApproval { $0.isRejected = true }
       }
       flows.wake(options.parent, at: time, &output)
     } else if flow.progress.isDeleted
@@ -159,6 +159,35 @@ extension StateMachine {
     {
       flows.results.release(by: id, &output)
     }
+  }
+
+  /// Returns whether a nested flow has ended before it reached a step that needs approval. Otherwise a
+  /// requester could get past that step by cancelling the flow early.
+  private func hasUnreachedApproval(_ flow: Flow, _ members: [FlowMember]) -> Bool {
+    let options = flow.source.options
+    guard version >= .v10, flow.progress.parentState != .completed, !options.isCommandStep,
+      let outer = parentExecution(of: options.parent), let job = jobs.slot(of: flow.source.job)
+    else { return false }
+    let skipped = members.filter { $0.status == .skipped }
+    var names = skipped.filter { $0.kind == .steps && !$0.rule.isCommand }.map(\.job)
+    func addSteps(of version: Int32) {
+      names += jobs[version: version].definition.steps.filter(\.runsJob).map(\.jobName)
+    }
+    if !flow.progress.hasMembers || flow.source.kind != .steps && !skipped.isEmpty,
+      let own = outer.job == job
+        ? outer.version : version(ofPart: jobs[job: job].name, in: outer.id)
+    {
+      addSteps(of: own)
+    }
+    var seen: Set<Int32> = []
+    while let name = names.popLast() {
+      guard let found = version(ofPart: name, in: outer.id), seen.insert(found).inserted else {
+        continue
+      }
+      if jobs[version: found].definition.policy.requests?.value.approval != nil { return true }
+      addSteps(of: found)
+    }
+    return false
   }
 
   /// Deletes the archive and releases the results of a flow. Call it when the records of an ended

@@ -64,7 +64,7 @@ extension StateMachine {
       var runsAgain = names
       for step in steps {
         let isReset = step.needs.contains { need in
-          runsAgain.contains(need) || earlier.first { $0.name == need }?.hasSucceeded != true
+          runsAgain.contains(need) || earlier.first { $0.name == need }?.isDone != true
         }
         guard isReset || names.contains(step.name) else { continue }
         runsAgain.insert(step.name)
@@ -126,10 +126,13 @@ extension StateMachine {
     if let parallel = source.options.fanOut, parallel > 0 {
       limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
     }
+    let isTimedOut =
+      remaining != nil && flows[id].map { hasTimedOut($0, $0.progress.parentState) } == true
     var ready: [Int] = []
     for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
       guard ready.count < limit else { break }
-      switch verdict(on: index, flows[id]?.members ?? [], source.policy, hasCleanup, remaining) {
+      switch verdict(on: index, flows[id]?.members ?? [], source, hasCleanup, remaining, isTimedOut)
+      {
       case .wait: break
       case .run: ready.append(index)
       case .skip:
@@ -141,8 +144,8 @@ extension StateMachine {
   }
 
   private func verdict(
-    on index: Int, _ members: [FlowMember], _ policy: Execution.ChildPolicy, _ hasCleanup: Bool,
-    _ remaining: [FlowStep.When]?
+    on index: Int, _ members: [FlowMember], _ source: Flow.Source, _ hasCleanup: Bool,
+    _ remaining: [FlowStep.When]?, _ isTimedOut: Bool
   ) -> Verdict {
     let (rule, needs) = (members[index].rule, members[index].needs.map { members[$0] })
     let isDue = needs.allSatisfy(\.isOver)
@@ -156,11 +159,12 @@ extension StateMachine {
     case .failure:
       let hasFailed =
         before.contains(where: \.isFailure) || rule.namesNeeds && needs.contains(where: \.hasFailed)
+        || isTimedOut && before.contains { !$0.isDone && !$0.rule.isCleanup }
       return hasFailed ? .run : .skip
     default:
       let isBlocked =
         before.contains(where: \.isRejected)
-        || needs.contains { $0.status == .skipped || policy != .ignore && $0.isFailure }
+        || needs.contains { $0.status == .skipped || source.policy != .ignore && $0.isFailure }
       return isBlocked ? .skip : isDue ? .run : .wait
     }
   }
@@ -173,6 +177,12 @@ extension StateMachine {
     else { return [] }
     if state == .blocked { return [.failure, .always] }
     guard flow.members.contains(where: { $0.execution != .none && !$0.isKept }) else { return [] }
-    return state == .timeout ? [.failure, .always] : [.always]
+    return hasTimedOut(flow, state) ? [.failure, .always] : [.always]
+  }
+
+  /// Returns whether the flow's parent, or that of an enclosing flow, reached its total timeout.
+  private func hasTimedOut(_ flow: Flow, _ state: ExecutionState) -> Bool {
+    state == .timeout
+      || flows[flow.source.options.parent].map { hasTimedOut($0, $0.progress.parentState) } == true
   }
 }

@@ -35,7 +35,7 @@ struct JointLogParts: Sendable {
         // A plan also has the members of the earlier run that will run again.
         let isKept =
           isKept || member.isKept
-          || id != .none && id < run && member.hasSucceeded && !member.rule.isCleanup
+          || id != .none && id < run && member.isDone && !member.rule.isCleanup
         if id != .none, isKept || id > run {
           parts.append(Part(execution: id, name: name, listing: id > run ? .enclosing : []))
         }

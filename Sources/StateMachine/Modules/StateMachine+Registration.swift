@@ -83,7 +83,7 @@ extension StateMachine {
     var changes: [ApplyModuleResponse.Change] = []
     for slot in jobs.order where jobs[job: slot].isDeclared(by: module.id) {
       let job = jobs[job: slot]
-      guard job.deletion == .none || job.deletion.allowsStarts && job.live > 0 else { continue }
+      guard job.deletion == .none || job.deletion.allowsStarts && job.isInUse else { continue }
       let runs = runCounts(of: slot)
       suspendJob(slot, .moduleDisabled, &output)
       changes.append(
