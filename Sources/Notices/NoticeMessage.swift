@@ -54,6 +54,8 @@ public struct NoticeContent: Hashable, Sendable {
   /// Sentences about the message itself, such as what was omitted from it.
   public var notes: [String] = []
   public var host = ""
+  /// The step in which a flow failed.
+  public var step = ""
   public var link = ""
 
   // Secrets are already masked in these four fields.

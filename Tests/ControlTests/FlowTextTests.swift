@@ -67,6 +67,12 @@ import Units
       FlowText.summary([top, lint, undo]) == "0 of 2 COMPLETED, 1 FAILED_ALLOWED: lint, 1 SKIPPED")
   }
 
+  @Test func aRejectedStepSaysWhoRejectedItAndWhy() {
+    var gate = FlowNode(execution: Execution(id: "G", state: .cancelled), depth: 1, step: "gate")
+    gate.execution?.approval = ApprovalState(decision: .refused, by: "alice", note: "no")
+    #expect(FlowText.item(gate) == "– gate rejected by alice: no ")
+  }
+
   @Test func aThousandHostsFitALineAndAPage() {
     let nodes = (0..<1_000).map { (place: UInt32) in
       host(

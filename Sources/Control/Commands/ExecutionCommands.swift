@@ -94,12 +94,14 @@ enum ExecutionText {
         .init("TOOK"), .init("WORKER"), .init("REASON"),
       ] + (wide ? [.init("QUEUE"), .init("CREATED")] : []), width: Terminal.width)
     for execution in executions {
+      let part = [execution.host, execution.step].filter { !$0.isEmpty }.joined(separator: "/")
+      let why = [part.isEmpty ? "" : "[\(part)]", reason(execution)].filter { !$0.isEmpty }
       table.add(
         [
           execution.id, execution.job, state(execution.state),
           attempt(execution),
           execution.startTime.map { TimeText.moment($0, now: now) } ?? "–",
-          duration(execution, now: now), execution.worker, reason(execution),
+          duration(execution, now: now), execution.worker, why.joined(separator: " "),
         ]
           + (wide
             ? [

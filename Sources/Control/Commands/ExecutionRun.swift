@@ -127,8 +127,9 @@ struct ExecutionRun: ClusterCommand {
     }
     let plan = try await cluster.plan(
       Methods.ExecutionService.previewRun, PreviewRunRequest(request: request.asEnqueue))
+    let details = await PlanDetails(of: plan, on: cluster)
     try Printer(format: cluster.output)
-      .dryRun(made, plan, headline: "an execution of \(job) would be created")
+      .dryRun(made, plan, details, headline: "an execution of \(job) would be created")
   }
 
   /// Prints a new execution, or follows it until it ends.

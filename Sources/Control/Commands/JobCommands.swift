@@ -382,8 +382,14 @@ struct JobDelete: ClusterCommand {
       case .cancel: .cancel
       case .orphan: .orphan
       }
-    let _: Empty = try await cluster.write(
-      Methods.JobService.deleteJob, DeleteJobRequest(job: job, liveExecutions: policy))
+    do {
+      let _: Empty = try await cluster.write(
+        Methods.JobService.deleteJob, DeleteJobRequest(job: job, liveExecutions: policy))
+    } catch var problem as Problem where problem.code.hasSuffix("JOB_HAS_LIVE_EXECUTIONS") {
+      problem.hint =
+        "add --live cancel to cancel its executions, or --live orphan to let them finish"
+      throw problem
+    }
     Terminal.print("job \(job) deleted")
   }
 }

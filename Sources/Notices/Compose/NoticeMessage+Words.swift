@@ -72,7 +72,8 @@ extension NoticeContent {
   var headline: String {
     if kind == .test { return "Test notification" }
     let onHost = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
-    return "\(isReminder ? "Reminder: " : "")\(shownJob) \(event)\(onHost)"
+    let inStep = step.isEmpty ? "" : " in step \(PlainText.line(step, maxBytes: Self.maxNameBytes))"
+    return "\(isReminder ? "Reminder: " : "")\(shownJob) \(event)\(inStep)\(onHost)"
   }
 
   /// The words that follow the job's name in a headline. They also fit a list of several jobs.

@@ -62,6 +62,7 @@ extension NoticeContent {
       kind: notice.contentKind, job: notice.job.isEmpty ? "(other jobs)" : notice.job,
       time: notice.time ?? .epoch)
     (execution, host, isReminder) = (notice.execution, notice.host, notice.reminder)
+    if notice.kind == .failed { step = notice.health?.step ?? "" }
     hasMissedRuns = notice.health?.reason == .runsSkipped
     if notice.reminder, let since = notice.health?.sinceTime {
       notes.append("The problem began at \(Instant(seconds: since.seconds)).")

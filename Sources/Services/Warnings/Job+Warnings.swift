@@ -26,6 +26,12 @@ extension Job {
         Warning(.fieldWithoutEffect, about: path, message: "\(path) has no effect: \(why)"))
     }
     warnings += targetWarnings + stepWarnings
+    for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {
+      let text = """
+        step '\(step.name)' never runs: it runs only after a failure, but depends on no other step
+        """
+      warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
+    }
     let commands =
       [("the command", command)] + steps.map { ("the command of step '\($0.name)'", $0.command) }
     for (subject, command) in commands where command.contains("\r\n") {

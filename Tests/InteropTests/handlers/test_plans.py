@@ -53,7 +53,8 @@ class Plans(NodeCase):
 
     def test_an_approval_is_for_the_plan_that_was_listed(self):
         create = ["job", "create", "reboot", "--command", "echo reboot", "--on", "role=web"]
-        self.ctl(*create, "--approval", "operator")
+        variables = ["--env", "MODE=fast", "--env", "DB_PASSWORD=hunter2222"]
+        self.ctl(*create, *variables, "--approval", "operator")
         self.ctl("job", "create", "night", "--step", "reboot")
         [dry] = self.json("run", "night", "--target", "all", "--dry-run")
         self.assertEqual(
@@ -64,6 +65,8 @@ class Plans(NodeCase):
         listed = self.ctl("execution", "approvals").stdout
         for text in ("echo reboot", "wave 1: web1, web2", "(the job has: one host)", "kernel"):
             self.assertIn(text, listed)
+        self.assertIn("MODE=fast", listed)
+        self.assertNotIn("hunter2222", listed)
         self.host("web3")
         stale = shlex.split(re.search("to approve +clusterctl (.*)", listed)[1])
         self.assertIn("has changed since you reviewed it", self.ctl(*stale, status=65).stderr)

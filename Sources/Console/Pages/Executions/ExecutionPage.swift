@@ -162,7 +162,12 @@ enum ExecutionPage {
       ("Pools", PoolPages.links(execution.pools)),
       ("Created", .exactTime(execution.createTime)),
       ("Created by", .excerpt(execution.creator)), ("Finished", .exactTime(execution.endTime)),
-      ("Log size", .text(ByteCount(execution.logBytes).description)),
+      // The log that a flow's page shows belongs to its parts.
+      (
+        "Log size",
+        execution.children > 0 && execution.logBytes == 0
+          ? nil : .text(ByteCount(execution.logBytes).description)
+      ),
       (
         "Log output omitted",
         execution.logDroppedBytes == 0 ? nil : .text(execution.logDroppedBytes.of("byte"))

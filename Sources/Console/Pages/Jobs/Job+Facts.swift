@@ -69,7 +69,7 @@ extension Job {
 
   /// The fields that may contain passwords, with the passwords hidden, and the names of the
   /// secrets.
-  private var launchFacts: [(String, HTML?)] {
+  var launchFacts: [(String, HTML?)] {
     let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     return [
 

@@ -3,7 +3,8 @@ import Units
 
 /// Shows what a run will execute and where.
 extension RunPlan {
-  var html: HTML {
+  /// - Parameter jobs: the definitions that the parts run, by the parts' paths.
+  func html(jobs: [String: Job] = [:]) -> HTML {
     guard let run = parts.first else { return "" }
     let changes = overrides.map { change -> (String, HTML?) in
       let before: HTML = change.before.isEmpty ? "" : "(the job has: \(change.before))"
@@ -12,13 +13,13 @@ extension RunPlan {
     let omitted = truncated ? ["The run has further parts that are not listed here."] : []
     var html = HTML.warnings(warnings + omitted)
     if !changes.isEmpty { html += .section("Changed for this run", .facts(changes)) }
-    html += .section("What runs", command(of: run) + facts(of: run))
+    html += .section("What runs", command(of: run) + facts(of: run, jobs[run.path]))
     guard parts.count > 1 else { return html }
     let rows = parts.dropFirst().map { part -> HTML in
       let job: HTML? = part.job.isEmpty || part.job == run.job ? nil : "job \(HTML.job(part.job))"
       let notes = HTML.muted(.text(part.conditions.joined(separator: ", ")))
       let title = HTML.line("<b>\(part.path)</b>", job, notes)
-      return "<li><p>\(title)</p>\(command(of: part))\(facts(of: part))</li>"
+      return "<li><p>\(title)</p>\(command(of: part))\(facts(of: part, jobs[part.path]))</li>"
     }
     let hasSteps = parts.dropFirst().contains { !$0.path.hasPrefix("#") }
     let title = !hasSteps ? "Children" : run.target == nil ? "Steps" : "Steps on each host"
@@ -35,7 +36,7 @@ extension RunPlan {
 
   private func command(of part: Part) -> HTML { Job(command: part.command).commandBlock }
 
-  private func facts(of part: Part) -> HTML {
+  private func facts(of part: Part, _ job: Job?) -> HTML {
     let runsProcess = !(part.command.isEmpty && part.handler.isEmpty)
     var facts: [(String, HTML?)] = [
       ("Handler", .code(part.handler)),
@@ -43,6 +44,7 @@ extension RunPlan {
       ("User", runsProcess ? .code(part.user) : nil),
       ("Placement", HTML(ownPlacement(of: part).map { .code($0) }, separator: " and ")),
     ]
+    if let job { facts += [("Working directory", .code(job.directory))] + job.launchFacts }
     guard let target = part.target else {
       let hosts: HTML = "one host (\(part.hostCount.grouped) can run it now)"
       return .facts(facts + [("Runs on", part.path.isEmpty && runsProcess ? hosts : nil)])
@@ -64,6 +66,36 @@ extension RequestContext {
   /// Returns the plan of a request, or nothing if the cluster cannot preview runs yet.
   func preview(_ request: PreviewRunRequest) async throws -> HTML {
     let plan: RunPlan? = try await readIfServed(Methods.ExecutionService.previewRun, request)
-    return plan?.html ?? ""
+    return plan?.html() ?? ""
+  }
+
+  /// Shows a plan to an approver, with the process settings of the job versions that it runs.
+  func review(_ plan: RunPlan?) async -> HTML {
+    guard var plan, let run = plan.parts.first else { return "" }
+    var versions: [String: JobRevision] = [:]
+    var jobs: [String: Job] = [:]
+    for part in plan.parts where !(part.command.isEmpty && part.handler.isEmpty) {
+      let key = "\(part.job) \(part.jobVersion)"
+      if versions[key] == nil {
+        let found: JobRevision? = try? await readIfServed(
+          Methods.JobService.getJobVersion,
+          GetJobVersionRequest(job: part.job, version: part.jobVersion))
+        versions[key] = found ?? JobRevision()
+        if found == nil {
+          plan.warnings.append("The settings of job \(part.job) could not be read.")
+        }
+      }
+      jobs[part.path] = versions[key]?.job
+    }
+    let current: Job? = try? await readIfServed(
+      Methods.JobService.getJob, GetJobRequest(job: run.job))
+    if let current, current.version > run.jobVersion {
+      plan.warnings.append(
+        """
+        This run uses version \(run.jobVersion) of \(run.job), but the job is at version \
+        \(current.version). To use the newer version, cancel this run and start another.
+        """)
+    }
+    return plan.html(jobs: jobs)
   }
 }

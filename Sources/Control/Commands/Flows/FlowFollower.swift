@@ -36,8 +36,10 @@ struct FlowFollower: Sendable {
     if showsEvents && isText { try await ExecutionEnd.showConsequences(of: ended, on: cluster) }
     guard ended.state != .completed else { return }
     let why = summary == nil || ended.error.isEmpty ? "" : ": \(ended.error)"
+    let hint = "to see the selector and the connected hosts, repeat 'clusterctl run' with --dry-run"
     throw Problem(
-      "execution \(ended.id) ended in state \(ended.state.protoName ?? "")\(why)", status: .failed)
+      "execution \(ended.id) ended in state \(ended.state.protoName ?? "")\(why)",
+      hint: ended.endReason == "NO_HOSTS" ? hint : nil, status: .failed)
   }
 
   /// Returns all nodes of the flow. The cluster limits their number.

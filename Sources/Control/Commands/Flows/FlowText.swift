@@ -10,7 +10,11 @@ enum FlowText {
   static func table(_ nodes: [FlowNode], now: Instant) -> Table {
     let titles = ["FLOW", "STATE", "ID", "DURATION", "ORDER", "REASON"]
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
+    let isCancelled = nodes.first?.execution?.state == .cancelled
+    var isDropped = false
     for node in nodes {
+      // A cancelled run starts no further host, even while its cleanup steps keep it open.
+      if node.depth == 1 { isDropped = isCancelled && node.wave > 0 && node.phase == .planned }
       let execution = node.execution ?? Execution()
       let place =
         node.wave > 0
@@ -20,7 +24,8 @@ enum FlowText {
       table.add([
         String(repeating: "  ", count: Int(node.depth)) + node.title
           + (node.moreChildren ? " …" : ""),
-        node.stateText, execution.id.isEmpty ? "–" : execution.id,
+        isDropped ? FlowNode.Phase.skipped.rawValue : node.stateText,
+        execution.id.isEmpty ? "–" : execution.id,
         ExecutionText.duration(execution, now: now), order,
         node.kept ? "kept from an earlier run" : Table.cut(why(node), to: 200),
       ])
@@ -34,7 +39,8 @@ enum FlowText {
       switch node.phase {
       case .failed: Table.cut(why(node), to: 100)
       case .failedAllowed: "failed (allowed): " + Table.cut(why(node), to: 100)
-      case .away, .cancelled, .skipped, .paused: node.phase.rawValue.lowercased()
+      case .cancelled: rejection(of: node).map { Table.cut($0, to: 200) } ?? "cancelled"
+      case .away, .skipped, .paused: node.phase.rawValue.lowercased()
       default: node.kept ? "kept" : ""
       }
     return LogText.printable(
@@ -95,7 +101,11 @@ enum FlowText {
     if !execution.item.isEmpty { lines.append("item     \(JSONLine.payload(execution.item))") }
     if let part = execution.failedPart {
       lines.append("failed   " + LogText.printable(Table.cut(part.text, to: 500)))
-      if !part.execution.isEmpty { lines.append("         clusterctl logs \(part.execution)") }
+      // A part that was rejected or has expired never ran, so it has no log.
+      let command = part.endReason == "REFUSED" || part.state == .expired ? "execution get" : "logs"
+      if !part.execution.isEmpty {
+        lines.append("         clusterctl \(command) \(part.execution)")
+      }
     }
     if execution.children > 0 {
       let open = execution.childrenOpen > 0 ? ", \(execution.childrenOpen) unfinished" : ""
@@ -105,6 +115,12 @@ enum FlowText {
     var own = Job(target: execution.target)
     own.childPolicy = execution.childPolicy
     return lines + FieldValues(of: own).lines(of: StatedJob.type, except: [])
+  }
+
+  private static func rejection(of node: FlowNode) -> String? {
+    guard let approval = node.execution?.approval, approval.decision == .refused else { return nil }
+    return "rejected" + (approval.by.isEmpty ? "" : " by \(approval.by)")
+      + (approval.note.isEmpty ? "" : ": \(approval.note)")
   }
 
   private static func why(_ node: FlowNode) -> String {

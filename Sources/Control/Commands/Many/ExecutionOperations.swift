@@ -89,6 +89,7 @@ struct ExecutionCancel: ClusterCommand {
         ? ["execution \(state.id) is being cancelled by \(state.worker)"]
         : ["execution \(state.id) \(state.state.protoName ?? "")"]
     }
+    await CleanupReport.print(for: state, on: cluster)
   }
 }
 

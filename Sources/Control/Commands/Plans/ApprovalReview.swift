@@ -5,6 +5,7 @@ struct ApprovalReview {
   let execution: Execution
   /// Nil if the execution is not waiting for approval, or if the cluster's release has no plans.
   let plan: RunPlan?
+  private let details: PlanDetails
 
   init(_ id: String, on cluster: Cluster) async throws {
     execution = try await cluster.read(
@@ -13,6 +14,7 @@ struct ApprovalReview {
       execution.awaitsApproval
       ? try await cluster.plan(
         Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: id)) : nil
+    details = await PlanDetails(of: plan, on: cluster)
   }
 
   /// Finds the execution that `text` names or, for a flow that needs no approval itself, its one step or
@@ -46,7 +48,7 @@ struct ApprovalReview {
     return "execution \(execution.id) of \(execution.job)\(step)\(host)"
   }
 
-  var planLines: [String] { plan.map { PlanText.lines($0, of: execution) } ?? [] }
+  var planLines: [String] { plan.map { PlanText.lines($0, details, of: execution) } ?? [] }
 
   /// The command that approves exactly this payload and this plan.
   var approveCommand: String {

@@ -22,8 +22,9 @@ struct ExecutionPlan: ClusterCommand {
       Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
     let plan: RunPlan = try await cluster.read(
       Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: id))
+    let details = await PlanDetails(of: plan, on: cluster)
     Printer(format: cluster.output).object(plan, name: id) {
-      ["execution \(id) of \(run.job)"] + PlanText.lines(plan, of: run)
+      ["execution \(id) of \(run.job)"] + PlanText.lines(plan, details, of: run)
         + FieldLine.all(["fingerprint": plan.fingerprint])
     }
   }

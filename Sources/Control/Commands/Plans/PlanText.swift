@@ -6,9 +6,11 @@ enum PlanText {
   private static let maxPayloadCharacters = 2_000
 
   /// - Parameter execution: the execution with its payload, if the run exists.
-  static func lines(_ plan: RunPlan, of execution: Execution? = nil) -> [String] {
+  static func lines(_ plan: RunPlan, _ details: PlanDetails, of execution: Execution? = nil)
+    -> [String]
+  {
     guard let run = plan.parts.first else { return [] }
-    var lines = fields(of: run, in: plan, indent: "")
+    var lines = fields(of: run, in: plan, details, indent: "")
     for part in plan.parts.dropFirst() {
       let isChild = part.path.split(separator: "/").last?.hasPrefix("#") == true
       let job = part.job.isEmpty || part.job == run.job ? [] : ["job \(part.job)"]
@@ -16,7 +18,7 @@ enum PlanText {
       lines += field(
         isChild ? "child" : "step",
         [part.path + (notes.isEmpty ? "" : " (\(notes.joined(separator: ", ")))")])
-      lines += fields(of: part, in: plan, indent: "  ")
+      lines += fields(of: part, in: plan, details, indent: "  ")
     }
     if plan.truncated { lines += field("more", ["the run has further parts that are not listed"]) }
     lines += field(
@@ -32,19 +34,21 @@ enum PlanText {
         [Table.cut(text, to: maxPayloadCharacters)]
           + (text.count > maxPayloadCharacters ? [rest] : []))
     }
-    return lines + field("warning", plan.warnings)
+    return lines + field("note", details.notes) + field("warning", plan.warnings)
   }
 
-  private static func fields(of part: RunPlan.Part, in plan: RunPlan, indent: String) -> [String] {
+  private static func fields(
+    of part: RunPlan.Part, in plan: RunPlan, _ details: PlanDetails, indent: String
+  ) -> [String] {
     let script = part.command.unicodeScalars.split(separator: "\n").map { String(Substring($0)) }
     let bundle = part.bundle.isEmpty ? "" : ", bundle \(part.bundle.prefix(12))"
     let rows: [(String, [String])] = [
       ("command", script), ("handler", [part.handler]),
       ("module", [part.module.isEmpty ? "" : part.module + bundle]),
       ("user", [part.command.isEmpty && part.handler.isEmpty ? "" : part.user]),
-      ("on", plan.ownPlacement(of: part)), ("hosts", hosts(of: part)),
     ]
-    return rows.flatMap { field(indent + $0, $1) }
+    let places = [("on", plan.ownPlacement(of: part)), ("hosts", hosts(of: part))]
+    return (rows + details.rows(of: part) + places).flatMap { field(indent + $0, $1) }
   }
 
   private static func hosts(of part: RunPlan.Part) -> [String] {
@@ -81,13 +85,16 @@ extension Cluster {
 
 extension Printer {
   /// Prints the result of a dry run with its plan. In JSON and YAML, the plan is the member `plan`.
-  func dryRun(_ execution: Execution, _ plan: RunPlan?, headline: String) throws {
+  func dryRun(
+    _ execution: Execution, _ plan: RunPlan?, _ details: PlanDetails = PlanDetails(),
+    headline: String
+  ) throws {
     guard var plan, case .object(let members) = try JSON(parsing: execution.jsonLine) else {
       return object(execution, name: execution.id) { [headline] }
     }
     let whole = JSON.object(members + [JSON.Member("plan", try JSON(parsing: plan.jsonLine))])
     // The request's own warnings have already been printed.
     plan.warnings.removeAll(where: execution.warnings.contains)
-    tree(whole, name: execution.id) { [headline] + PlanText.lines(plan) }
+    tree(whole, name: execution.id) { [headline] + PlanText.lines(plan, details) }
   }
 }
