@@ -51,7 +51,7 @@ import Testing
     ("secret create a", "unknown command 'secret create'", "secret set NAME"),
     ("flow create a", "unknown command 'flow'", "--step"),
     ("get backup", "unknown command 'get'", "'job get' or 'execution get'"),
-    ("run a --env A=b", "unknown option '--env' for 'clusterctl run'", "job update JOB --set-env"),
+    ("run a --shell b", "unknown option '--shell' for 'clusterctl run'", "job update JOB --shell"),
     ("job create a --comand=b", "unknown option '--comand' for", "did you mean '--command'?"),
     ("job create a --command b --host c", "unknown option '--host' for", "'--on'?"),
     ("job delete a --force", "unknown option '--force' for", "'--yes'?"),

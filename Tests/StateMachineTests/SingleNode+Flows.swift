@@ -131,8 +131,9 @@ extension SingleNode {
     try settleFlows()
     return try dispatch(machine.allSessions.map(\.id)).map { grant in
       let lease = try flowLease(grant)
+      let command = lease.launch?.command ?? ""
       let name =
-        (lease.launch?.command ?? lease.job) + (lease.host.isEmpty ? "" : "@\(lease.host)")
+        (command.isEmpty ? lease.job : command) + (lease.host.isEmpty ? "" : "@\(lease.host)")
         + (lease.item.isEmpty ? "" : "=\(String(decoding: lease.item, as: UTF8.self))")
       return (name, grant)
     }.sorted { $0.name < $1.name }
