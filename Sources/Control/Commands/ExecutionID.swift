@@ -107,8 +107,8 @@ enum ExecutionID {
     return await newestRun(given: newest, on: cluster)
   }
 
-  /// Returns the newest run of a job, given its newest execution. That execution may be a host, an item or
-  /// a command step, and may belong to an older run than one that is still waiting.
+  /// Returns the newest run of a job, given its newest execution. That execution may be a host, an
+  /// item or a command step, and may belong to an older run than one that is still waiting.
   private static func newestRun(given newest: Execution, on cluster: Cluster) async -> String {
     var run = newest
     while !run.parent.isEmpty,

@@ -15,8 +15,10 @@ extension HostRefusal {
       running', and end them with 'clusterctl execution abandon'
       """
     case .notRunning:
-      "execution \(name) has no running attempt to abandon: to end it, use 'clusterctl execution cancel'. "
-        + "If it is a flow, 'clusterctl execution flow' lists its parts, which you can abandon"
+      """
+      execution \(name) has no running attempt to abandon: to end it, use 'clusterctl execution \
+      cancel'. If it is a flow, 'clusterctl execution flow' lists its parts, which you can abandon
+      """
     case .otherAttempt:
       "execution \(name) is now running attempt \(number), not the one in the request: check it again "
         + "before you abandon it"
