@@ -71,7 +71,8 @@ extension StateMachine {
   }
 
   /// Returns a running execution to the queue, where it waits until `notBefore`.
-  /// - Parameter hasStarted: false if the worker never started the attempt, so that `startBy` still applies.
+  /// - Parameter hasStarted: false if the worker never started the attempt, so that `startBy` still
+  ///   applies.
   mutating func returnToQueue(
     _ slot: Int32, notBefore: Instant, hasStarted: Bool = true, _ output: inout ApplyOutput
   ) {

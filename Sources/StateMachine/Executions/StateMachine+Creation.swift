@@ -39,7 +39,8 @@ struct NewExecution {
   var options = ExecutionOptions()
   var blocks: Blocks = []
   var principal = ""
-  /// The people besides `principal` who count as requesters in an approval. Set from machine version 10 on.
+  /// The people besides `principal` who count as requesters in an approval. Set from machine
+  /// version 10 on.
   var otherRequesters: [String] = []
   var trace = ""
 

@@ -28,7 +28,8 @@ struct FlowOptions: Sendable, Hashable {
   var fanOut: Int?
   /// The item of the nearest enclosing step with `for_each`.
   var item: Bytes = []
-  /// The position of the execution in that step's list, counting from 1. It is 0 for the parts of an item.
+  /// The position of the execution in that step's list, counting from 1. It is 0 for the parts of
+  /// an item.
   var itemNumber = 0
 
   struct Requested: Sendable, Hashable {

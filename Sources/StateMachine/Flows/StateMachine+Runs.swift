@@ -21,8 +21,9 @@ extension StateMachine {
     return isSpared
   }
 
-  /// Returns whether an execution has started, or its flow has begun. A flow of children begins as soon as it is created, even in a paused queue, so it counts only once
-  /// the parent or a child has started.
+  /// Returns whether an execution has started, or its flow has begun. A flow of children begins as
+  /// soon as it is created, even in a paused queue, so it counts only once the parent or a child
+  /// has started.
   func hasBegunWork(_ id: RecordID) -> Bool {
     if let slot = executions.slot(of: id), executions[slot].attempt > 0 { return true }
     guard hasBegunFlow(id), let flow = flows[id] else { return false }
@@ -75,8 +76,8 @@ extension StateMachine {
     return (UInt64(max(0, live - running)), UInt64(max(0, running)))
   }
 
-  /// Returns how many of `liveRuns` are in progress. A flow of steps, hosts or items is in progress once it
-  /// has begun.
+  /// Returns how many of `liveRuns` are in progress. A flow of steps, hosts or items is in progress
+  /// once it has begun.
   private func runningRuns(of job: Int32) -> Int {
     guard version >= .v10, jobs[job: job].liveParts > 0 else {
       return jobs[job: job].running + (version >= .v10 ? flows.running[jobs[job: job].id] ?? 0 : 0)

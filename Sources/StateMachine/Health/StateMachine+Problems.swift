@@ -150,8 +150,9 @@ extension StateMachine {
     return flows[options.parent]?.members[index].awaySince ?? .epoch != .epoch
   }
 
-  /// Returns when the attempt or the flow began. Unless the job sets `longer_than`, a flow of hosts, items
-  /// or children is judged by its parts instead, because their number differs from run to run.
+  /// Returns when the attempt or the flow began. Unless the job sets `longer_than`, a flow of
+  /// hosts, items or children is judged by its parts instead, because their number differs from run
+  /// to run.
   private func start(ofRun live: LiveExecution) -> Instant? {
     // An attempt from before a restore is not really running. It is only waiting to be declared
     // lost.
