@@ -41,9 +41,13 @@ struct OneOffOptions: ParsableArguments {
       ("no-wait", noWait),
     ]
     guard let flag = flags.first(where: \.1)?.0 else { return }
+    let setter = flag == "env" ? "set-env" : flag
+    let forJob =
+      flag == "no-wait" ? "" : "for a job, use 'clusterctl job update JOB --\(setter)'; otherwise "
     throw Problem(
       "--\(flag) applies only to a one-off command",
-      hint: "put the command after --, as in 'clusterctl run --on db1 -- uptime'", status: .usage)
+      hint: forJob + "put the command after --, as in 'clusterctl run --on db1 -- uptime'",
+      status: .usage)
   }
 
   func request(with shared: ExecutionRun) async throws -> RunCommandRequest {
