@@ -22,7 +22,7 @@ PAGES = [
     ("operation", "/operations/{operation}", "Running"),
     ("jobs", "/jobs", "waits for the new HSM"),
     ("job", "/jobs/report", "Europe/Berlin"),
-    ("job-versions", "/jobs/report/versions", "Retry delay"),
+    ("job-versions", "/jobs/report/versions", "First retry delay"),
     ("schedules", "/schedules", "no tapes"),
     ("schedules-coming", "/schedules/-/coming", "report/nightly"),
     ("schedule", "/schedules/report/nightly", "For the morning meeting"),
