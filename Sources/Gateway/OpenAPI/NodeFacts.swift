@@ -19,7 +19,7 @@ enum NodeFacts {
     "ListSkipsRequest": ["schedule"], "Hello": ["name"], "AppendLogsRequest": ["chunk"],
     "CompleteExecutionRequest": ["complete"], "ExtendLeaseRequest": ["extend"],
     "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],
-    "ResolveSecretsRequest": ["execution"],
+    "ResolveSecretsRequest": ["execution"], "RunCommandRequest": ["command"],
     "TestNoticeRequest": ["recipient"], "DiscardNoticesRequest": ["recipient"],
   ]
 

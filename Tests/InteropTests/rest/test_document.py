@@ -39,8 +39,10 @@ class Document(unittest.TestCase):
                     marked = self.required(operation)
                     if marked:
                         self.assertIn(answer.status, (400, 404))
-                    # An update needs a field only if it has no mask.
-                    elif answer.status == 400 and not operation["operationId"].startswith("Update"):
+                    # An update needs a field only if it has no mask, and a preview needs one of two.
+                    elif answer.status == 400 and not operation["operationId"].startswith(
+                        ("Update", "PreviewRun")
+                    ):
                         self.assertNotRegex(answer.message, r": (a value|a name) is required$")
 
     def required(self, operation):
