@@ -55,7 +55,7 @@ import Testing
   }
 
   /// Nothing listens on port 1 of this machine, so a command that gets as far as the network ends
-  /// with 2.
+  /// with 2. No case may use --watch, which would take the output of other tests for an answer.
   @Test(
     arguments: [
       (["nope"], 64), (["job", "creat"], 64), (["job", "get"], 64),
@@ -78,7 +78,7 @@ import Testing
       (["module", "init", "-", "--language", "python"], 64),
       (["cert", "init", "-", "--client", "a"], 64),
       (["job", "list", "--health", "sick"], 64), (["queue", "list", "-n", "0"], 64),
-      (["get", "jobs", "--watch", "--endpoint", "127.0.0.1:1"], 2), ([], 0),
+      (["get", "jobs", "--endpoint", "127.0.0.1:1"], 2), ([], 0),
       (["help", "retry"], 0),
       (["version"], 0), (["job", "create", "--help"], 0),
     ] as [([String], Int32)])
