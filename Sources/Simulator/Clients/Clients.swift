@@ -114,7 +114,8 @@ extension Simulation {
     if hasGuardedJobs { queue.add(.client(.guardedJobs), at: now) }
     if hasWatchedJobs { queue.add(.client(.watchedJobs), at: now) }
     if mix.hasFlows { queue.add(.client(.operateRuns), at: now) }
-    if seed % 8 == 6 { queue.add(.client(.keepQuiet), at: now) }
+    // The check of quiet times would take the freezes of the flow operators for its own.
+    if seed % 8 == 6, !mix.hasFlows { queue.add(.client(.keepQuiet), at: now) }
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
   }
