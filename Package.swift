@@ -115,6 +115,7 @@ let package = Package(
     systemModule("CRocksDB", pkgConfig: "rocksdb", package: "librocksdb-dev"),
     systemModule("CArchive", pkgConfig: "libarchive", package: "libarchive-dev"),
     systemModule("CCurl", pkgConfig: "libcurl", package: "libcurl4-openssl-dev"),
+    systemModule("CYaml", pkgConfig: "yaml-0.1", package: "libyaml-dev"),
     .target(name: "CChecksums"),
     .target(name: "CLinux"),
     .target(name: "CFaultLab"),
@@ -162,6 +163,8 @@ let package = Package(
     // Separate from `Telemetry`, so that `clusterctl` and the client library do not link libcurl.
     module("TraceExport", ["CCurl", "Curl", "Telemetry", "Units", logging] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
+    // In this layer, so that the replicated state cannot depend on the version of libyaml.
+    module("YAML", ["CYaml", "Messages", "Units"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
     module("Notices", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
@@ -183,7 +186,8 @@ let package = Package(
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages",
-        "Certificates", "Functions", "Telemetry", "Notices", "Sealing", "Units", deque, logging,
+        "Certificates", "Functions", "Telemetry", "Notices", "Sealing", "Units", "YAML", deque,
+        logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),
@@ -197,7 +201,7 @@ let package = Package(
       "Console",
       [
         "Gateway", "APISchema", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages",
-        "SystemClock", "Units",
+        "SystemClock", "Units", "YAML",
       ]
         + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
@@ -224,7 +228,7 @@ let package = Package(
       [
         "Files", "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine",
         "GRPC", "APISchema", "JobImport", "Certificates", "Messages", "SystemClock", "Sealing",
-        "Masking", "Units", arguments,
+        "Masking", "Units", "YAML", arguments,
       ] + nio),
 
     module(
@@ -328,6 +332,7 @@ let package = Package(
       name: "fuzz",
       dependencies: [
         "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "StateMachine", "Messages", "Units",
+        "YAML",
         .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio, path: "Tests/Fuzz", swiftSettings: strict),
     // SwiftPM recompiles a target only for its direct dependencies, so the re-exported ones are listed.
@@ -352,6 +357,7 @@ let package = Package(
     tests("FunctionsTests", ["TestKit", "Functions", "Sandbox", "Units"]),
     tests("NoticesTests", ["Notices", "Messages", "Units"]),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
+    tests("YAMLTests", ["TestKit", "YAML", "StateMachine", "Messages", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
     .executableTarget(
       name: "SandboxHost", dependencies: ["Sandbox"], path: "Tests/SandboxHost",
@@ -401,7 +407,7 @@ let package = Package(
       "ControlTests",
       [
         "TestKit", "Control", "Console", "Client", "GRPC", "Certificates", "Messages", "Units",
-        "APISchema", "StateMachine", arguments,
+        "APISchema", "StateMachine", "YAML", arguments,
       ]),
     tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
     tests(
