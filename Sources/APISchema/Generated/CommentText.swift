@@ -439,12 +439,14 @@ extension Comments {
     carillon.v1.ConsumerService.CreateConsumer Creates a consumer.
     carillon.v1.ConsumerService.DeleteConsumer Deletes a consumer.
     carillon.v1.ConsumerService.DiscardDeadLetters Starts an operation that discards a consumer's dead letters.
+    carillon.v1.ConsumerService.ExtendDeliveries Postpones the deadlines of deliveries that the client is still processing.
     carillon.v1.ConsumerService.Fetch Returns deliveries as soon as there are any, or an empty response after `wait`.
     carillon.v1.ConsumerService.GetConsumer Returns a consumer.
     carillon.v1.ConsumerService.ListConsumers Lists consumers.
     carillon.v1.ConsumerService.ListDeadLetters Lists a consumer's dead letters.
     carillon.v1.ConsumerService.PauseConsumer Pauses the deliveries of a consumer.
     carillon.v1.ConsumerService.Reject Reports that events could not be processed. They are delivered again later, or become dead letters.
+    carillon.v1.ConsumerService.ReleaseDeliveries Hands back deliveries that the client has not begun to process. They do not count towards `max_deliveries`, and their events can be delivered again at once.
     carillon.v1.ConsumerService.RequeueDeadLetters Starts an operation that delivers a consumer's dead letters again.
     carillon.v1.ConsumerService.ResumeConsumer Resumes the deliveries of a paused consumer.
     carillon.v1.ConsumerService.SeekConsumer Moves a consumer to an offset or a time. Its pending events are dropped, and its dead letters are kept.
@@ -526,11 +528,12 @@ extension Comments {
     carillon.v1.DeleteSecretRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.DeleteSecretResponse.warnings Human-readable warnings, such as the jobs that still use the secret.
     carillon.v1.Delivery One delivery of an event to a consumer.
-    carillon.v1.Delivery.count The number of times that the event has been delivered, counting from 1.
+    carillon.v1.Delivery.acknowledge_timeout The consumer's `acknowledge_timeout`. It tells a client when to extend the delivery, even if the client's clock differs from the cluster's.
+    carillon.v1.Delivery.count The number of times that the event has been delivered, counting from 1. Released deliveries are not counted.
     carillon.v1.Delivery.deadline_time The event is delivered again unless it is acknowledged by this time.
     carillon.v1.Delivery.event The event.
     carillon.v1.Delivery.token Identifies this delivery. Tokens increase with each delivery.
-    carillon.v1.DeliveryMark Identifies a delivery in an acknowledgement or a rejection.
+    carillon.v1.DeliveryMark Identifies a delivery that is acknowledged, rejected, released or extended.
     carillon.v1.DeliveryMark.offset The offset of the event.
     carillon.v1.DeliveryMark.token The token of the delivery.
     carillon.v1.DiagnoseRequest.node The name of the node to check. The default is the node that responds.
@@ -827,6 +830,11 @@ extension Comments {
     carillon.v1.Extend.by The time from now until the new deadline, at most 24 hours. A deadline that is already later does not change.
     carillon.v1.Extend.execution The ID of the execution.
     carillon.v1.Extend.token The fencing token of the lease.
+    carillon.v1.ExtendDeliveriesRequest.consumer The name of the consumer.
+    carillon.v1.ExtendDeliveriesRequest.duration The time from now until the new deadline, at most 24 hours. The default is the consumer's `acknowledge_timeout`. A deadline never moves to an earlier time.
+    carillon.v1.ExtendDeliveriesRequest.marks The deliveries to extend, at most 1,000. Their marks stay valid.
+    carillon.v1.ExtendDeliveriesResponse.deadline_time The other deliveries stay in flight at least until this time.
+    carillon.v1.ExtendDeliveriesResponse.unknown The deliveries that were no longer in flight, and were ignored.
     carillon.v1.ExtendLeaseRequest.extend The attempt and its extension.
     carillon.v1.ExtendLeaseRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
     carillon.v1.ExtendLeaseRequest.session The ID of the worker's session.
@@ -1807,6 +1815,9 @@ extension Comments {
     carillon.v1.RejectRequest.marks The deliveries to reject, at most 1,000.
     carillon.v1.RejectRequest.reason The reason for the rejection, which is stored with a dead letter. Text beyond 512 bytes is truncated.
     carillon.v1.RejectResponse.unknown The deliveries that were no longer outstanding, and were ignored.
+    carillon.v1.ReleaseDeliveriesRequest.consumer The name of the consumer.
+    carillon.v1.ReleaseDeliveriesRequest.marks The deliveries to hand back, at most 1,000. Their marks are no longer valid afterwards.
+    carillon.v1.ReleaseDeliveriesResponse.unknown The deliveries that were no longer in flight, and were ignored.
     carillon.v1.ReleaseHoldRequest.hold The ID of the hold.
     carillon.v1.ReleaseRequest.make_up Which of the scheduled runs since the backup are started. By default, each schedule's `catch_up` policy decides.
     carillon.v1.ReleaseRequest.rerun_running Must be true, except in a dry run. It confirms that the attempts that were running at the time of the backup end as LOST, and are retried according to their jobs' policies.

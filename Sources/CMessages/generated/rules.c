@@ -1899,6 +1899,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1951,6 +1952,18 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {9, 283, 4, 1, 0},
   {65534, 0, 0, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 283, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {10, 283, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 283, 4, 1, 0},
+  {10, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {10, 283, 4, 1, 0},
+  {10, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 244, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1962,7 +1975,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 295, 4, 1, 0},
+  {65535, 299, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1996,7 +2009,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 300, 4, 1, 0},
+  {65535, 304, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2040,7 +2053,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 313, 4, 1, 0},
+  {6, 317, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2055,8 +2068,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 112, 4, 8, 0},
-  {6, 314, 4, 8, 0},
-  {6, 314, 4, 8, 0},
+  {6, 318, 4, 8, 0},
+  {6, 318, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2067,7 +2080,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 307, 4, 1, 0},
+  {9, 311, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2094,13 +2107,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 44, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 306, 4, 0, 0},
+  {65535, 310, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 308, 4, 1, 0},
+  {65535, 312, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2117,7 +2130,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 306, 4, 0, 0},
+  {1, 310, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2128,7 +2141,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 306, 4, 1, 0},
+  {65535, 310, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2141,7 +2154,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 321, 4, 1, 0},
+  {65535, 325, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2151,11 +2164,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 322, 4, 1, 0},
+  {65535, 326, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 314, 4, 0, 0},
-  {65535, 314, 4, 0, 0},
+  {65535, 318, 4, 0, 0},
+  {65535, 318, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2178,7 +2191,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 329, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2189,7 +2202,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 306, 4, 0, 0},
+  {1, 310, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2218,26 +2231,26 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 306, 4, 1, 0},
+  {1, 310, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 333, 4, 1, 0},
+  {1, 337, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 46, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 306, 4, 0, 0},
-  {1, 306, 4, 0, 0},
+  {1, 310, 4, 0, 0},
+  {1, 310, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 337, 4, 2, 1},
-  {65535, 338, 4, 2, 1},
+  {65535, 341, 4, 2, 1},
+  {65535, 342, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2249,7 +2262,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 336, 4, 1, 0},
+  {65535, 340, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2292,7 +2305,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 344, 4, 0, 0},
+  {1, 348, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2312,10 +2325,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 351, 4, 1, 0},
-  {1, 352, 4, 1, 0},
-  {1, 353, 4, 1, 0},
-  {9, 354, 4, 1, 0},
+  {1, 355, 4, 1, 0},
+  {1, 356, 4, 1, 0},
+  {1, 357, 4, 1, 0},
+  {9, 358, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2323,9 +2336,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 355, 4, 1, 0},
+  {3, 359, 4, 1, 0},
   {3, 112, 4, 8, 0},
-  {3, 359, 4, 9, 0},
+  {3, 363, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2367,12 +2380,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 357, 4, 0, 0},
+  {9, 361, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 350, 4, 0, 0},
-  {1, 359, 4, 1, 0},
+  {1, 354, 4, 0, 0},
+  {1, 363, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -2392,7 +2405,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 350, 4, 1, 0},
+  {65535, 354, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2415,8 +2428,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 369, 4, 1, 0},
-  {65535, 350, 4, 0, 0},
+  {65535, 373, 4, 1, 0},
+  {65535, 354, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2508,12 +2521,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 108, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 371, 4, 0, 0},
+  {9, 375, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 372, 4, 0, 0},
+  {9, 376, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2521,10 +2534,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 372, 4, 1, 0},
+  {65535, 376, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 372, 4, 0, 0},
+  {9, 376, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2539,7 +2552,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 373, 4, 1, 0},
+  {65535, 377, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2572,7 +2585,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 388, 4, 0, 0},
+  {9, 392, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2582,10 +2595,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 388, 4, 1, 0},
+  {65535, 392, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 388, 4, 0, 0},
+  {9, 392, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2598,8 +2611,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 398, 4, 1, 0},
-  {65535, 399, 4, 1, 0},
+  {65535, 402, 4, 1, 0},
+  {65535, 403, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2623,7 +2636,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 404, 4, 1, 0},
+  {9, 408, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2674,7 +2687,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 405, 4, 0, 0},
+  {1, 409, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2682,7 +2695,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 405, 4, 1, 0},
+  {65535, 409, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -4584,6 +4597,7 @@ const char *const carillon_field_names[] = {
   "token",
   "count",
   "deadline_time",
+  "acknowledge_timeout",
   NULL,
   "consumer",
   "count",
@@ -4635,6 +4649,18 @@ const char *const carillon_field_names[] = {
   "final",
   NULL,
   "unknown",
+  NULL,
+  "consumer",
+  "marks",
+  NULL,
+  "unknown",
+  NULL,
+  "consumer",
+  "marks",
+  "duration",
+  NULL,
+  "unknown",
+  "deadline_time",
   NULL,
   "event",
   "deliveries",
@@ -5652,136 +5678,140 @@ const carillon_message_rule carillon_message_rules[] = {
   {1881, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
   {1885, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
   {1887, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1892, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1897, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1901, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1904, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1907, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1913, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1915, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1917, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1919, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1924, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1929, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1933, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1937, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1940, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1946, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1948, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1953, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1959, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1962, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1966, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1970, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {1989, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {1993, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {1998, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2000, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2002, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2004, 68, 65535, 0, 0}, /* carillon.v1.Job */
-  {2072, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2085, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2093, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2097, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2100, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2103, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2108, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2111, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2114, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2117, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2119, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2125, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2130, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2138, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2143, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2167, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2172, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2175, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2178, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2186, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2191, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2196, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2199, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2203, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2215, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2220, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2222, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2228, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2233, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2236, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2240, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2254, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2259, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2261, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2268, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2272, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2274, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2277, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2283, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2289, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2291, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2293, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2296, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2301, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2324, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2332, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2339, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2343, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2353, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2358, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2366, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2368, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2373, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2382, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2384, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2389, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2393, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2396, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2400, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2405, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2409, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2412, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2415, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2422, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2428, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2453, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2475, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2505, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2505, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2510, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2513, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2515, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2518, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2521, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2526, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2530, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2536, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2539, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2542, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2544, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2546, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2548, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2569, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2572, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2574, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2579, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2582, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2587, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2591, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2593, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2595, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2599, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2603, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2608, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2611, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2615, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2620, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2622, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2626, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2671, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2671, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2676, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2679, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1892, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1898, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1902, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1905, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1908, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1914, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1916, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1918, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1920, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1925, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1930, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1934, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1938, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1941, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1947, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1949, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {1952, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {1954, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {1958, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {1961, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1966, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1972, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1975, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1979, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1983, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2002, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2006, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2011, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2013, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2015, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2017, 68, 65535, 0, 0}, /* carillon.v1.Job */
+  {2085, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2098, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2106, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2110, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2113, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2116, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2121, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2124, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2127, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2130, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2132, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2138, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2143, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2151, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2156, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2180, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2185, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2188, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2191, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2199, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2204, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2209, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2212, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2216, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2228, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2233, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2235, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2241, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2246, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2249, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2253, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2267, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2272, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2274, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2281, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2285, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2287, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2290, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2296, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2302, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2304, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2306, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2309, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2314, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2337, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2345, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2352, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2356, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2366, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2371, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2379, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2381, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2386, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2395, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2397, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2402, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2406, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2409, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2413, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2418, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2422, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2425, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2428, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2435, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2441, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2466, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2488, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2518, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2518, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2523, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2526, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2528, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2531, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2534, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2539, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2543, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2549, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2552, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2555, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2557, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2559, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2561, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2582, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2585, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2587, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2592, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2595, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2600, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2604, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2606, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2608, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2612, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2616, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2621, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2624, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2628, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2633, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2635, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2639, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2684, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2684, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2689, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2692, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6599,24 +6629,24 @@ const char *const carillon_field_deprecations[] = {
   [1532] = "A cluster has no name. Use its ID in `cluster`.",
   [1639] = "Use the time of the event `zones.updated`.",
   [1660] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2314] = "Use `Job.isolation`.",
-  [2319] = "Use `Job.labels`.",
-  [2327] = "Use `Job.description`.",
-  [2633] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2634] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2635] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2636] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2650] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2655] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2656] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2657] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2659] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2660] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2661] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2662] = "Use `retention`.",
-  [2663] = "Use `retention`.",
-  [2667] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2682] = NULL,
+  [2327] = "Use `Job.isolation`.",
+  [2332] = "Use `Job.labels`.",
+  [2340] = "Use `Job.description`.",
+  [2646] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2647] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2648] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2649] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2663] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2668] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2669] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2670] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2672] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2673] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2674] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2675] = "Use `retention`.",
+  [2676] = "Use `retention`.",
+  [2680] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2695] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

@@ -336,16 +336,21 @@ public struct Delivery: WireMessage {
   public var event: Event?
   /// Identifies this delivery. Tokens increase with each delivery.
   public var token: UInt64 = 0
-  /// The number of times that the event has been delivered, counting from 1.
+  /// The number of times that the event has been delivered, counting from 1. Released deliveries are not
+  /// counted.
   public var count: UInt32 = 0
   /// The event is delivered again unless it is acknowledged by this time.
   public var deadlineTime: Instant?
+  /// The consumer's `acknowledge_timeout`. It tells a client when to extend the delivery, even if the
+  /// client's clock differs from the cluster's.
+  public var acknowledgeTimeout: TimeSpan?
 
-  public init(event: Event? = nil, token: UInt64 = 0, count: UInt32 = 0, deadlineTime: Instant? = nil) {
+  public init(event: Event? = nil, token: UInt64 = 0, count: UInt32 = 0, deadlineTime: Instant? = nil, acknowledgeTimeout: TimeSpan? = nil) {
     self.event = event
     self.token = token
     self.count = count
     self.deadlineTime = deadlineTime
+    self.acknowledgeTimeout = acknowledgeTimeout
   }
 
   public init() {}
@@ -382,7 +387,7 @@ public struct FetchResponse: WireMessage {
   public init() {}
 }
 
-/// Identifies a delivery in an acknowledgement or a rejection.
+/// Identifies a delivery that is acknowledged, rejected, released or extended.
 public struct DeliveryMark: WireMessage {
   /// The offset of the event.
   public var offset: UInt64 = 0
@@ -581,6 +586,63 @@ public struct RejectResponse: WireMessage {
 
   public init(unknown: [DeliveryMark] = []) {
     self.unknown = unknown
+  }
+
+  public init() {}
+}
+
+public struct ReleaseDeliveriesRequest: WireMessage {
+  /// The name of the consumer.
+  public var consumer: String = ""
+  /// The deliveries to hand back, at most 1,000. Their marks are no longer valid afterwards.
+  public var marks: [DeliveryMark] = []
+
+  public init(consumer: String = "", marks: [DeliveryMark] = []) {
+    self.consumer = consumer
+    self.marks = marks
+  }
+
+  public init() {}
+}
+
+public struct ReleaseDeliveriesResponse: WireMessage {
+  /// The deliveries that were no longer in flight, and were ignored.
+  public var unknown: [DeliveryMark] = []
+
+  public init(unknown: [DeliveryMark] = []) {
+    self.unknown = unknown
+  }
+
+  public init() {}
+}
+
+public struct ExtendDeliveriesRequest: WireMessage {
+  /// The name of the consumer.
+  public var consumer: String = ""
+  /// The deliveries to extend, at most 1,000. Their marks stay valid.
+  public var marks: [DeliveryMark] = []
+  /// The time from now until the new deadline, at most 24 hours. The default is the consumer's
+  /// `acknowledge_timeout`. A deadline never moves to an earlier time.
+  public var duration: TimeSpan?
+
+  public init(consumer: String = "", marks: [DeliveryMark] = [], duration: TimeSpan? = nil) {
+    self.consumer = consumer
+    self.marks = marks
+    self.duration = duration
+  }
+
+  public init() {}
+}
+
+public struct ExtendDeliveriesResponse: WireMessage {
+  /// The deliveries that were no longer in flight, and were ignored.
+  public var unknown: [DeliveryMark] = []
+  /// The other deliveries stay in flight at least until this time.
+  public var deadlineTime: Instant?
+
+  public init(unknown: [DeliveryMark] = [], deadlineTime: Instant? = nil) {
+    self.unknown = unknown
+    self.deadlineTime = deadlineTime
   }
 
   public init() {}
@@ -1344,6 +1406,7 @@ extension Delivery: @unsafe ProtobufCBacked {
     self.token = unsafe c.pointee.token
     self.count = unsafe c.pointee.count
     if unsafe c.pointee.deadline_time != nil { self.deadlineTime = try unsafe Reading.instant(c.pointee.deadline_time, "deadline_time") }
+    if unsafe c.pointee.acknowledge_timeout != nil { self.acknowledgeTimeout = try unsafe Reading.timeout(c.pointee.acknowledge_timeout, "acknowledge_timeout") }
   }
 
   @inline(never)
@@ -1357,6 +1420,9 @@ extension Delivery: @unsafe ProtobufCBacked {
     if let deadlineTime {
       unsafe c.pointee.deadline_time = Writing.instant(deadlineTime)
     }
+    if let acknowledgeTimeout {
+      unsafe c.pointee.acknowledge_timeout = Writing.timeout(acknowledgeTimeout)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1365,6 +1431,7 @@ extension Delivery: @unsafe ProtobufCBacked {
     writer.field("token", token)
     writer.field("count", count)
     writer.field("deadlineTime", deadlineTime)
+    writer.field("acknowledgeTimeout", acknowledgeTimeout)
     writer.endObject()
   }
 }
@@ -2072,10 +2139,198 @@ extension RejectResponse: @unsafe ProtobufCBacked {
   }
 }
 
+extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReleaseDeliveriesRequest
+  public static var typeName: String { "carillon.v1.ReleaseDeliveriesRequest" }
+  public static var rules: MessageRules { MessageRules(295) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__release_deliveries_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
+    if unsafe c.pointee.n_marks > 0 {
+      self.marks = try unsafe Reading.messages(c.pointee.n_marks, c.pointee.marks, "marks")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__release_deliveries_request__init(c)
+    if !consumer.isEmpty {
+      unsafe c.pointee.consumer = Writing.bytes(consumer)
+    }
+    if !marks.isEmpty {
+      unsafe c.pointee.n_marks = marks.count
+      unsafe c.pointee.marks = Writing.messages(marks)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("marks", marks)
+    writer.endObject()
+  }
+}
+
+extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReleaseDeliveriesResponse
+  public static var typeName: String { "carillon.v1.ReleaseDeliveriesResponse" }
+  public static var rules: MessageRules { MessageRules(296) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__release_deliveries_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_unknown > 0 {
+      self.unknown = try unsafe Reading.messages(c.pointee.n_unknown, c.pointee.unknown, "unknown")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__release_deliveries_response__init(c)
+    if !unknown.isEmpty {
+      unsafe c.pointee.n_unknown = unknown.count
+      unsafe c.pointee.unknown = Writing.messages(unknown)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("unknown", unknown)
+    writer.endObject()
+  }
+}
+
+extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ExtendDeliveriesRequest
+  public static var typeName: String { "carillon.v1.ExtendDeliveriesRequest" }
+  public static var rules: MessageRules { MessageRules(297) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__extend_deliveries_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
+    if unsafe c.pointee.n_marks > 0 {
+      self.marks = try unsafe Reading.messages(c.pointee.n_marks, c.pointee.marks, "marks")
+    }
+    if unsafe c.pointee.duration != nil { self.duration = try unsafe Reading.timeout(c.pointee.duration, "duration") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__extend_deliveries_request__init(c)
+    if !consumer.isEmpty {
+      unsafe c.pointee.consumer = Writing.bytes(consumer)
+    }
+    if !marks.isEmpty {
+      unsafe c.pointee.n_marks = marks.count
+      unsafe c.pointee.marks = Writing.messages(marks)
+    }
+    if let duration {
+      unsafe c.pointee.duration = Writing.timeout(duration)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("marks", marks)
+    writer.field("duration", duration)
+    writer.endObject()
+  }
+}
+
+extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ExtendDeliveriesResponse
+  public static var typeName: String { "carillon.v1.ExtendDeliveriesResponse" }
+  public static var rules: MessageRules { MessageRules(298) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__extend_deliveries_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_unknown > 0 {
+      self.unknown = try unsafe Reading.messages(c.pointee.n_unknown, c.pointee.unknown, "unknown")
+    }
+    if unsafe c.pointee.deadline_time != nil { self.deadlineTime = try unsafe Reading.instant(c.pointee.deadline_time, "deadline_time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__extend_deliveries_response__init(c)
+    if !unknown.isEmpty {
+      unsafe c.pointee.n_unknown = unknown.count
+      unsafe c.pointee.unknown = Writing.messages(unknown)
+    }
+    if let deadlineTime {
+      unsafe c.pointee.deadline_time = Writing.instant(deadlineTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("unknown", unknown)
+    writer.field("deadlineTime", deadlineTime)
+    writer.endObject()
+  }
+}
+
 extension DeadLetter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__dead_letter()
   }
@@ -2129,7 +2384,7 @@ extension DeadLetter: @unsafe ProtobufCBacked {
 extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_request()
   }
@@ -2186,7 +2441,7 @@ extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
 extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_response()
   }
@@ -2233,7 +2488,7 @@ extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
 extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_dead_letters_request()
   }
@@ -2282,7 +2537,7 @@ extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
 extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_dead_letters_request()
   }

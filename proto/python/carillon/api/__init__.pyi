@@ -4123,11 +4123,13 @@ class Delivery(_Message):
     token: _b.int
     count: _b.int
     deadline_time: _timestamp.Timestamp
+    acknowledge_timeout: _duration.Duration
     def __init__(_self, *,
         event: _api.Event | _b.dict[_b.str, _t.Any] | None = ...,
         token: _b.int | None = ...,
         count: _b.int | None = ...,
         deadline_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        acknowledge_timeout: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class FetchRequest(_Message):
     consumer: _b.str
@@ -4244,6 +4246,34 @@ class RejectResponse(_Message):
     unknown: _containers.RepeatedCompositeFieldContainer[_api.DeliveryMark]
     def __init__(_self, *,
         unknown: _t.Iterable[_api.DeliveryMark | _b.dict[_b.str, _t.Any]] | None = ...,
+    ) -> None: ...
+class ReleaseDeliveriesRequest(_Message):
+    consumer: _b.str
+    marks: _containers.RepeatedCompositeFieldContainer[_api.DeliveryMark]
+    def __init__(_self, *,
+        consumer: _b.str | None = ...,
+        marks: _t.Iterable[_api.DeliveryMark | _b.dict[_b.str, _t.Any]] | None = ...,
+    ) -> None: ...
+class ReleaseDeliveriesResponse(_Message):
+    unknown: _containers.RepeatedCompositeFieldContainer[_api.DeliveryMark]
+    def __init__(_self, *,
+        unknown: _t.Iterable[_api.DeliveryMark | _b.dict[_b.str, _t.Any]] | None = ...,
+    ) -> None: ...
+class ExtendDeliveriesRequest(_Message):
+    consumer: _b.str
+    marks: _containers.RepeatedCompositeFieldContainer[_api.DeliveryMark]
+    duration: _duration.Duration
+    def __init__(_self, *,
+        consumer: _b.str | None = ...,
+        marks: _t.Iterable[_api.DeliveryMark | _b.dict[_b.str, _t.Any]] | None = ...,
+        duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class ExtendDeliveriesResponse(_Message):
+    unknown: _containers.RepeatedCompositeFieldContainer[_api.DeliveryMark]
+    deadline_time: _timestamp.Timestamp
+    def __init__(_self, *,
+        unknown: _t.Iterable[_api.DeliveryMark | _b.dict[_b.str, _t.Any]] | None = ...,
+        deadline_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class DeadLetter(_Message):
     event: _api.Event
@@ -6047,6 +6077,8 @@ class ConsumerService:
     Fetch: _Method[FetchRequest, FetchResponse]
     Acknowledge: _Method[AcknowledgeRequest, AcknowledgeResponse]
     Reject: _Method[RejectRequest, RejectResponse]
+    ReleaseDeliveries: _Method[ReleaseDeliveriesRequest, ReleaseDeliveriesResponse]
+    ExtendDeliveries: _Method[ExtendDeliveriesRequest, ExtendDeliveriesResponse]
     ListDeadLetters: _Method[ListDeadLettersRequest, ListDeadLettersResponse]
     RequeueDeadLetters: _Method[RequeueDeadLettersRequest, Operation]
     DiscardDeadLetters: _Method[DiscardDeadLettersRequest, Operation]

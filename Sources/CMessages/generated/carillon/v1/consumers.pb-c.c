@@ -163,6 +163,30 @@ void   carillon__v1__reject_response__init
   static const Carillon__V1__RejectResponse init_value = CARILLON__V1__REJECT_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__release_deliveries_request__init
+                     (Carillon__V1__ReleaseDeliveriesRequest         *message)
+{
+  static const Carillon__V1__ReleaseDeliveriesRequest init_value = CARILLON__V1__RELEASE_DELIVERIES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__release_deliveries_response__init
+                     (Carillon__V1__ReleaseDeliveriesResponse         *message)
+{
+  static const Carillon__V1__ReleaseDeliveriesResponse init_value = CARILLON__V1__RELEASE_DELIVERIES_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__extend_deliveries_request__init
+                     (Carillon__V1__ExtendDeliveriesRequest         *message)
+{
+  static const Carillon__V1__ExtendDeliveriesRequest init_value = CARILLON__V1__EXTEND_DELIVERIES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__extend_deliveries_response__init
+                     (Carillon__V1__ExtendDeliveriesResponse         *message)
+{
+  static const Carillon__V1__ExtendDeliveriesResponse init_value = CARILLON__V1__EXTEND_DELIVERIES_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__dead_letter__init
                      (Carillon__V1__DeadLetter         *message)
 {
@@ -1307,7 +1331,7 @@ const ProtobufCMessageDescriptor carillon__v1__seek_consumer_request__descriptor
   (ProtobufCMessageInit) carillon__v1__seek_consumer_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__delivery__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__delivery__field_descriptors[5] =
 {
   {
     "event",
@@ -1357,8 +1381,21 @@ static const ProtobufCFieldDescriptor carillon__v1__delivery__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "acknowledge_timeout",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Delivery, acknowledge_timeout),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__delivery__field_indices_by_name[] = {
+  4,   /* field[4] = acknowledge_timeout */
   2,   /* field[2] = count */
   3,   /* field[3] = deadline_time */
   0,   /* field[0] = event */
@@ -1367,7 +1404,7 @@ static const unsigned carillon__v1__delivery__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__delivery__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__delivery__descriptor =
 {
@@ -1377,7 +1414,7 @@ const ProtobufCMessageDescriptor carillon__v1__delivery__descriptor =
   "Carillon__V1__Delivery",
   "carillon.v1",
   sizeof(Carillon__V1__Delivery),
-  4,
+  5,
   carillon__v1__delivery__field_descriptors,
   carillon__v1__delivery__field_indices_by_name,
   1,  carillon__v1__delivery__number_ranges,
@@ -2213,6 +2250,210 @@ const ProtobufCMessageDescriptor carillon__v1__reject_response__descriptor =
   carillon__v1__reject_response__field_indices_by_name,
   1,  carillon__v1__reject_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__reject_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__release_deliveries_request__field_descriptors[2] =
+{
+  {
+    "consumer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseDeliveriesRequest, consumer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "marks",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ReleaseDeliveriesRequest, n_marks),
+    offsetof(Carillon__V1__ReleaseDeliveriesRequest, marks),
+    &carillon__v1__delivery_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__release_deliveries_request__field_indices_by_name[] = {
+  0,   /* field[0] = consumer */
+  1,   /* field[1] = marks */
+};
+static const ProtobufCIntRange carillon__v1__release_deliveries_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__release_deliveries_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReleaseDeliveriesRequest",
+  "ReleaseDeliveriesRequest",
+  "Carillon__V1__ReleaseDeliveriesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReleaseDeliveriesRequest),
+  2,
+  carillon__v1__release_deliveries_request__field_descriptors,
+  carillon__v1__release_deliveries_request__field_indices_by_name,
+  1,  carillon__v1__release_deliveries_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__release_deliveries_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__release_deliveries_response__field_descriptors[1] =
+{
+  {
+    "unknown",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ReleaseDeliveriesResponse, n_unknown),
+    offsetof(Carillon__V1__ReleaseDeliveriesResponse, unknown),
+    &carillon__v1__delivery_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__release_deliveries_response__field_indices_by_name[] = {
+  0,   /* field[0] = unknown */
+};
+static const ProtobufCIntRange carillon__v1__release_deliveries_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__release_deliveries_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReleaseDeliveriesResponse",
+  "ReleaseDeliveriesResponse",
+  "Carillon__V1__ReleaseDeliveriesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReleaseDeliveriesResponse),
+  1,
+  carillon__v1__release_deliveries_response__field_descriptors,
+  carillon__v1__release_deliveries_response__field_indices_by_name,
+  1,  carillon__v1__release_deliveries_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__release_deliveries_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__extend_deliveries_request__field_descriptors[3] =
+{
+  {
+    "consumer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExtendDeliveriesRequest, consumer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "marks",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ExtendDeliveriesRequest, n_marks),
+    offsetof(Carillon__V1__ExtendDeliveriesRequest, marks),
+    &carillon__v1__delivery_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "duration",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExtendDeliveriesRequest, duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__extend_deliveries_request__field_indices_by_name[] = {
+  0,   /* field[0] = consumer */
+  2,   /* field[2] = duration */
+  1,   /* field[1] = marks */
+};
+static const ProtobufCIntRange carillon__v1__extend_deliveries_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__extend_deliveries_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ExtendDeliveriesRequest",
+  "ExtendDeliveriesRequest",
+  "Carillon__V1__ExtendDeliveriesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ExtendDeliveriesRequest),
+  3,
+  carillon__v1__extend_deliveries_request__field_descriptors,
+  carillon__v1__extend_deliveries_request__field_indices_by_name,
+  1,  carillon__v1__extend_deliveries_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__extend_deliveries_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__extend_deliveries_response__field_descriptors[2] =
+{
+  {
+    "unknown",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ExtendDeliveriesResponse, n_unknown),
+    offsetof(Carillon__V1__ExtendDeliveriesResponse, unknown),
+    &carillon__v1__delivery_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "deadline_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExtendDeliveriesResponse, deadline_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__extend_deliveries_response__field_indices_by_name[] = {
+  1,   /* field[1] = deadline_time */
+  0,   /* field[0] = unknown */
+};
+static const ProtobufCIntRange carillon__v1__extend_deliveries_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__extend_deliveries_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ExtendDeliveriesResponse",
+  "ExtendDeliveriesResponse",
+  "Carillon__V1__ExtendDeliveriesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ExtendDeliveriesResponse),
+  2,
+  carillon__v1__extend_deliveries_response__field_descriptors,
+  carillon__v1__extend_deliveries_response__field_indices_by_name,
+  1,  carillon__v1__extend_deliveries_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__extend_deliveries_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__dead_letter__field_descriptors[4] =

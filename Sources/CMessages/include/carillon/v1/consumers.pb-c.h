@@ -50,6 +50,10 @@ typedef struct Carillon__V1__AcknowledgeRequest Carillon__V1__AcknowledgeRequest
 typedef struct Carillon__V1__AcknowledgeResponse Carillon__V1__AcknowledgeResponse;
 typedef struct Carillon__V1__RejectRequest Carillon__V1__RejectRequest;
 typedef struct Carillon__V1__RejectResponse Carillon__V1__RejectResponse;
+typedef struct Carillon__V1__ReleaseDeliveriesRequest Carillon__V1__ReleaseDeliveriesRequest;
+typedef struct Carillon__V1__ReleaseDeliveriesResponse Carillon__V1__ReleaseDeliveriesResponse;
+typedef struct Carillon__V1__ExtendDeliveriesRequest Carillon__V1__ExtendDeliveriesRequest;
+typedef struct Carillon__V1__ExtendDeliveriesResponse Carillon__V1__ExtendDeliveriesResponse;
 typedef struct Carillon__V1__DeadLetter Carillon__V1__DeadLetter;
 typedef struct Carillon__V1__ListDeadLettersRequest Carillon__V1__ListDeadLettersRequest;
 typedef struct Carillon__V1__ListDeadLettersResponse Carillon__V1__ListDeadLettersResponse;
@@ -259,10 +263,11 @@ struct  Carillon__V1__Delivery
   uint64_t token;
   uint32_t count;
   Google__Protobuf__Timestamp *deadline_time;
+  Google__Protobuf__Duration *acknowledge_timeout;
 };
 #define CARILLON__V1__DELIVERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delivery__descriptor) \
-    , NULL, 0, 0, NULL }
+    , NULL, 0, 0, NULL, NULL }
 
 
 struct  Carillon__V1__FetchRequest
@@ -460,6 +465,54 @@ struct  Carillon__V1__RejectResponse
     , 0,NULL }
 
 
+struct  Carillon__V1__ReleaseDeliveriesRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData consumer;
+  size_t n_marks;
+  Carillon__V1__DeliveryMark **marks;
+};
+#define CARILLON__V1__RELEASE_DELIVERIES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_deliveries_request__descriptor) \
+    , {0,NULL}, 0,NULL }
+
+
+struct  Carillon__V1__ReleaseDeliveriesResponse
+{
+  ProtobufCMessage base;
+  size_t n_unknown;
+  Carillon__V1__DeliveryMark **unknown;
+};
+#define CARILLON__V1__RELEASE_DELIVERIES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_deliveries_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Carillon__V1__ExtendDeliveriesRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData consumer;
+  size_t n_marks;
+  Carillon__V1__DeliveryMark **marks;
+  Google__Protobuf__Duration *duration;
+};
+#define CARILLON__V1__EXTEND_DELIVERIES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__extend_deliveries_request__descriptor) \
+    , {0,NULL}, 0,NULL, NULL }
+
+
+struct  Carillon__V1__ExtendDeliveriesResponse
+{
+  ProtobufCMessage base;
+  size_t n_unknown;
+  Carillon__V1__DeliveryMark **unknown;
+  Google__Protobuf__Timestamp *deadline_time;
+};
+#define CARILLON__V1__EXTEND_DELIVERIES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__extend_deliveries_response__descriptor) \
+    , 0,NULL, NULL }
+
+
 struct  Carillon__V1__DeadLetter
 {
   ProtobufCMessage base;
@@ -601,6 +654,18 @@ void   carillon__v1__reject_request__init
 /* Carillon__V1__RejectResponse methods */
 void   carillon__v1__reject_response__init
                      (Carillon__V1__RejectResponse         *message);
+/* Carillon__V1__ReleaseDeliveriesRequest methods */
+void   carillon__v1__release_deliveries_request__init
+                     (Carillon__V1__ReleaseDeliveriesRequest         *message);
+/* Carillon__V1__ReleaseDeliveriesResponse methods */
+void   carillon__v1__release_deliveries_response__init
+                     (Carillon__V1__ReleaseDeliveriesResponse         *message);
+/* Carillon__V1__ExtendDeliveriesRequest methods */
+void   carillon__v1__extend_deliveries_request__init
+                     (Carillon__V1__ExtendDeliveriesRequest         *message);
+/* Carillon__V1__ExtendDeliveriesResponse methods */
+void   carillon__v1__extend_deliveries_response__init
+                     (Carillon__V1__ExtendDeliveriesResponse         *message);
 /* Carillon__V1__DeadLetter methods */
 void   carillon__v1__dead_letter__init
                      (Carillon__V1__DeadLetter         *message);
@@ -696,6 +761,18 @@ typedef void (*Carillon__V1__RejectRequest_Closure)
 typedef void (*Carillon__V1__RejectResponse_Closure)
                  (const Carillon__V1__RejectResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ReleaseDeliveriesRequest_Closure)
+                 (const Carillon__V1__ReleaseDeliveriesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ReleaseDeliveriesResponse_Closure)
+                 (const Carillon__V1__ReleaseDeliveriesResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ExtendDeliveriesRequest_Closure)
+                 (const Carillon__V1__ExtendDeliveriesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ExtendDeliveriesResponse_Closure)
+                 (const Carillon__V1__ExtendDeliveriesResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__DeadLetter_Closure)
                  (const Carillon__V1__DeadLetter *message,
                   void *closure_data);
@@ -744,6 +821,10 @@ extern const ProtobufCMessageDescriptor carillon__v1__acknowledge_request__descr
 extern const ProtobufCMessageDescriptor carillon__v1__acknowledge_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__reject_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__reject_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__release_deliveries_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__release_deliveries_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__extend_deliveries_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__extend_deliveries_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__dead_letter__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_dead_letters_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_dead_letters_response__descriptor;
