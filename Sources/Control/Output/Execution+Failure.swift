@@ -1,0 +1,17 @@
+internal import Messages
+
+extension Execution {
+  /// Why the execution did not complete: the last attempt's error, preceded by the cluster's own
+  /// reason if the error alone would not explain the end.
+  var failureText: String {
+    let reason =
+      switch endReason {
+      case "POISONED": "too many attempts in a row were lost or ran out of memory"
+      case "ATTEMPT_LOST": "the attempt was lost, and the job does not retry lost attempts"
+      case _ where error.isEmpty && (state == .failed || state == .timeout):
+        endReason.lowercased().split(separator: "_").joined(separator: " ")
+      default: ""
+      }
+    return [reason, error].filter { !$0.isEmpty }.joined(separator: ": ")
+  }
+}
