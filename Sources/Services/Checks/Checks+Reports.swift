@@ -31,7 +31,8 @@ extension Checks {
 
   /// Checks that the lines can be stored and read back. Fills in the length of a chunk that does
   /// not state one.
-  static func log(_ chunk: LogChunk, at path: String) throws(Failure) -> LogChunk {
+  static func log(_ given: LogChunk, at path: String, now: Instant) throws(Failure) -> LogChunk {
+    let chunk = try encodingText(of: given, at: path, now: now)
     guard !chunk.data.isEmpty else { return chunk }
     let (size, maximum) = (UInt64(chunk.data.count), StateMachine.maxLogBytes)
     guard size <= maximum else {
@@ -54,5 +55,41 @@ extension Checks {
     measured.uncompressedBytes = UInt32(
       clamping: lines.reduce(0) { $0 + $1.text.utf8.count + 1 })
     return measured
+  }
+
+  /// With these limits, the encoded lines always fit into `StateMachine.maxLogBytes`.
+  private static let maxLogTextBytes: UInt64 = 512 << 10
+  private static let maxLogTextLines = 10_000
+
+  /// Converts a chunk's `text` to `data`, which is the only form that the cluster stores.
+  private static func encodingText(
+    of chunk: LogChunk, at path: String, now: Instant
+  ) throws(Failure) -> LogChunk {
+    guard !chunk.text.isEmpty || chunk.standardError else { return chunk }
+    guard chunk.data.isEmpty else {
+      let field = chunk.text.isEmpty ? "standard_error" : "text"
+      throw Refusal.exclusive("\(path).\(field)", other: "data").clientFailure
+    }
+    let (text, size) = (Bytes(chunk.text.utf8), UInt64(chunk.text.utf8.count))
+    guard size <= maxLogTextBytes else {
+      throw Refusal.tooLarge("\(path).text", bytes: size, maximum: maxLogTextBytes).clientFailure
+    }
+    var parts = text.split(
+      separator: 0x0A, maxSplits: maxLogTextLines, omittingEmptySubsequences: false)
+    if parts.last?.isEmpty == true { parts.removeLast() }
+    guard parts.count <= maxLogTextLines else {
+      throw Failure.field(
+        "\(path).text", .fieldInvalid,
+        "the text has more than \(maxLogTextLines) lines: send it in several chunks")
+    }
+    let lines = parts.map { part in
+      LogLine(
+        time: now, stream: chunk.standardError ? .stderr : .stdout,
+        text: String(decoding: part.last == 0x0D ? part.dropLast() : part, as: UTF8.self))
+    }
+    var encoded = chunk
+    encoded.data = LogLines(lines: lines).encoded()
+    (encoded.text, encoded.standardError) = ("", false)
+    return encoded
   }
 }

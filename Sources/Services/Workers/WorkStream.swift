@@ -133,8 +133,8 @@ final class WorkStream {
         .fail, FailExecutionRequest(fail: fail).encoded(), request.sequence, session,
         after: Payloads(of: fail).flatMap { context.stateCheck(of: $0) })
     case .log(let chunk):
-      let body = AppendLogsRequest(chunk: try Checks.log(chunk, at: "log")).encoded()
-      submit(.appendLogs, body, request.sequence, session)
+      let checked = try Checks.log(chunk, at: "log", now: node.wallClock)
+      submit(.appendLogs, AppendLogsRequest(chunk: checked).encoded(), request.sequence, session)
     case .progress(let report):
       submit(
         .reportProgress, ReportProgressRequest(progress: report).encoded(), request.sequence,

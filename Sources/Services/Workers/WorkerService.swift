@@ -43,7 +43,9 @@ struct WorkerService {
     }
     context.registerWrite(&router, Method.appendLogs) { (call) throws(Failure) in
       var request = try AppendLogsRequest(decoding: call.request)
-      if let chunk = request.chunk { request.chunk = try Checks.log(chunk, at: "chunk") }
+      if let chunk = request.chunk {
+        request.chunk = try Checks.log(chunk, at: "chunk", now: context.node.wallClock)
+      }
       return Command(
         try context.header(.appendLogs, call, Method.appendLogs), body: request.encoded())
     }

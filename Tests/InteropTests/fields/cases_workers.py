@@ -201,6 +201,8 @@ CHUNK = {
     "uncompressed_bytes": Acts(99),
     "dropped_bytes": Acts(7),
     "last": Tested("StateMachineTests/RareFieldTests.swift:lastChunkMayExceedTheLimit"),
+    "text": Acts("abc", {"data": ""}),
+    "standard_error": Acts(True, {"data": "", "text": "abc"}),
 }
 EXTEND = LEASE | {"by": Acts()}
 PROGRESS = LEASE | {"percent": Acts(50), "message": Acts("text")}
