@@ -1122,6 +1122,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 88, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -3820,6 +3822,8 @@ const char *const carillon_field_names[] = {
   "token",
   "dropped_bytes",
   "last",
+  "text",
+  "standard_error",
   NULL,
   "lines",
   NULL,
@@ -5553,265 +5557,265 @@ const carillon_message_rule carillon_message_rules[] = {
   {1082, 16, 10, 0, 0}, /* carillon.v1.Fail */
   {1098, 4, 9, 0, 0}, /* carillon.v1.Hold */
   {1102, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
-  {1110, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1120, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1122, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1126, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1131, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
-  {1144, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1146, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1148, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1151, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1159, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1165, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1170, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1172, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1175, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1178, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1182, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1184, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1186, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1190, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1194, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1200, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1204, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1208, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1210, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1214, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1217, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1221, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1224, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1228, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1231, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1235, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1237, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1243, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1248, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1273, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1278, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1283, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1285, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1290, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1328, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1331, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1335, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1337, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1342, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1347, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1352, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1356, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1358, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1362, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1367, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1401, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1404, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1406, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1411, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1414, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1419, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1423, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1432, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1436, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1439, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1441, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1447, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1457, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1460, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1464, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1467, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1514, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1519, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1523, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1530, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1562, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1562, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1566, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1575, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1579, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1584, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1592, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1596, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1598, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1602, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1604, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1608, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1614, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1618, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1624, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1628, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1631, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1635, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1635, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1641, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1663, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1666, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1668, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1673, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1675, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1677, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1683, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1692, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1700, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1706, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1710, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1715, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1718, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1722, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1725, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1732, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1737, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1745, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1754, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1792, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1795, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1797, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1802, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1805, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1810, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1814, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1859, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1862, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1864, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1869, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1872, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1877, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1881, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1885, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1887, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1892, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1898, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1902, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1905, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1908, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1914, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1916, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1918, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1920, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1925, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1930, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1934, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1938, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1941, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1947, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1949, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {1952, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {1954, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {1958, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {1961, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1966, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1972, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1975, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1979, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1983, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2002, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2006, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2011, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2013, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2015, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2017, 68, 65535, 0, 0}, /* carillon.v1.Job */
-  {2085, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2098, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2106, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2110, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2113, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2116, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2121, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2124, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2127, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2130, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2132, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2138, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2143, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2151, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2156, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2180, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2185, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2188, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2191, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2199, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2204, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2209, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2212, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2216, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2228, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2233, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2235, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2241, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2246, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2249, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2253, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2267, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2272, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2274, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2281, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2285, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2287, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2290, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2296, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2302, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2304, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2306, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2309, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2314, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2337, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2345, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2352, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2356, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2366, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2371, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2379, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2381, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2386, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2395, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2397, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2402, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2406, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2409, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2413, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2418, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2422, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2425, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2428, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2435, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2441, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2466, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2488, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2518, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2518, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2523, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2526, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2528, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2531, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2534, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2539, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2543, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2549, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2552, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2555, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2557, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2559, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2561, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2582, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2585, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2587, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2592, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2595, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2600, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2604, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2606, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2608, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2612, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2616, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2621, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2624, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2628, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2633, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2635, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2639, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2684, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2684, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2689, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2692, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1110, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1122, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1124, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1128, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1133, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1146, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1148, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1150, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1153, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1161, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1167, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1172, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1174, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1177, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1180, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1184, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1186, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1188, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1192, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1196, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1202, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1206, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1210, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1212, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1216, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1219, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1223, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1226, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1230, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1233, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1237, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1239, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1245, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1250, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1275, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1280, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1285, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1287, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1292, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1330, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1333, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1337, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1339, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1344, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1349, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1354, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1358, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1360, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1364, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1369, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1403, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1406, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1408, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1413, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1416, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1421, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1425, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1434, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1438, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1441, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1443, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1449, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1459, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1462, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1466, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1469, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1516, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1521, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1525, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1532, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1564, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1564, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1568, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1577, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1581, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1586, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1594, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1598, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1600, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1604, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1606, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1610, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1616, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1620, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1626, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1630, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1633, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1637, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1637, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1643, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1665, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1668, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1670, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1675, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1677, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1679, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1685, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1694, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1702, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1708, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1712, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1717, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1720, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1724, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1727, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1734, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1739, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1747, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1756, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1794, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1797, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1799, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1804, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1807, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1812, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1816, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1861, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1864, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1866, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1871, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1874, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1879, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1883, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1887, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1889, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1894, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1900, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1904, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1907, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1910, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1916, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1918, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1920, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1922, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1927, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1932, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1936, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1940, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1943, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1949, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1951, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {1954, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {1956, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {1960, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {1963, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1968, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1974, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1977, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1981, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1985, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2004, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2008, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2013, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2015, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2017, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2019, 68, 65535, 0, 0}, /* carillon.v1.Job */
+  {2087, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2100, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2108, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2112, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2115, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2118, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2123, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2126, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2129, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2132, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2134, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2140, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2145, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2153, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2158, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2182, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2187, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2190, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2193, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2201, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2206, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2211, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2214, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2218, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2230, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2235, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2237, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2243, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2248, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2251, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2255, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2269, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2274, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2276, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2283, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2287, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2289, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2292, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2298, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2304, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2306, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2308, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2311, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2316, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2339, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2347, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2354, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2358, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2368, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2373, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2381, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2383, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2388, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2397, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2399, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2404, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2408, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2411, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2415, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2420, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2424, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2427, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2430, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2437, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2443, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2468, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2490, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2520, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2520, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2525, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2528, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2530, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2533, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2536, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2541, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2545, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2551, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2554, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2557, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2559, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2561, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2563, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2584, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2587, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2589, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2594, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2597, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2602, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2606, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2608, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2610, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2614, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2618, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2623, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2626, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2630, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2635, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2637, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2641, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2686, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2686, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2691, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2694, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6611,42 +6615,42 @@ const char *const carillon_field_deprecations[] = {
   [999] = "Send all requests that have no result again. None is applied twice.",
   [1002] = "Use the results of log chunks to limit the rate of logs.",
   [1035] = "Use the member `event` of the listener's payload.",
-  [1158] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1259] = "A session does not belong to any node.",
-  [1263] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1265] = "Use `create_time` and the `worker.*` events.",
-  [1268] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1292] = "Queues have no IDs. Use `name`.",
-  [1302] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1309] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1473] = "Use `address`, which also serves clients.",
-  [1490] = "Use `log_bytes` for the size of the log.",
-  [1491] = "Use Diagnose, which compares the clocks.",
-  [1493] = "Use the node's metrics.",
-  [1494] = "Use the node's metrics.",
+  [1160] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1261] = "A session does not belong to any node.",
+  [1265] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1267] = "Use `create_time` and the `worker.*` events.",
+  [1270] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1294] = "Queues have no IDs. Use `name`.",
+  [1304] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1311] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1475] = "Use `address`, which also serves clients.",
+  [1492] = "Use `log_bytes` for the size of the log.",
+  [1493] = "Use Diagnose, which compares the clocks.",
   [1495] = "Use the node's metrics.",
-  [1496] = "Use `log_bytes` for the size of the log.",
-  [1532] = "A cluster has no name. Use its ID in `cluster`.",
-  [1639] = "Use the time of the event `zones.updated`.",
-  [1660] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2327] = "Use `Job.isolation`.",
-  [2332] = "Use `Job.labels`.",
-  [2340] = "Use `Job.description`.",
-  [2646] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2647] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2648] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2649] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2663] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2668] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2669] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2670] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2672] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2673] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2674] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2675] = "Use `retention`.",
-  [2676] = "Use `retention`.",
-  [2680] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2695] = NULL,
+  [1496] = "Use the node's metrics.",
+  [1497] = "Use the node's metrics.",
+  [1498] = "Use `log_bytes` for the size of the log.",
+  [1534] = "A cluster has no name. Use its ID in `cluster`.",
+  [1641] = "Use the time of the event `zones.updated`.",
+  [1662] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2329] = "Use `Job.isolation`.",
+  [2334] = "Use `Job.labels`.",
+  [2342] = "Use `Job.description`.",
+  [2648] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2649] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2650] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2651] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2665] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2670] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2671] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2672] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2674] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2675] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2676] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2677] = "Use `retention`.",
+  [2678] = "Use `retention`.",
+  [2682] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2697] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

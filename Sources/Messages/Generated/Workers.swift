@@ -687,8 +687,14 @@ public struct LogChunk: WireMessage {
   public var droppedBytes: UInt64 = 0
   /// Whether this is the attempt's last chunk, which may slightly exceed the log's size limit.
   public var last: Bool = false
+  /// The lines as plain text, separated by newlines, for a worker that cannot encode `data`. It cannot be
+  /// combined with `data`. A chunk may have up to 10,000 lines and 512 KiB, and its end also ends a line.
+  /// The lines get the time at which the cluster receives them.
+  public var text: String = ""
+  /// If true, the lines of `text` were written to standard error instead of standard output.
+  public var standardError: Bool = false
 
-  public init(execution: String = "", attempt: UInt32 = 0, offset: UInt64 = 0, data: Bytes = [], compression: LogChunk.Compression = .unspecified, uncompressedBytes: UInt32 = 0, token: UInt64 = 0, droppedBytes: UInt64 = 0, last: Bool = false) {
+  public init(execution: String = "", attempt: UInt32 = 0, offset: UInt64 = 0, data: Bytes = [], compression: LogChunk.Compression = .unspecified, uncompressedBytes: UInt32 = 0, token: UInt64 = 0, droppedBytes: UInt64 = 0, last: Bool = false, text: String = "", standardError: Bool = false) {
     self.execution = execution
     self.attempt = attempt
     self.offset = offset
@@ -698,6 +704,8 @@ public struct LogChunk: WireMessage {
     self.token = token
     self.droppedBytes = droppedBytes
     self.last = last
+    self.text = text
+    self.standardError = standardError
   }
 
   public init() {}
@@ -2789,6 +2797,8 @@ extension LogChunk: @unsafe ProtobufCBacked {
     self.token = unsafe c.pointee.token
     self.droppedBytes = unsafe c.pointee.dropped_bytes
     self.last = unsafe c.pointee.last != 0
+    if unsafe c.pointee.text.len > 0 { self.text = try unsafe Reading.text(c.pointee.text, "text") }
+    self.standardError = unsafe c.pointee.standard_error != 0
   }
 
   @inline(never)
@@ -2807,6 +2817,10 @@ extension LogChunk: @unsafe ProtobufCBacked {
     unsafe c.pointee.token = token
     unsafe c.pointee.dropped_bytes = droppedBytes
     unsafe c.pointee.last = last ? 1 : 0
+    if !text.isEmpty {
+      unsafe c.pointee.text = Writing.bytes(text)
+    }
+    unsafe c.pointee.standard_error = standardError ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2820,6 +2834,8 @@ extension LogChunk: @unsafe ProtobufCBacked {
     writer.field("token", token)
     writer.field("droppedBytes", droppedBytes)
     writer.field("last", last)
+    writer.field("text", text)
+    writer.field("standardError", standardError)
     writer.endObject()
   }
 }

@@ -2534,6 +2534,8 @@ class LogChunk(_Message):
     token: _b.int
     dropped_bytes: _b.int
     last: _b.bool
+    text: _b.str
+    standard_error: _b.bool
     def __init__(_self, *,
         execution: _b.str | None = ...,
         attempt: _b.int | None = ...,
@@ -2544,6 +2546,8 @@ class LogChunk(_Message):
         token: _b.int | None = ...,
         dropped_bytes: _b.int | None = ...,
         last: _b.bool | None = ...,
+        text: _b.str | None = ...,
+        standard_error: _b.bool | None = ...,
     ) -> None: ...
 class LogLines(_Message):
     lines: _containers.RepeatedCompositeFieldContainer[_api.LogLine]

@@ -2757,7 +2757,7 @@ const ProtobufCEnumDescriptor carillon__v1__log_chunk__compression__descriptor =
   carillon__v1__log_chunk__compression__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__log_chunk__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__v1__log_chunk__field_descriptors[11] =
 {
   {
     "execution",
@@ -2867,6 +2867,30 @@ static const ProtobufCFieldDescriptor carillon__v1__log_chunk__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "text",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogChunk, text),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "standard_error",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogChunk, standard_error),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__log_chunk__field_indices_by_name[] = {
   1,   /* field[1] = attempt */
@@ -2876,13 +2900,15 @@ static const unsigned carillon__v1__log_chunk__field_indices_by_name[] = {
   0,   /* field[0] = execution */
   8,   /* field[8] = last */
   2,   /* field[2] = offset */
+  10,   /* field[10] = standard_error */
+  9,   /* field[9] = text */
   6,   /* field[6] = token */
   5,   /* field[5] = uncompressed_bytes */
 };
 static const ProtobufCIntRange carillon__v1__log_chunk__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__log_chunk__descriptor =
 {
@@ -2892,7 +2918,7 @@ const ProtobufCMessageDescriptor carillon__v1__log_chunk__descriptor =
   "Carillon__V1__LogChunk",
   "carillon.v1",
   sizeof(Carillon__V1__LogChunk),
-  9,
+  11,
   carillon__v1__log_chunk__field_descriptors,
   carillon__v1__log_chunk__field_indices_by_name,
   1,  carillon__v1__log_chunk__number_ranges,

@@ -469,10 +469,12 @@ struct  Carillon__V1__LogChunk
   uint64_t token;
   uint64_t dropped_bytes;
   protobuf_c_boolean last;
+  ProtobufCBinaryData text;
+  protobuf_c_boolean standard_error;
 };
 #define CARILLON__V1__LOG_CHUNK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__log_chunk__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, CARILLON__V1__LOG_CHUNK__COMPRESSION__COMPRESSION_UNSPECIFIED, 0, 0, 0, 0 }
+    , {0,NULL}, 0, 0, {0,NULL}, CARILLON__V1__LOG_CHUNK__COMPRESSION__COMPRESSION_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__LogLines
