@@ -1,7 +1,6 @@
 extension Access.Role {
-  /// Returns whether this role includes the permissions of `minimum`. The roles of publishers and
-  /// workers include only their own methods. Apply depends on this function, so a change needs a
-  /// new machine version.
+  /// Returns whether this role includes the permissions of `minimum`. Only admins and operators
+  /// include other roles. Apply depends on this function, so a change needs a new machine version.
   public func covers(_ minimum: Access.Role) -> Bool {
     switch (self, minimum) {
     // Health checks, reflection and calls between nodes require no role, because callers without
@@ -11,15 +10,29 @@ extension Access.Role {
     case (_, .anyone): true
     case (.operator, .viewer), (.operator, .operator), (.operator, .publisher): true
     case (.viewer, .viewer), (.publisher, .publisher), (.worker, .worker): true
+    case (.operator, .runner), (.runner, .runner), (.backup, .backup): true
     default: false
     }
   }
 
   /// The roles that a binding can grant, from the most to the least powerful.
-  public static let grantable: [Access.Role] = [.admin, .operator, .worker, .publisher, .viewer]
+  public static let grantable: [Access.Role] = [
+    .admin, .operator, .worker, .publisher, .backup, .runner, .viewer,
+  ]
 
   /// The role's name in lower case, such as `operator`.
   public var name: String {
     self == .unspecified ? "none" : protoName?.lowercased() ?? "\(rawValue)"
   }
+}
+
+extension Method {
+  private static let ofRunners: Set<Substring> = [
+    "ExecuteJob", "Enqueue", "CancelExecution", "GetJob", "ListJobs", "GetExecution",
+    "ListExecutions", "AwaitExecution", "FollowExecution", "ListLogs", "GetFlow",
+  ]
+
+  /// Whether runners may call the method although they lack its role. The state machine then limits
+  /// them to their jobs and their own runs.
+  public var admitsRunners: Bool { Method.ofRunners.contains(name) }
 }

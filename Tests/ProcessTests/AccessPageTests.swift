@@ -22,7 +22,7 @@ extension ProcessTests {
           "COMPLETED", "yes, through binding night-shift-operator",
           "no: running a job requires the operator role", "but alice may only view jobs",
           "error: deleting a job requires the admin role",
-          "but night-shift may only run and pause jobs of module datacenter",
+          "but night-shift may only manage jobs of module datacenter",
         ],
         ["tickets", "deploy.finished"],
         [

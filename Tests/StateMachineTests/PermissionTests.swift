@@ -15,7 +15,8 @@ import Units
       node.grant(role.name, role)
       var copy = node
       let outcome = copy.send(kind, Empty(), principal: role.name)
-      #expect((outcome.reason == .permissionDenied) != role.covers(method.role), "\(role)")
+      let isAllowed = role.covers(method.role) || role == .runner && kind.admitsRunners
+      #expect((outcome.reason == .permissionDenied) != isAllowed, "\(role)")
     }
     #expect(node.send(kind, Empty(), principal: "anonymous").reason == .permissionDenied)
   }

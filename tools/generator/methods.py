@@ -3,6 +3,7 @@
 import names
 
 ROLES = ["unspecified", "viewer", "operator", "publisher", "worker", "admin", "anyone"]
+ROLES += ["runner", "backup"]
 
 
 def methods(files, rules):

@@ -50,7 +50,9 @@ extension Page {
     if top == .hosts { top = .workers }
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
-    let links = Page.places.map { index -> HTML in
+    var places = visit.isOnlyRunner ? [] : Page.places
+    if visit.isRunner { places.append(("Run a job", SelfService.address)) }
+    let links = places.map { index -> HTML in
       let isCurrent = index.target == current
       return
         #"<a href="\#(index.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(index.name)</a>"#

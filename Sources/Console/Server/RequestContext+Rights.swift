@@ -8,6 +8,12 @@ extension RequestContext {
       || identity.bindings.contains { $0.role.covers(role) }
   }
 
+  /// Whether a binding gives the runner role itself, and not a higher role that includes it.
+  var isRunner: Bool { identity.accessEnabled && identity.bindings.contains { $0.role == .runner } }
+
+  /// Whether the user sees nothing except the jobs to run and their own runs.
+  var isOnlyRunner: Bool { isRunner && !may(.viewer) }
+
   /// Returns the context with only the roles that cover the given record. Pass an empty string for
   /// an attribute that the record lacks, and nil for one that is not known yet.
   func over(module: String? = "", queue: String? = "", name: String? = "") -> RequestContext {
@@ -53,7 +59,7 @@ extension RequestContext {
     guard identity.accessEnabled else { return "" }
     let isNarrowed = identity.bindings.contains { !($0.modules + $0.names + $0.queues).isEmpty }
     let roles = ([identity.role] + identity.bindings.map(\.role)).map(\.word).sorted()
-    guard isNarrowed else { return roles.joined(separator: " ") }
+    guard isNarrowed || isRunner else { return roles.joined(separator: " ") }
     return identity.principal + " " + identity.bindings.map(\.json).joined()
   }
 }

@@ -71,7 +71,8 @@ struct OpenAPIDocument {
     let isMain = method.routes.first?.pattern == route.pattern
     let suffix = route.variables.map { "By" + $0.name.prefix(1).uppercased() + $0.name.dropFirst() }
     let comment = catalog.comment(on: "\(method.service).\(method.name)")?.text
-    let role = "Required role: \(method.role.protoName?.lowercased() ?? "none")."
+    let runners = method.admitsRunners ? " Runners may call it for their own jobs and runs." : ""
+    let role = "Required role: \(method.role.protoName?.lowercased() ?? "none").\(runners)"
     var note: String?
     var name = String(method.name) + (isMain ? "" : suffix.joined())
     if route.verb == .patch {

@@ -10,19 +10,23 @@ public struct Permission: Sendable {
   /// enough.
   public let isClusterWide: Bool
   private let method: String
+  private let admitsRunners: Bool
 
   public init(_ method: Messages.Method) {
     role = method.role
     self.method = String(method.name)
-    // Among the methods that do not become commands, those that require the admin role are
-    // cluster-wide.
-    isClusterWide = CommandKind(method: method.name)?.has(.clusterWide) ?? (role == .admin)
+    admitsRunners = method.admitsRunners
+    // Among the methods that do not become commands, backups and those that require the admin role
+    // are cluster-wide.
+    isClusterWide =
+      CommandKind(method: method.name)?.has(.clusterWide) ?? [.admin, .backup].contains(method.role)
   }
 
   /// Returns the reason why the principal may not call the method, or nil if it may.
   public func denial(of principal: String, _ rights: AccessRights) -> Denial? {
     if role == .unspecified || role == .anyone { return nil }
     if isClusterWide ? rights.hasEverywhere(role) : rights.has(role) { return nil }
+    if admitsRunners, rights.isRunner { return nil }
     return Denial(principal, rights, method: method, needs: role)
   }
 }

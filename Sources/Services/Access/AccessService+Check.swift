@@ -34,6 +34,11 @@ extension AccessService {
           principal, rights, method: String(method.name), needs: method.role, for: .job, named: job)
       }
     }
+    if method.admitsRunners, denial != nil || grant == nil,
+      let own = node.readMachine({ $0.runnerGrant(of: rights, for: request.resource) })
+    {
+      (grant, denial) = (own, nil)
+    }
     return CheckAccessResponse(
       allowed: denial == nil, binding: denial == nil ? grant?.binding ?? "" : "",
       reason: denial?.sentence ?? "", accessEnabled: node.access.isOn)

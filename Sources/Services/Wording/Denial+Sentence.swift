@@ -2,11 +2,21 @@ internal import Messages
 internal import StateMachine
 
 extension Denial {
-  /// For example: `deleting a job requires the admin role, but night-shift may only run and pause jobs of
+  /// For example: `deleting a job requires the admin role, but night-shift may only manage jobs of
   /// module datacenter: ask an admin for access`.
   var sentence: String { "\(requirement), but \(principal) \(abilities): ask an admin for access" }
 
   private var requirement: String {
+    let isRun = ["ExecuteJob", "Enqueue"].contains(method)
+    if isRun, rights.isRunner, kind == .settings {
+      return """
+        overriding a job's hosts, queue, priority, start time or other settings requires the \
+        operator role
+        """
+    }
+    if method == "CancelExecution", rights.isRunner, kind == .settings {
+      return "overriding the grace period requires the operator role"
+    }
     let needsRole = "\(activity) requires the \(role.name) role"
     guard rights.has(role) else { return needsRole }
     if kind == .module, ["CreateJob", "UpdateJob", "ApplyJobs"].contains(method) {
@@ -39,6 +49,9 @@ extension Denial {
     case "DeleteModule": "deleting a module"
     case "ApplyJobs" where role == .admin: "pruning jobs"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"
+    case "CancelExecution": "cancelling this execution"
+    case "UpdateJob", "RollbackJob": "changing a job"
+    case "SaveSnapshot": "taking a backup"
     case "PublishEvents": "publishing events"
     case "CallHook": "calling this hook"
     case "asking for others": "checking another principal's access"
@@ -52,12 +65,14 @@ extension Denial {
 }
 
 extension AccessGrant {
-  /// Describes what the grant allows, such as `run and pause jobs of module datacenter`.
+  /// Describes what the grant allows, such as `manage jobs of module datacenter`.
   fileprivate var ability: String {
     var text =
       switch role {
       case .admin: "administer jobs"
-      case .operator: "run and pause jobs"
+      case .operator: "manage jobs"
+      case .runner: "run jobs"
+      case .backup: "take backups"
       case .publisher: "publish events"
       case .worker: "run handlers"
       default: "view jobs"

@@ -21,6 +21,13 @@ public struct AccessRights: Hashable, Sendable {
     grants.contains { $0.role.covers(role) && !$0.isNarrowed }
   }
 
+  /// Whether a grant gives the runner role itself, and not a higher role that includes it.
+  public var isRunner: Bool { grants.contains { $0.role == .runner } }
+
+  func isRunner(over target: AccessTarget) -> Bool {
+    grants.contains { $0.role == .runner && $0.covers(target) }
+  }
+
   /// Returns the first grant that gives the role over a record.
   func grant(_ role: Access.Role, over target: AccessTarget) -> AccessGrant? {
     grants.first { $0.role.covers(role) && $0.covers(target) }

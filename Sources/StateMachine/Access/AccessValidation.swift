@@ -55,7 +55,8 @@ enum AccessValidation {
 
   static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
     try check(principal: message.principal, "binding.principal")
-    guard Access.Role.grantable.contains(message.role) else {
+    let isSupported = version >= .v10 || ![.runner, .backup].contains(message.role)
+    guard Access.Role.grantable.contains(message.role), isSupported else {
       throw .unknownValue("binding.role", value: message.role.rawValue)
     }
     let name = message.name.isEmpty ? "\(message.principal)-\(message.role.name)" : message.name
@@ -74,6 +75,8 @@ enum AccessValidation {
       if message.role == .publisher, !fitsEvents, !list.isEmpty {
         throw .publisherScope(field)
       }
+      // A backup contains every record, so its role cannot be narrowed.
+      if message.role == .backup, !list.isEmpty { throw .exclusive(field, other: "role=backup") }
     }
     for (index, pattern) in message.names.enumerated() where !isPattern(pattern) {
       throw .badName("binding.names[\(index)]", kind: .glob, name: pattern)

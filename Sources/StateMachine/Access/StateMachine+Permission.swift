@@ -37,15 +37,21 @@ extension StateMachine {
     let rights = access.rights(of: principal)
     // A principal without a binding may still sign in, and see that it has no rights.
     let isOpen = method.role == .anyone && principal != BuiltInPrincipal.anonymous
-    guard isOpen || rights.has(method.role) else {
+    let isRunner = rights.isRunner && command.kind.admitsRunners
+    guard isOpen || isRunner || rights.has(method.role) else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
     var scope = try scope(of: command)
-    if version >= .v9, !rights.hasEverywhere(method.role) {
-      scope = scope.adding(try flowScope(of: command, beside: scope).items)
+    let isPermitted = isRunner ? try permitsRunner(command, in: scope, method.name) : false
+    if !isPermitted {
+      if version >= .v9, !rights.hasEverywhere(method.role) {
+        scope = scope.adding(try flowScope(of: command, beside: scope).items)
+      }
+      try check(scope, for: principal, method)
+      if confinesRoles {
+        try check(confinement(of: command, within: scope), for: principal, method)
+      }
     }
-    try check(scope, for: principal, method)
-    if confinesRoles { try check(confinement(of: command, within: scope), for: principal, method) }
     guard let subject = scope.subject else { return nil }
     var record = AuditRecord(
       principal: principal, origin: command.origin, method: method.name, subject: subject)

@@ -9,6 +9,7 @@ public struct Visibility: Sendable {
   private let rights: AccessRights
   private let jobs: JobDirectory
   private let role: Access.Role
+  private var showsRunnableJobs = false
   /// Whether any records are hidden from the principal.
   public let isLimited: Bool
   /// Whether the principal may see session ids and fencing tokens.
@@ -26,8 +27,18 @@ public struct Visibility: Sendable {
     showsSessions = rights.hasEverywhere(.operator)
   }
 
+  /// Returns a visibility that also shows the jobs that the principal may only run, or nil if there
+  /// are none. `RunnerView` removes what a runner must not see of them.
+  var includingRunnableJobs: Visibility? {
+    guard isLimited, rights.isRunner else { return nil }
+    var wider = self
+    wider.showsRunnableJobs = true
+    return wider
+  }
+
   private func shows(_ target: @autoclosure () -> AccessTarget) -> Bool {
     !isLimited || rights.has(role, over: target())
+      || showsRunnableJobs && rights.isRunner(over: target())
   }
 
   /// Schedules, executions and logs are visible if their job is.

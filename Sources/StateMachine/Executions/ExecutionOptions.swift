@@ -10,11 +10,14 @@ struct ExecutionOptions: Sendable, Hashable {
     var flow: Boxed<FlowOptions>?
     var deduplication: Boxed<Deduplication>?
     var approval: Boxed<ApprovalState>?
+    var runner: Boxed<String>?
 
     var mask: UInt8 {
       (limits == nil ? 0 : 1) | (attempts == nil ? 0 : 2) | (flow == nil ? 0 : 4) | requestMask
     }
-    private var requestMask: UInt8 { (deduplication == nil ? 0 : 8) | (approval == nil ? 0 : 16) }
+    private var requestMask: UInt8 {
+      (deduplication == nil ? 0 : 8) | (approval == nil ? 0 : 16) | (runner == nil ? 0 : 32)
+    }
   }
 
   private var sections: Boxed<Sections>?
@@ -58,6 +61,13 @@ struct ExecutionOptions: Sendable, Hashable {
     set { change { $0.approval = newValue.map(Boxed.init) } }
   }
 
+  /// The runner that started the execution and may cancel it. Apply cannot read the creator from the
+  /// creation record. Like `approval`, this is stored only in the live record.
+  var runner: String? {
+    get { sections?.value.runner?.value }
+    set { change { $0.runner = newValue.map(Boxed.init) } }
+  }
+
   private mutating func change(_ body: (inout Sections) -> Void) {
     var changed = sections?.value ?? Sections()
     body(&changed)
@@ -78,6 +88,7 @@ struct ExecutionOptions: Sendable, Hashable {
     flow?.write(to: &record)
     if let deduplication { record.blob(deduplication.encoded()) }
     if let approval { record.blob(approval.encoded()) }
+    if let runner { record.text(runner) }
   }
 
   init(from record: inout RecordReader) {
@@ -87,6 +98,7 @@ struct ExecutionOptions: Sendable, Hashable {
     if mask & 4 != 0 { flow = FlowOptions(from: &record) }
     if mask & 8 != 0 { deduplication = try? Deduplication(decoding: record.blob()) }
     if mask & 16 != 0 { approval = try? ApprovalState(decoding: record.blob()) }
+    if mask & 32 != 0 { runner = record.text() }
     if mask != sections?.value.mask ?? 0 { record.fail() }
   }
 }

@@ -28,6 +28,7 @@ extension StateMachine {
     if !new.options.isEmpty { try checkDedupRule(of: new, path) }
     if !draft.queue.isEmpty { new.queue = queues.slot(named: draft.queue) }
     if !command.item.principal.isEmpty { new.principal = command.principal }
+    if access.isOn { new.isByRunner = mayOnlyRun(new.job, new.principal) }
     if !command.item.trace.isEmpty { new.trace = command.trace }
   }
 
@@ -92,6 +93,10 @@ extension StateMachine {
   ) throws(Refusal) {
     delayAnswer(naming: decision.other, &output)
     if decision.isRefused { throw .duplicateExecution(decision.other) }
+    // A runner may neither see nor change the run of another principal.
+    if new.isByRunner, runner(of: decision.other) != new.principal {
+      throw .duplicateExecution(decision.other)
+    }
     if decision.replaces, !isDryRun { replacePayload(as: decision, by: new, &output) }
   }
 

@@ -28,9 +28,9 @@ extension StateMachine {
     }
   }
 
-  func listJobs(_ request: ListJobsRequest, _ visibility: Visibility, now: Instant) throws(Failure)
-    -> QueryStep
-  {
+  func listJobs(
+    _ request: ListJobsRequest, _ visibility: Visibility, runner: RunnerView? = nil, now: Instant
+  ) throws(Failure) -> QueryStep {
     let page = try Page(
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.jobFields, path: request.module)
@@ -43,13 +43,15 @@ extension StateMachine {
       spellings[modules.modules[index].name] = term.text
     }
     func isShown(_ slot: Int32) -> Bool { isListed(slot, in: module, visibility) }
+    func mayOnlyRun(_ slot: Int32) -> Bool { runner?.mayOnlyRun(jobs[job: slot].id) == true }
     var reader = HealthReader(at: now)
     let selected = page.select(
       jobs.order, key: { self.jobs[job: $0].id.rawValue },
       isShown: isShown,
       storedBytes: { self.jobs[version: self.jobs[job: $0].current].definition.resource.count },
-      { reader.job($0, in: self, visibility) },
+      { mayOnlyRun($0) ? jobForRunners($0) : reader.job($0, in: self, visibility) },
       { slot, field in
+        if mayOnlyRun(slot), !RunnerView.filterFields.contains(field) { return .none }
         guard field == "module" else { return value(ofJob: slot, field) }
         let name = jobs[version: jobs[job: slot].current].definition.module
         return .text(spellings[name] ?? name)

@@ -53,6 +53,8 @@ extension NewExecutionRecord {
 struct ExecutionFilter: Sendable {
   let filter: Filter
   var visibility: Visibility
+  /// If set, only the runner's own executions match among the jobs that it may only run.
+  var runner: RunnerView?
   var job: RecordID?
   /// The queue's name; empty matches any queue.
   var queue = ""
@@ -132,7 +134,7 @@ struct ExecutionFilter: Sendable {
   var parts: Candidate.Parts {
     var parts = filter.terms.reduce(Candidate.Parts()) { $0.union($1.executionField.parts) }
     if !queue.isEmpty || !schedule.isEmpty { parts.insert(.creation) }
-    if excludesOwnParts { parts.insert(.creation) }
+    if excludesOwnParts || runner != nil { parts.insert(.creation) }
     if requiresFailure { parts.insert(.state) }
     if onlyDeadLetters { parts.insert(.deadLetter) }
     if excludesRequeued { parts.insert(.requeueLink) }
@@ -155,6 +157,11 @@ struct ExecutionFilter: Sendable {
     }
     let parts = execution.parts
     if states.count < ExecutionState.allCases.count, fails(execution.state.map(states.contains)) {
+      return false
+    }
+    if let runner, runner.mayOnlyRun(execution.job),
+      fails(execution.creation.map { $0.principal == runner.principal })
+    {
       return false
     }
     if !queue.isEmpty, fails(execution.queue.map { $0 == queue }) { return false }

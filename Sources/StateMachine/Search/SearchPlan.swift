@@ -163,10 +163,13 @@ extension StateMachine {
       choices.append(
         SearchPlan.Choice(
           indexes: slots.map { .job(jobs[job: $0].id) }, size: size(slots), isByName: true))
-    } else if let names = plan.filter.alternatives(.module).first?.map(\.text), !names.contains("")
-    {
+    } else {
+      // A runner sees few executions, which a scan of all jobs would rarely reach.
+      let names = plan.filter.alternatives(.module).first?.map(\.text) ?? [""]
+      let isAnyModule = names.contains("")
+      guard !isAnyModule || plan.filter.runner != nil else { return }
       let slots = jobs.order.filter {
-        names.contains(jobs[version: jobs[job: $0].current].definition.module)
+        (isAnyModule || names.contains(jobs[version: jobs[job: $0].current].definition.module))
           && plan.filter.visibility.shows(job: jobs[job: $0].id)
       }
       // Do not merge more indexes than a filter could name explicitly.

@@ -2,9 +2,9 @@ import Messages
 import Units
 
 extension StateMachine {
-  func listExecutions(_ request: ListExecutionsRequest, _ visibility: Visibility) throws(Failure)
-    -> QueryStep
-  {
+  func listExecutions(
+    _ request: ListExecutionsRequest, _ visibility: Visibility, runner: RunnerView? = nil
+  ) throws(Failure) -> QueryStep {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ExecutionField.all,
@@ -21,13 +21,14 @@ extension StateMachine {
         throw .notFound("job", request.job)
       }
     }
+    filter.runner = runner
     filter.queue = request.queue
     filter.schedule = request.schedule
     if request.deadLettersOnly { filter.onlyDeadLetters = true }
     if request.state != .unspecified { filter.keepStates { Rendering.state($0) == request.state } }
 
     var list = ExecutionList(page, withPayloads: request.includePayloads, time: time, visibility)
-    if let job = filter.job {
+    if let job = filter.job, runner?.mayOnlyRun(job) != true {
       list.counts = jobs.slot(of: job).map { executionCounts(ofJob: $0) } ?? []
     } else if !visibility.isLimited {
       list.counts = executionCounts(

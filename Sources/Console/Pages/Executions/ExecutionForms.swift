@@ -51,14 +51,15 @@ enum ExecutionForms {
       "grace", "Grace period", .text, "",
       hint:
         "The time between SIGTERM and SIGKILL. 0s kills immediately. Default: the job's setting.")
+    let isOperator = visit.over(execution).may(.operator)
     var form = Form(
-      "Cancel \(execution.job)", execution.state == .running ? [grace] : [], visit,
+      "Cancel \(execution.job)", execution.state == .running && isOperator ? [grace] : [], visit,
       back: .execution(execution.id))
     form.about = """
       The state of execution \(HTML.execution(execution.id)) is \(execution.badge). A running \
       process receives SIGTERM, followed by SIGKILL if it does not exit.
       """
-    if execution.workerLostTime != nil {
+    if execution.workerLostTime != nil, isOperator {
       let abandon = HTML.link("abandon the attempt", Link.execution(execution.id) / "abandon")
       form.about +=
         """

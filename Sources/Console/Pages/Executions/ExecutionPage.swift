@@ -15,7 +15,9 @@ enum ExecutionPage {
       actions.insert(flow.requeueButton, at: 0)
       actions.append(visit.over(execution).button("Delete…", link / "delete"))
     } else {
-      actions.insert(visit.over(execution).button("Cancel…", link / "cancel"), at: 0)
+      let isOwnRun = execution.creator == visit.identity.principal && execution.parent.isEmpty
+      let role: Access.Role = isOwnRun ? .runner : .operator
+      actions.insert(visit.over(execution).button("Cancel…", link / "cancel", for: role), at: 0)
     }
     let title =
       execution.isOneOff

@@ -1,0 +1,82 @@
+"""The roles runner and backup, as their users meet them in clusterctl."""
+
+import json
+import unittest
+
+from nodes import BIN, ROOT, Cluster, eventually
+
+DENIED, MISSING = 77, 66
+
+
+class Roles(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(Cluster(1, key=True)).start()
+        token = cls.cluster.directory / "worker.token"
+        token.write_text(cls.grant("hosts", "worker"))
+        token.chmod(0o600)
+        flags = ["--label", "role=backup", "--worker-path", f"{BIN}:/usr/bin:/bin"]
+        cls.cluster.add_worker("vault", "--token-file", token, *flags)
+        cls.cluster.ctl("access", "enable")
+
+    @classmethod
+    def grant(cls, *arguments):
+        return cls.cluster.ctl("access", "grant", *arguments, "-o", "name").strip()
+
+    def ctl(self, *arguments, token="", status=0):
+        done = self.cluster.run(BIN / "clusterctl", *arguments, token=token, statuses=[status])
+        return done.stdout + done.stderr
+
+    def test_a_runner_runs_follows_and_cancels_without_seeing_the_command(self):
+        command = 'echo "restarted $service" # hidden'
+        self.ctl("job", "create", "restart", "--command", command, "--param", "service=web|db")
+        self.ctl("job", "create", "restart-slowly", "--command", "sleep 300 # hidden")
+        self.ctl("job", "create", "wipe", "--command", "true")
+        foreign = self.cluster.ctl("run", "restart-slowly", "-o", "name").strip()
+        token = self.grant("helpdesk", "runner", "--name", "restart*")
+        for words, status, expected in [
+            ("job list", 0, "restart-slowly"),
+            ("job get restart", 0, "service"),
+            ("job run restart service=db --dry-run", 0, "would be created"),
+            ("job run restart service=db --wait", 0, "restarted db"),
+            ("logs restart", 0, "restarted db"),
+            ("execution get restart -o json", 0, "helpdesk"),
+            ("run restart-slowly", 0, "execution"),
+            ("execution list", 0, "restart-slowly"),
+            ("execution cancel restart-slowly", 0, "execution"),
+            ("access can-i execute restart", 0, "yes"),
+            ("run restart-slowly --on host=db1", DENIED, "overriding"),
+            ("run restart-slowly --delay 1h", DENIED, "overriding"),
+            ("job disable restart", DENIED, "may only run jobs named restart*"),
+        ]:
+            with self.subTest(words):
+                output = self.ctl(*words.split(), token=token, status=status)
+                self.assertIn(expected, output)
+                self.assertNotRegex(output, f"hidden|wipe|{foreign}")
+        self.ctl("run", "wipe", token=token, status=MISSING)
+        self.ctl("execution", "cancel", foreign, token=token, status=MISSING)
+        self.ctl("execution", "cancel", foreign)
+
+    def last_backup(self):
+        lines = self.cluster.ctl("doctor", "-o", "json", statuses=None).splitlines()
+        return next(f["finding"] for f in map(json.loads, lines) if f["check"] == "backup")
+
+    def test_the_example_takes_and_rotates_backups_and_doctor_reports_them(self):
+        self.assertIn("no backup has been recorded", self.last_backup())
+        token = self.grant("backups", "backup")
+        self.ctl("job", "list", token=token, status=DENIED)
+        self.cluster.ctl("secret", "set", "backup/token", stdin=token)
+        folder = self.cluster.directory / "backups"
+        folder.mkdir()
+        for day in range(10, 24):
+            (folder / f"backup-200001{day}T000000Z.carillon").touch()
+        text = (ROOT / "cluster/examples/backup/backup.yaml").read_text()
+        text = text.replace("127.0.0.1:7600", self.cluster.endpoints)
+        file = self.cluster.directory / "backup.yaml"
+        file.write_text(text.replace("/var/backups/carillon", str(folder)))
+        self.ctl("job", "apply", "-f", file)
+        self.ctl("run", "cluster-backup", "--wait")
+        kept = sorted(folder.iterdir())
+        self.assertEqual((len(kept), kept[0].name), (14, "backup-20000111T000000Z.carillon"))
+        self.ctl("snapshot", "inspect", kept[-1])
+        eventually("the backup's record", lambda: "last backup was taken" in self.last_backup())
