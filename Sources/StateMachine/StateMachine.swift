@@ -86,6 +86,8 @@ public struct StateMachine: Sendable {
   /// The timestamp of the backup, from a restore until an operator releases the cluster. While it
   /// is set, no schedule fires and no lease is granted, but requests are answered as usual.
   public internal(set) var heldSince: Instant?
+  /// When a node last reported that it had sent a complete backup. Set from machine version 10 on.
+  public internal(set) var lastBackup: Instant?
   /// Timers for delayed executions that reach their `notBefore` time.
   var delays = TimerHeap()
   /// Timers for the deadlines of attempts, and for waiting executions that reach their `startBy`

@@ -77,6 +77,12 @@ import Units
       ])
   }
 
+  @Test func onlyBackupsThatHaveStoppedCauseAWarning() {
+    expect([]) { $0.lastBackup = .epoch }
+    expect([]) { $0.lastBackup = $0.now - .hours(7 * 24) }
+    expect(["/backup warning"], saying: "9 days ago") { $0.lastBackup = $0.now - .hours(9 * 24) }
+  }
+
   @Test func trialsOfTheNodesOwnWorker() {
     expect(["n1/trial bad"], saying: "no shell") { $0.trial.failure = "no shell" }
     expect(["n1/trial warning"], saying: "sandbox (hung)") {

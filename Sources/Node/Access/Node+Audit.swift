@@ -25,6 +25,11 @@ extension Node {
     if access.isOn { accessWork.audit.add(call.auditRecord(subject: options.name)) }
   }
 
+  /// Records in the replicated state that a complete backup was sent, even if access control is off.
+  public func recordBackup() {
+    if machineVersion >= .v10 { accessWork.audit.add(.backupSent) }
+  }
+
   func auditJoin(_ request: Internal.JoinRequest, _ call: NodeCall) {
     guard access.isOn else { return }
     var record = call.auditRecord(subject: "\(request.name) address=\(request.address)")

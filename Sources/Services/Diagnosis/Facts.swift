@@ -56,6 +56,8 @@ struct Facts {
 
   var name: String
   var now = Instant.epoch
+  /// When the last backup was taken: the epoch if never, and nil if the cluster does not record it.
+  var lastBackup: Instant?
   /// Empty until the node has joined a cluster.
   var members: [Member] = []
   var leader: String?

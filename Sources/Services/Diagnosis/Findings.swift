@@ -16,6 +16,7 @@ struct Findings {
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
       isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
       notices?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
+      backup?.of("", "backup"),
     ]
     for member in facts.members {
       found += [

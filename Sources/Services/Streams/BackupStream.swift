@@ -72,6 +72,7 @@ final class BackupStream {
     }
     guard offset < backup.trailerOffset else {
       end(isComplete: true)
+      node.recordBackup()
       return call.finish()
     }
     let wait = next - node.turn.now

@@ -23,6 +23,9 @@ public struct AuditRecord: Hashable, Sendable {
   /// The `reason` of a record that is written before the change is made, when the change may still
   /// fail.
   public static let requested = "REQUESTED"
+  /// A node's report that it has sent a complete backup. It only sets `StateMachine.lastBackup`,
+  /// because the request for the backup has its own audit event.
+  public static let backupSent = AuditRecord(principal: "", origin: "", method: "BackupSent")
   private static let maxSubject = 512
 
   public init(principal: String, origin: String, method: String, subject: String = "") {

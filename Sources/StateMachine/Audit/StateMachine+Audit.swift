@@ -21,7 +21,13 @@ struct EntryAudit: Sendable {
 extension StateMachine {
   mutating func recordAudit(_ command: AuditCommand) throws(Refusal) -> CommandOutcome {
     guard entry.audit.hasRoom(for: command.records.count) else { throw .entryFull }
-    for record in command.records { entry.audit.add(record) }
+    for record in command.records {
+      if version >= .v10, record.method == AuditRecord.backupSent.method {
+        lastBackup = time
+      } else {
+        entry.audit.add(record)
+      }
+    }
     return .success([])
   }
 

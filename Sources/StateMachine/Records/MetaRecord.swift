@@ -26,6 +26,7 @@ extension StateMachine {
       searchIndex.write(to: &record)
       outcomes.write(to: &record)
     }
+    if let lastBackup { record.time(lastBackup) }
     return record.bytes
   }
 
@@ -55,6 +56,7 @@ extension StateMachine {
         if version >= .v6, !record.isAtEnd {
           searchIndex.read(from: &record)
           outcomes = OutcomeMinute(from: &record)
+          if version >= .v10, !record.isAtEnd { lastBackup = record.time() }
         }
       }
     }
