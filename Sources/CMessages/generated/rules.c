@@ -5826,6 +5826,8 @@ const uint16_t carillon_value_rules[] = {
   5,
   5,
   65535,
+  10,
+  10,
   0,
   10,
   10,
@@ -6181,6 +6183,8 @@ const char *const carillon_value_names[] = {
   "WORKER",
   "ADMIN",
   "ANYONE",
+  "RUNNER",
+  "BACKUP",
   "CODE_UNSPECIFIED",
   "FIELD_WITHOUT_EFFECT",
   "WINDOWS_LINE_ENDINGS",
@@ -6529,57 +6533,57 @@ const char *const carillon_value_names[] = {
 };
 
 const carillon_enum_rule carillon_enum_rules[] = {
-  {0, 7}, /* carillon.v1.Access.Role */
-  {7, 59}, /* carillon.v1.Warning.Code */
-  {66, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {69, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {72, 7}, /* carillon.v1.Deduplication.Conflict */
-  {79, 4}, /* carillon.v1.Target.Mode */
-  {83, 3}, /* carillon.v1.Isolation.Mode */
-  {86, 9}, /* carillon.v1.NotifyPolicy.Kind */
-  {95, 6}, /* carillon.v1.JobHealth.State */
-  {101, 9}, /* carillon.v1.JobHealth.Reason */
-  {110, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {113, 11}, /* carillon.v1.Operation.Kind */
-  {124, 6}, /* carillon.v1.Operation.State */
-  {130, 10}, /* carillon.v1.Execution.State */
-  {140, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {144, 11}, /* carillon.v1.Execution.Origin */
-  {155, 21}, /* carillon.v1.Waiting.Reason */
-  {176, 5}, /* carillon.v1.Waiting.Subject */
-  {181, 9}, /* carillon.v1.Attempt.Outcome */
-  {190, 5}, /* carillon.v1.ApprovalState.Decision */
-  {195, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {202, 4}, /* carillon.v1.LogLine.Stream */
-  {206, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {211, 7}, /* carillon.v1.Schedule.Overlap */
-  {218, 4}, /* carillon.v1.Schedule.CatchUp */
-  {222, 8}, /* carillon.v1.Interval.Unit */
-  {230, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {234, 11}, /* carillon.v1.Skip.Reason */
-  {245, 5}, /* carillon.v1.Hold.Scope */
-  {250, 3}, /* carillon.v1.LogChunk.Compression */
-  {253, 3}, /* carillon.v1.CrashReport.Evidence */
-  {256, 6}, /* carillon.v1.Worker.State */
-  {262, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {267, 8}, /* carillon.v1.ClusterMember.Role */
-  {275, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {279, 4}, /* carillon.v1.ClusterMember.Transport */
-  {283, 6}, /* carillon.v1.CertificateTerm.Use */
-  {289, 6}, /* carillon.v1.Alert.Kind */
-  {295, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {299, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {303, 4}, /* carillon.v1.Consumer.Mode */
-  {307, 3}, /* carillon.v1.Host.State */
-  {310, 4}, /* carillon.v1.Host.AwayReason */
-  {314, 4}, /* carillon.v1.FlowStep.When */
-  {318, 8}, /* carillon.v1.JobRevision.Cause */
-  {326, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {330, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {335, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {339, 3}, /* carillon.v1.Module.State */
-  {342, 3}, /* carillon.v1.NoticeChannel.Format */
-  {345, 7}, /* carillon.v1.JobNotice.State */
+  {0, 9}, /* carillon.v1.Access.Role */
+  {9, 59}, /* carillon.v1.Warning.Code */
+  {68, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {71, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {74, 7}, /* carillon.v1.Deduplication.Conflict */
+  {81, 4}, /* carillon.v1.Target.Mode */
+  {85, 3}, /* carillon.v1.Isolation.Mode */
+  {88, 9}, /* carillon.v1.NotifyPolicy.Kind */
+  {97, 6}, /* carillon.v1.JobHealth.State */
+  {103, 9}, /* carillon.v1.JobHealth.Reason */
+  {112, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {115, 11}, /* carillon.v1.Operation.Kind */
+  {126, 6}, /* carillon.v1.Operation.State */
+  {132, 10}, /* carillon.v1.Execution.State */
+  {142, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {146, 11}, /* carillon.v1.Execution.Origin */
+  {157, 21}, /* carillon.v1.Waiting.Reason */
+  {178, 5}, /* carillon.v1.Waiting.Subject */
+  {183, 9}, /* carillon.v1.Attempt.Outcome */
+  {192, 5}, /* carillon.v1.ApprovalState.Decision */
+  {197, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {204, 4}, /* carillon.v1.LogLine.Stream */
+  {208, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {213, 7}, /* carillon.v1.Schedule.Overlap */
+  {220, 4}, /* carillon.v1.Schedule.CatchUp */
+  {224, 8}, /* carillon.v1.Interval.Unit */
+  {232, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {236, 11}, /* carillon.v1.Skip.Reason */
+  {247, 5}, /* carillon.v1.Hold.Scope */
+  {252, 3}, /* carillon.v1.LogChunk.Compression */
+  {255, 3}, /* carillon.v1.CrashReport.Evidence */
+  {258, 6}, /* carillon.v1.Worker.State */
+  {264, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {269, 8}, /* carillon.v1.ClusterMember.Role */
+  {277, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {281, 4}, /* carillon.v1.ClusterMember.Transport */
+  {285, 6}, /* carillon.v1.CertificateTerm.Use */
+  {291, 6}, /* carillon.v1.Alert.Kind */
+  {297, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {301, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {305, 4}, /* carillon.v1.Consumer.Mode */
+  {309, 3}, /* carillon.v1.Host.State */
+  {312, 4}, /* carillon.v1.Host.AwayReason */
+  {316, 4}, /* carillon.v1.FlowStep.When */
+  {320, 8}, /* carillon.v1.JobRevision.Cause */
+  {328, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {332, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {337, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {341, 3}, /* carillon.v1.Module.State */
+  {344, 3}, /* carillon.v1.NoticeChannel.Format */
+  {347, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6654,13 +6658,13 @@ const char *const carillon_field_deprecations[] = {
 };
 
 const char *const carillon_value_deprecations[] = {
-  [121] = "Retention runs continuously, and is not an operation.",
-  [122] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [123] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [152] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [252] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [260] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [261] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [272] = "A node that is not a member is not listed.",
-  [352] = NULL,
+  [123] = "Retention runs continuously, and is not an operation.",
+  [124] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [125] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [154] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [254] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [262] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [263] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [274] = "A node that is not a member is not listed.",
+  [354] = NULL,
 };

@@ -1035,7 +1035,7 @@ public enum Methods {
     /// call. The backup file consists of the header's `archive`, the data of the chunks in order, and a
     /// trailer that docs/operate/backup-and-recovery.md describes.
     public static let saveSnapshot = Method(
-      path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .admin,
+      path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .backup,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
       since: nil, requestRules: MessageRules(338), responseRules: MessageRules(339))

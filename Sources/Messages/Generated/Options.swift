@@ -23,6 +23,12 @@ public struct Access: WireMessage {
     /// Marks a method that any authenticated caller may use, or any caller at all if the method says so.
     /// This role cannot be granted.
     case anyone
+    /// May run jobs as they are defined, and see and cancel its own runs. Runners may call ExecuteJob,
+    /// Enqueue, CancelExecution, GetJob, ListJobs, GetExecution, ListExecutions, AwaitExecution,
+    /// FollowExecution, ListLogs and GetFlow. They do not see what a job executes.
+    case runner
+    /// May take backups, which contain the cluster's whole state.
+    case backup
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -35,6 +41,8 @@ public struct Access: WireMessage {
       case 4: self = .worker
       case 5: self = .admin
       case 6: self = .anyone
+      case 7: self = .runner
+      case 8: self = .backup
       default: self = .unrecognized(rawValue)
       }
     }
@@ -48,6 +56,8 @@ public struct Access: WireMessage {
       case .worker: 4
       case .admin: 5
       case .anyone: 6
+      case .runner: 7
+      case .backup: 8
       case .unrecognized(let value): value
       }
     }
@@ -61,11 +71,13 @@ public struct Access: WireMessage {
       case .worker: "WORKER"
       case .admin: "ADMIN"
       case .anyone: "ANYONE"
+      case .runner: "RUNNER"
+      case .backup: "BACKUP"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .viewer, .`operator`, .publisher, .worker, .admin, .anyone]
+    public static let allCases: [Self] = [.unspecified, .viewer, .`operator`, .publisher, .worker, .admin, .anyone, .runner, .backup]
   }
 
 

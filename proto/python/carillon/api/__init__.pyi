@@ -28,6 +28,8 @@ class Access(_Message):
     WORKER: _b.int
     ADMIN: _b.int
     ANYONE: _b.int
+    RUNNER: _b.int
+    BACKUP: _b.int
     def __init__(_self
     ) -> None: ...
 
