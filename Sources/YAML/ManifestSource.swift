@@ -1,0 +1,94 @@
+public import Messages
+internal import StateMachine
+public import Units
+
+/// A module's manifest as it was written, in JSON or in YAML. Only its JSON form is logged, so the
+/// state machine never reads YAML.
+public struct ManifestSource: Sendable {
+  /// The names of a manifest's file. If a module has several of them, the first one is used.
+  public static let fileNames = ["module.json", "module.yaml", "module.yml"]
+
+  /// The manifest as strict JSON.
+  public let json: Bytes
+  private let yaml: YAMLNode?
+
+  private static let limits = YAMLNode.Limits(values: 100_000, bytes: 1 << 20)
+
+  /// - Parameter name: The module's name, if the manifest has none.
+  public init(json text: Bytes, name: String) {
+    (json, yaml) = (ManifestText.strict(text, name: name), nil)
+  }
+
+  public init(yaml text: Bytes, name: String) throws(YAMLError) {
+    let documents = try YAMLNode.documents(in: text, limits: Self.limits)
+    guard let root = documents.first?.withoutExtensions else {
+      throw YAMLError("the manifest is empty", at: YAMLPosition(line: 1, column: 1))
+    }
+    guard documents.count == 1 else {
+      throw YAMLError(
+        "a manifest must be a single YAML document", at: documents[1].position,
+        hint: "give each module its own directory")
+    }
+    yaml = root
+    json = ManifestText.strict(Bytes(root.json(as: Self.shape(of: .module)).encoded.utf8), name: name)
+  }
+
+  /// Reads the `manifest` of a request: JSON, YAML, or YAML in a JSON string, as REST carries it.
+  public init(request text: Bytes, name: String) throws(YAMLError) {
+    if YAMLNode.looksLikeJSON(text) || !text.contains(UInt8(ascii: ":")) {
+      self.init(json: text, name: name)
+    } else {
+      try self.init(yaml: (try? JSON(parsing: text))?.text.map { Bytes($0.utf8) } ?? text, name: name)
+    }
+  }
+
+  /// Returns the position of a field that an error names, such as `manifest/capabilities/routes/0`.
+  /// Returns nil if the manifest is not YAML, or the field is not a path into the manifest.
+  public func position(ofField field: String) -> YAMLPosition? {
+    let steps = field.split(whereSeparator: "/.[]".contains).map { String($0) }
+    return steps.first == "manifest" ? yaml?.nearest(to: Array(steps[1...])).position : nil
+  }
+
+  /// Adds the line in the YAML text to a failure that names a field of the manifest.
+  public func locating(_ failure: Failure) -> Failure {
+    guard let position = position(ofField: failure.violations.first?.field ?? "") else {
+      return failure
+    }
+    var located = failure
+    let note = " (line \(position.line) of the manifest)"
+    located.message += note
+    located.violations[0].description += note
+    return located
+  }
+
+  /// Replaces a position in `json` with the position in the YAML text.
+  public func locating(_ problem: ValidateManifestResponse.Problem)
+    -> ValidateManifestResponse.Problem
+  {
+    guard let position = position(ofField: "manifest" + problem.path) else { return problem }
+    var located = problem
+    located.line = UInt32(clamping: position.line)
+    located.column = UInt32(clamping: position.column)
+    return located
+  }
+
+  private static func shape(of part: ManifestPart) -> YAMLShape {
+    .fields { key, mapping in
+      switch part.keys.first(where: { $0.name == key })?.value {
+      case .text, .texts, .choice, .choices, .time, .interval, .labels, .pointers: return .text
+      case .number, .numberOrPercent, .numbers, .duration, .size, nil: return .any
+      case .flag: return .flag
+      case .object(let inner), .list(let inner): return shape(of: inner)
+      case .json:
+        if ["schema", "payloadSchema"].contains(key) { return .schema }
+        let contentType = mapping["contentType"]?.json(as: .text).text ?? ""
+        return ["", "application/json"].contains(contentType) ? .any : .text
+      }
+    }
+  }
+}
+
+extension YAMLError {
+  /// The error as the refusal of a request's `manifest`.
+  public var manifestFailure: Failure { .field("manifest", .jsonSyntax, description) }
+}
