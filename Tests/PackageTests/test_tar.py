@@ -146,6 +146,7 @@ class OnGlibc234(unittest.TestCase):
             ("conda-forge-libiconv", "LESSER GENERAL PUBLIC LICENSE"),
             ("GPL-3", "GENERAL PUBLIC LICENSE"),
             ("libcurl4", "Daniel Stenberg"),
+            ("libyaml-0-2", "Kirill Simonov"),
         ]:
             self.assertIn(words, (terms / name).read_text(), name)
 
