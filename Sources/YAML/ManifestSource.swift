@@ -30,7 +30,8 @@ public struct ManifestSource: Sendable {
         hint: "give each module its own directory")
     }
     yaml = root
-    json = ManifestText.strict(Bytes(root.json(as: Self.shape(of: .module)).encoded.utf8), name: name)
+    json = ManifestText.strict(
+      Bytes(root.json(as: Self.shape(of: .module)).encoded.utf8), name: name)
   }
 
   /// Reads the `manifest` of a request: JSON, YAML, or YAML in a JSON string, as REST carries it.
@@ -38,7 +39,8 @@ public struct ManifestSource: Sendable {
     if YAMLNode.looksLikeJSON(text) || !text.contains(UInt8(ascii: ":")) {
       self.init(json: text, name: name)
     } else {
-      try self.init(yaml: (try? JSON(parsing: text))?.text.map { Bytes($0.utf8) } ?? text, name: name)
+      try self.init(
+        yaml: (try? JSON(parsing: text))?.text.map { Bytes($0.utf8) } ?? text, name: name)
     }
   }
 

@@ -41,7 +41,8 @@ struct TreeBuilder {
       guard let (content, size) = anchors[name] else {
         throw YAMLError(
           "the alias *\(name.prefix(80)) has no anchor that ends earlier in this document",
-          at: event.position, hint: "define the anchor, or put a value that begins with * in quotes")
+          at: event.position, hint: "define the anchor, or put a value that begins with * in quotes"
+        )
       }
       try count(size, at: event.position)
       finish(content, size, start: event)
@@ -94,7 +95,8 @@ struct TreeBuilder {
       let isMerge = isPlain && key == "<<"
       if let first = lines.updateValue(position.line, forKey: key) {
         throw YAMLError(
-          "the key '\(key.prefix(80))' is already set on line \(first)", at: position,
+          "the key \(JSON.string(String(key.prefix(80))).encoded) is already set on line \(first)",
+          at: position,
           hint: isMerge
             ? "to merge several mappings, write <<: [*first, *second]"
             : "remove one of the two, or begin a new list item with '- '")

@@ -16,5 +16,8 @@ public struct YAMLError: Error, Hashable, Sendable, CustomStringConvertible {
     (self.what, self.position, self.hint) = (what, position, hint)
   }
 
-  public var description: String { "\(position): \(what)\(hint.map { "; \($0)" } ?? "")" }
+  /// The error and its hint, without the position.
+  public var sentence: String { hint.map { "\(what); \($0)" } ?? what }
+
+  public var description: String { "\(position): \(sentence)" }
 }

@@ -11,7 +11,9 @@ public struct YAMLText {
 
   /// Returns the text of a file, in which strings of several lines are blocks.
   public static func file(_ value: JSON) -> String {
-    YAMLText(isFile: true).lines(value).joined(separator: "\n") + "\n"
+    let writer = YAMLText(isFile: true)
+    let lines = value.text.map { [writer.scalar($0)] } ?? writer.lines(value)
+    return lines.joined(separator: "\n") + "\n"
   }
 
   private func lines(_ value: JSON) -> [String] {
@@ -79,7 +81,8 @@ public struct YAMLText {
     if isPlain { return text }
     let scalars = text.unicodeScalars
     let avoidsEscapes =
-      scalars.contains { $0 == "\"" || $0 == "\\" } && scalars.allSatisfy { $0.isVisible && $0 != "'" }
+      scalars.contains { $0 == "\"" || $0 == "\\" }
+      && scalars.allSatisfy { $0.isVisible && $0 != "'" }
     return isFile && avoidsEscapes ? "'\(text)'" : quoted(text)
   }
 

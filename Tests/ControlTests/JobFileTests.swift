@@ -57,6 +57,10 @@ import Units
     let plan = try JobPlan(wanted, in: stored)
     #expect(plan.changes.map(\.action) == [.unchanged, .unchanged, .unchanged])
     #expect(plan.job.config == job.config)
+
+    let yaml = try JobExport.yaml(of: [stored.spec(of: job)])
+    let again = try FileObject.documents(file: "j.yaml", text: yaml).flatMap(JobFile.jobs)
+    #expect(again.map(\.job) == [expected] && again.first?.schedules.map(\.schedule) == schedules)
   }
 
   @Test func commandHasItsOwnDefaults() throws {

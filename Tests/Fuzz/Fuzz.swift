@@ -13,6 +13,7 @@ import Units
       "schemas": FuzzTarget.schemas, "filters": FuzzTarget.filters, "cron": FuzzTarget.cron,
       "crontabs": FuzzTarget.crontabs, "timers": FuzzTarget.timers,
       "manifests": FuzzTarget.manifests, "log": FuzzTarget.log, "backup": FuzzTarget.backup,
+      "yaml": FuzzTarget.yaml,
     ]
   }
 

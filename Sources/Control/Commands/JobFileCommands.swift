@@ -1,10 +1,11 @@
 internal import ArgumentParser
 internal import Messages
 internal import Units
+internal import YAML
 
 struct JobExport: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "export", abstract: "Export jobs and their schedules as JSON.",
+    commandName: "export", abstract: "Export jobs and their schedules as JSON or YAML.",
     discussion: """
       Prints a file that 'clusterctl job apply' can read. Fields that have their default value \
       are omitted. Jobs that are defined by a module's manifest are omitted unless you name \
@@ -12,6 +13,7 @@ struct JobExport: ClusterCommand {
 
       Examples:
         clusterctl job export > jobs.json
+        clusterctl job export -o yaml > jobs.yaml
         clusterctl job export report cleanup | clusterctl job apply -f - \\
           --endpoint 10.0.1.1:7600
       """)
@@ -22,16 +24,11 @@ struct JobExport: ClusterCommand {
   )
   var jobs: [String] = []
 
-  func validate() throws {
-    if global.output == .yaml {
-      throw ValidationError("-o yaml is not supported here, because 'job apply' reads only JSON")
-    }
-  }
-
   func run(on cluster: Cluster) async throws {
     let stored = try await StoredJobs.read(jobs.isEmpty ? nil : jobs, on: cluster)
     let (chosen, notes) = try JobExport.choose(jobs, from: stored)
-    let file = JobSpec.file(of: chosen.map(stored.spec))
+    let specs = chosen.map(stored.spec)
+    let file = cluster.output == .yaml ? try JobExport.yaml(of: specs) : JobSpec.file(of: specs)
     if cluster.output == .name {
       for job in chosen { Terminal.print(job.name) }
     } else if Terminal.isOutputTerminal {
@@ -40,6 +37,18 @@ struct JobExport: ClusterCommand {
       try Terminal.printData(file)
     }
     for note in notes { Terminal.printError(note) }
+  }
+
+  static func yaml(of specs: [JobSpec]) throws(Problem) -> Bytes {
+    var jobs: [JSON] = []
+    for spec in specs {
+      do { jobs += try JSON(parsing: JobSpec.file(of: [spec]))["jobs"]?.elements ?? [] } catch {
+        throw Problem(
+          "job \(spec.name) cannot be exported as YAML: \(error.what)",
+          hint: "correct the job's config or payloads, or export it as JSON", status: .data)
+      }
+    }
+    return Bytes(YAMLText.file(.object([JSON.Member("jobs", .array(jobs))])).utf8)
   }
 
   /// Returns the jobs to export, sorted by name, and notes about anything that the file omits.
@@ -98,8 +107,9 @@ struct JobApply: ClusterCommand {
       such a job.
 
       Examples:
-        clusterctl job apply -f jobs.json --dry-run
-        clusterctl job apply -f jobs/ --owner billing --prune --yes
+        clusterctl job apply -f jobs.yaml --dry-run
+        clusterctl job apply -f jobs/ --owner billing --prune --check
+        clusterctl job apply -f jobs/ --owner billing --prune --max-prune 50% --yes
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -107,8 +117,8 @@ struct JobApply: ClusterCommand {
     name: [.short, .long],
     help:
       """
-      A file in the format of 'job export', a directory of such files, or - for standard input. \
-      Can be repeated.
+      A YAML or JSON file in the format of 'job export', a directory of such files, which is read \
+      with its subdirectories, or - for standard input. Can be repeated.
       """,
     completion: .file())
   var file: [String]
@@ -119,10 +129,20 @@ struct JobApply: ClusterCommand {
   @Flag(
     help: "Delete the jobs that belong to the owner given with --owner and are not in the files.")
   var prune = false
+  @Option(
+    help: ArgumentHelp(
+      """
+      Change nothing if --prune would delete more than this number or percentage of the owner's \
+      jobs, such as 5 or 50%.
+      """, valueName: "limit"))
+  var maxPrune: PruneLimit?
   @Flag(help: "Show the differences without changing anything.") var dryRun = false
+  @Flag(help: "Like --dry-run, but exit with status 1 if the cluster differs from the files.")
+  var check = false
   @OptionGroup var confirmation: Confirmation
 
   func validate() throws {
+    if maxPrune != nil, !prune { throw ValidationError("--max-prune requires --prune") }
     if prune, owner.isEmpty {
       throw ValidationError("--prune requires --owner, which selects the jobs that may be deleted")
     }
@@ -138,11 +158,18 @@ struct JobApply: ClusterCommand {
         """,
         hint: "split the jobs among several owners", status: .data)
     }
-    let stored = try await StoredJobs.read(wanted.map(\.job.name), on: cluster)
+    let names = wanted.map(\.job.name)
+    let stored = try await StoredJobs.read(prune && check ? nil : names, on: cluster)
     let plans = try wanted.map { try JobPlan($0, in: stored) }
     var applier = JobApplier(plans: plans, owner: owner, cluster: cluster)
     try await applier.check()
-    let pruned = prune ? try await applier.pruned() : []
+    var pruned: [Job] = []
+    if prune {
+      // A surplus job is a difference even if it is running, or if the caller may not delete it.
+      pruned = check ? stored.surplus(of: owner, besides: Set(names)) : try await applier.pruned()
+      try maxPrune?.check(
+        deleting: pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner }, owner: owner)
+    }
     let changes = applier.plans.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
     for plan in plans
     where plan.isDeclared && plan.changes.contains(where: { $0.action != .unchanged }) {
@@ -153,7 +180,13 @@ struct JobApply: ClusterCommand {
         fields
         """)
     }
-    guard !dryRun else { return show(changes, on: cluster) }
+    if isDryRun {
+      show(changes, on: cluster)
+      guard check, changes.contains(where: { $0.action != .unchanged }) else { return }
+      throw Problem(
+        "the cluster differs from the files",
+        hint: "run the command without --check to apply the files", status: .failed)
+    }
     let deleted = changes.filter { $0.action == .deleted }.map { "\($0.kind) \($0.name)" }
     if !deleted.isEmpty {
       let more = deleted.count > 10 ? " and \(deleted.count - 10) more" : ""
@@ -171,13 +204,15 @@ struct JobApply: ClusterCommand {
     show(changes, on: cluster)
   }
 
+  private var isDryRun: Bool { dryRun || check }
+
   private func show(_ changes: [DefinitionChange], on cluster: Cluster) {
     Printer(format: cluster.output).trees(changes.map { ($0.json, $0.name) }) { isWide in
       let actions: [DefinitionChange.Action] = [.created, .updated, .deleted, .unchanged]
       let counts = actions.map { action in "\(changes.count { $0.action == action }) \(action)" }
       return changes.filter { isWide || $0.action != .unchanged }
-        .flatMap { $0.lines(isDryRun: dryRun) }
-        + [counts.joined(separator: ", ") + (dryRun ? " (dry run)" : "")]
+        .flatMap { $0.lines(isDryRun: isDryRun) }
+        + [counts.joined(separator: ", ") + (isDryRun ? " (dry run)" : "")]
     }
   }
 }

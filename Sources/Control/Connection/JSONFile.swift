@@ -1,6 +1,7 @@
 internal import GRPC
 internal import Messages
 internal import Units
+internal import YAML
 
 /// Reads handwritten JSON, such as manifests, payloads and context files. Errors quote the faulty
 /// line.
@@ -59,17 +60,28 @@ enum JSONFile {
     let start = text[..<index].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
     let end = text[index...].firstIndex(of: UInt8(ascii: "\n")) ?? text.count
     let before = String(decoding: text[start..<index], as: UTF8.self)
-    var line = before + String(decoding: text[index..<end], as: UTF8.self)
-    if line.last == "\r" { line.removeLast() }
-    // For a long line, show only the part around the error.
-    let skipped = max(0, before.count - widest * 2 / 3)
-    let shown = String(line.dropFirst(skipped).prefix(widest)).replacing("\t", with: " ")
+    var after = String(decoding: text[index..<end], as: UTF8.self)
+    if after.last == "\r" { after.removeLast() }
     return Problem(
       "\(path), line \(error.line), column \(before.count + 1): \(error.what)",
-      excerpt: line.isEmpty
-        ? []
-        : [LogText.printable(shown), String(repeating: " ", count: before.count - skipped) + "^"],
-      hint: typographyHint(text[index...]) ?? hint, status: status)
+      excerpt: excerpt(before, after), hint: typographyHint(text[index...]) ?? hint, status: status)
+  }
+
+  /// Reports an error in a YAML file in the same form.
+  static func problem(_ error: YAMLError, in text: Bytes, of path: String) -> Problem {
+    let (before, after) = error.position.surroundings(in: text)
+    return Problem(
+      "\(path), \(error.position): \(error.what)", excerpt: excerpt(before, after),
+      hint: error.hint, status: .data)
+  }
+
+  /// Returns a line, and a caret under the start of its second part.
+  private static func excerpt(_ before: String, _ after: String) -> [String] {
+    // For a long line, show only the part around the error.
+    let start = before.suffix(widest * 2 / 3)
+    let shown = String(start + after.prefix(widest - start.count)).replacing("\t", with: " ")
+    return shown.isEmpty
+      ? [] : [LogText.printable(shown), String(repeating: " ", count: start.count) + "^"]
   }
 
   /// Returns a hint if the error is a typographic quote or space, as inserted by word processors

@@ -1,37 +1,80 @@
 internal import Messages
 internal import Units
+internal import YAML
 
-/// A JSON value in a job file, together with its position for error messages.
+/// A value in a job file, together with its position for error messages.
 struct FileObject {
+  private enum Source {
+    /// The file's text with comments removed. Every value stays on its original line.
+    case json(Bytes)
+    case yaml(YAMLNode)
+  }
+
   let file: String
-  /// The file's text with comments removed. Every value stays on its original line.
-  private let text: Bytes
+  private let source: Source
+  /// The value. In a YAML file its scalars are all text, and `typed(as:)` gives them their types.
   private(set) var json: JSON
   private var path: [String] = []
 
-  /// Parses a file. As in manifests, comments and trailing commas are allowed.
+  private static let yamlLimits = YAMLNode.Limits(values: 2_000_000, bytes: JobFile.maxBytes)
+
+  /// Parses a JSON file. As in manifests, comments and trailing commas are allowed.
   init(file: String, text: Bytes) throws(Problem) {
-    (self.file, self.text) = (file, JSONComments.strict(text))
-    guard self.text.contains(where: { $0 > 0x20 }) else {
-      throw Problem(
-        "\(file) is empty", hint: "'clusterctl job export' prints a file in the expected format",
-        status: .data)
-    }
-    let isYAML = file.hasSuffix(".yaml") || file.hasSuffix(".yml")
-    json = try JSONFile.tree(
-      self.text, of: file, hint: isYAML ? "job files must be JSON, not YAML" : nil)
+    let strict = JSONComments.strict(text)
+    guard strict.contains(where: { $0 > 0x20 }) else { throw Self.empty(file) }
+    (self.file, source) = (file, .json(strict))
+    json = try JSONFile.tree(strict, of: file)
   }
+
+  private init(file: String, document: YAMLNode) {
+    (self.file, source, json) = (file, .yaml(document), document.json(as: .text))
+  }
+
+  /// Parses a JSON file, or the documents of a YAML file.
+  static func documents(file: String, text: Bytes) throws(Problem) -> [FileObject] {
+    if FileFormat(of: text, named: file) == .json {
+      return [try FileObject(file: file, text: text)]
+    }
+    let documents: [YAMLNode]
+    do { documents = try YAMLNode.documents(in: text, limits: yamlLimits) } catch {
+      throw JSONFile.problem(error, in: text, of: file)
+    }
+    guard !documents.isEmpty else { throw empty(file) }
+    return documents.map { FileObject(file: file, document: $0.withoutExtensions) }
+  }
+
+  private static func empty(_ file: String) -> Problem {
+    Problem(
+      "\(file) is empty",
+      hint: "write [] for a file without jobs; 'clusterctl job export' shows the expected format",
+      status: .data)
+  }
+
+  private var yaml: YAMLNode? {
+    if case .yaml(let document) = source { document.nearest(to: path) } else { nil }
+  }
+
+  private func typed(as shape: YAMLShape) -> JSON { yaml?.json(as: shape) ?? json }
 
   /// Returns a member of an object, or nil if it is absent or null.
   subscript(key: String) -> FileObject? { json[key].flatMap { $0 == .null ? nil : child(key, $0) } }
 
   func elements() throws(Problem) -> [FileObject] {
-    guard let elements = json.elements else { throw problem("expected a list in [ ]") }
+    guard let elements = json.elements else {
+      throw problem(
+        yaml == nil
+          ? "expected a list in [ ]" : "expected a list, in [ ] or with '- ' before each item")
+    }
     return elements.enumerated().map { child("\($0.offset)", $0.element) }
   }
 
   /// The position of the value, such as `jobs.json, line 12`.
-  var place: String { "\(file), line \(JSONLayout.line(of: path, in: text))" }
+  var place: String {
+    switch source {
+    case .json(let text): "\(file), line \(JSONLayout.line(of: path, in: text))"
+    case .yaml(let document): "\(file), line \(document.nearest(to: path).position.line)"
+    }
+  }
 
   func problem(_ what: String, hint: String? = nil) -> Problem {
     Problem("\(place): \(path.isEmpty ? "" : "\(name): ")\(what)", hint: hint, status: .data)
@@ -99,7 +142,9 @@ struct FileObject {
 
   private func value(as kind: FieldValue.Kind, isJSON: Bool) throws(Problem) -> FieldValue {
     switch kind {
-    case .json where isJSON: return .bytes(Bytes(json.encoded.utf8))
+    case .json where isJSON:
+      let shape: YAMLShape = FileObject.isSame(key, "payloadSchema") ? .schema : .any
+      return .bytes(Bytes(typed(as: shape).encoded.utf8))
     case .json:
       guard let bytes = json.text.flatMap({ Base64.decode(Bytes($0.utf8)[...]) }) else {
         throw problem("expected Base64, because the content type is not JSON")
@@ -130,10 +175,12 @@ struct FileObject {
       }
       return .list(items)
     default:
-      let text = try scalar()
+      var text = try scalar()
+      if kind == .bool, case .bool(let flag) = typed(as: .flag) { text = "\(flag)" }
       // Accept 3.0 for 3, because some programs write all numbers as floating point.
       let whole =
-        json.text == nil && kind != .text ? Double(text).flatMap(UInt64.init(exactly:)) : nil
+        kind != .text && typed(as: .any).text == nil
+        ? Double(text).flatMap(UInt64.init(exactly:)) : nil
       do throws(Problem) {
         return try FieldValue(
           UInt64(text) == nil ? whole.map(String.init) ?? text : text, as: kind, for: name)
@@ -147,7 +194,10 @@ struct FileObject {
     switch json {
     case .string(let text), .number(let text): return text
     case .bool(let flag): return "\(flag)"
-    case .null, .array, .object: throw problem("expected a string, a number or a boolean")
+    case .null, .array, .object:
+      throw problem(
+        "expected a string, a number or a boolean",
+        hint: yaml == nil ? nil : "if the value is meant as text, put it in quotes")
     }
   }
 
@@ -170,7 +220,10 @@ struct FileObject {
   }
 
   func members() throws(Problem) -> [FileObject] {
-    guard case .object(let members) = json else { throw problem("expected an object in { }") }
+    guard case .object(let members) = json else {
+      throw problem(
+        yaml == nil ? "expected an object in { }" : "expected fields in the form 'key: value'")
+    }
     return members.map { child($0.key, $0.value) }
   }
 

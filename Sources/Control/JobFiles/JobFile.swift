@@ -61,14 +61,18 @@ struct WantedJob {
 enum JobFile {
   static let maxBytes = 64 << 20
 
-  /// - Parameter paths: Files, directories of `.json` files, or `-` for standard input.
+  /// - Parameter paths: Files, directories of YAML and JSON files, or `-` for standard input.
   static func read(_ paths: [String]) throws -> [WantedJob] {
     var all: [WantedJob] = []
-    for path in try paths.flatMap(files) {
+    var seen: Set<String> = []
+    // A link, or a directory inside another one, leads to the same file twice.
+    for path in try paths.flatMap(files)
+    where seen.insert(HostFiles.resolved(path) ?? path).inserted {
       guard let text = try JSONFile.text(path, limit: maxBytes) else {
         throw Problem("file not found: \(path)", status: .missing)
       }
-      all += try jobs(in: FileObject(file: path == "-" ? "standard input" : path, text: text))
+      let name = path == "-" ? "standard input" : path
+      all += try FileObject.documents(file: name, text: text).flatMap(jobs)
     }
     var first: [String: FileObject] = [:]
     for wanted in all {
@@ -88,17 +92,25 @@ enum JobFile {
         "this is a module manifest, not a job file",
         hint: "deploy it with 'clusterctl module apply'")
     }
-    guard let list = root["jobs"] else { return [try WantedJob(root)] }
+    guard let list = try root.members().first(where: { $0.key == "jobs" }) else {
+      return [try WantedJob(root)]
+    }
     if let other = try root.members().first(where: { !["jobs", "$schema"].contains($0.key) }) {
-      throw other.problem("unknown field", hint: "the only top-level field is \"jobs\"")
+      throw other.problem(
+        "unknown field",
+        hint:
+          "the only top-level field is \"jobs\"; put YAML anchors under a key such as x-defaults")
     }
     return try list.elements().map(WantedJob.init)
   }
 
   private static func files(at path: String) throws -> [String] {
     guard path != "-", HostFiles.isDirectory(path) else { return [path] }
-    let names = try Folder.names(in: path).filter { $0.hasSuffix(".json") && !$0.hasPrefix(".") }
-    guard !names.isEmpty else { throw Problem("\(path) contains no .json files", status: .missing) }
-    return names.map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }
+    let folder = try JobFolder(path)
+    for note in folder.notes { Terminal.printError(note) }
+    guard !folder.files.isEmpty else {
+      throw Problem("\(path) contains no .yaml, .yml or .json files", status: .missing)
+    }
+    return folder.files
   }
 }

@@ -14,6 +14,12 @@ struct StoredJobs {
 
   func spec(of job: Job) -> JobSpec { JobSpec(job, schedules[job.name] ?? [], settings) }
 
+  /// Returns the owner's jobs that are not among `names`, even if they cannot be deleted now.
+  func surplus(of owner: String, besides names: Set<String>) -> [Job] {
+    jobs.values.filter { $0.owner == owner && !names.contains($0.name) && !$0.isDeleted }
+      .sorted { $0.name < $1.name }
+  }
+
   /// - Parameter names: The jobs to read, or nil for all. Jobs that do not exist are omitted.
   static func read(_ names: [String]?, on cluster: Cluster) async throws -> StoredJobs {
     var stored = StoredJobs(settings: try await cluster.settings())

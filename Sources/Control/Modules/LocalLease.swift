@@ -15,12 +15,16 @@ struct LocalLease {
   private static let id = RecordID(1).text
 
   /// - Parameter job: The job's name, or nil for the manifest's only job.
-  init(job: String?, of manifest: ModuleManifest, in directory: String) throws(Problem) {
+  init(job: String?, of manifest: ModuleManifest) throws(Problem) {
     let check = ManifestCheck(manifest.text)
     guard let module = check.module else {
-      let places = check.refusals.map { "\(ManifestCheck.pointer($0))  (\($0.reason.rawValue))" }
+      let places = check.refusals.map { refusal in
+        let pointer = ManifestCheck.pointer(refusal)
+        return
+          "\(manifest.prefix(forField: "manifest" + pointer))\(pointer)  (\(refusal.reason.rawValue))"
+      }
       throw Problem(
-        "\(directory)/\(ModuleManifest.fileName) has errors in these fields:", excerpt: places,
+        "\(manifest.path) has errors in these fields:", excerpt: places,
         hint: "run 'clusterctl module validate' for details", status: .data)
     }
     let names = check.definitions.map(\.name)

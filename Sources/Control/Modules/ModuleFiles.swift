@@ -60,7 +60,8 @@ struct ModuleFiles {
 
   private mutating func walk(_ folder: String) throws(Problem) {
     let index = folder.isEmpty ? root : "\(root)/\(folder)"
-    for name in try Folder.names(in: index, hint: "specify the directory that contains module.json")
+    for name in try Folder.names(
+      in: index, hint: "specify the directory that contains the manifest")
     where name != "__pycache__" {
       let path = folder.isEmpty ? name : "\(folder)/\(name)"
       var info = carillon_file_t()

@@ -3,7 +3,8 @@ internal import Units
 
 /// A module on disk: its manifest, and its files as one content-addressed archive.
 struct ModuleFolder {
-  var manifest: Bytes
+  var file: ModuleManifest
+  var manifest: Bytes { file.text }
   var archive: Bytes
   /// The SHA-256 of the archive, in hexadecimal.
   var hash: String
@@ -25,9 +26,9 @@ struct ModuleFolder {
       directory.count > 1 && directory.hasSuffix("/") ? String(directory.dropLast()) : directory
     let files = try ModuleFiles(in: root, including: included)
     var manifest = try ModuleManifest(in: root)
-    if let mistake = manifest.mistakes.first { throw mistake.problem }
+    if let problem = manifest.firstProblem { throw problem }
     if checksFunctions { manifest.checkFunctions() }
-    if var problem = manifest.mistakes.first?.problem {
+    if var problem = manifest.firstProblem {
       problem.excerpt = manifest.mistakes.dropFirst().map(\.problem.message)
       problem.hint = "nothing was applied; use --no-check to apply the module anyway"
       throw problem
@@ -50,7 +51,7 @@ struct ModuleFolder {
     }
     let archive = tar.finish()
     return ModuleFolder(
-      manifest: manifest.text, archive: archive, hash: ContentHash(of: archive).description,
+      file: manifest, archive: archive, hash: ContentHash(of: archive).description,
       warnings: manifest.warnings, omissionNotice: files.omissionNotice,
       functions: manifest.functions.isEmpty ? nil : BundleFunctions(scripts: manifest.scripts))
   }

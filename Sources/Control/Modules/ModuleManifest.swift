@@ -4,6 +4,7 @@ internal import Glibc
 internal import Messages
 internal import Sandbox
 internal import Units
+internal import YAML
 
 /// The manifest of a module on disk, with any errors in the handlers that it names. The cluster
 /// validates the rest of the manifest.
@@ -16,10 +17,16 @@ struct ModuleManifest {
     var problem: Problem
   }
 
+  /// The name of the manifests that clusterctl writes.
   static let fileName = "module.json"
 
-  /// The manifest as strict JSON with a name. Its values keep their positions from the file.
-  let text: Bytes
+  /// The name of this manifest's file.
+  let fileName: String
+  /// The path of the file, which begins with the directory as the user gave it.
+  let path: String
+  let source: ManifestSource
+  /// The manifest as strict JSON with a name. The values of a JSON file keep their positions.
+  var text: Bytes { source.json }
   /// The absolute path of the module's directory.
   let root: String
   /// The handlers that are functions.
@@ -33,16 +40,29 @@ struct ModuleManifest {
 
   /// Reads the manifest and checks its syntax locally, where an error can quote the line.
   ///
-  /// - Throws: If the directory has no manifest, or the manifest is not valid JSON.
+  /// - Throws: If the directory has no manifest, or the manifest is not valid JSON or YAML.
   init(in root: String) throws(Problem) {
-    let path = "\(root)/\(ModuleManifest.fileName)"
+    let names = ModuleManifest.fileNames(in: root)
+    fileName = names.first ?? ModuleManifest.fileName
+    let path = "\(root)/\(fileName)"
+    self.path = path
     guard let text = try JSONFile.text(path, limit: 1 << 20) else {
       throw Problem(
-        "\(ModuleManifest.fileName) not found in \(root)",
+        "module.yaml or module.json not found in \(root)",
         hint: "create a module with 'clusterctl module init DIR --language ts'", status: .missing)
     }
     self.root = HostFiles.resolved(root) ?? root
-    self.text = ManifestText.strict(text, name: ModuleManifest.name(ofFolder: self.root))
+    let name = ModuleManifest.name(ofFolder: self.root)
+    do throws(YAMLError) {
+      source =
+        FileFormat(ofName: path) == .json
+        ? ManifestSource(json: text, name: name) : try ManifestSource(yaml: text, name: name)
+    } catch {
+      throw JSONFile.problem(error, in: text, of: path)
+    }
+    for other in names.dropFirst() {
+      warnings.append("\(root)/\(other) is ignored, because \(fileName) is the manifest")
+    }
     let tree = try JSONFile.tree(self.text, of: path)
     if case .object = tree, tree["name"] == nil {
       throw Problem(
@@ -55,6 +75,25 @@ struct ModuleManifest {
     let capabilities = tree["capabilities"]
     check(capabilities?["jobs"]?["handlers"], at: "/capabilities/jobs/handlers", in: root)
     check(capabilities?["events"]?["listeners"], at: "/capabilities/events/listeners", in: root)
+  }
+
+  /// Returns the names of the manifests in a directory, beginning with the one that is used.
+  static func fileNames(in folder: String) -> [String] {
+    ManifestSource.fileNames.filter { HostFiles.isFile("\(folder)/\($0)") }
+  }
+
+  /// Returns the start of a message about a field of a YAML manifest, such as `module.yaml, line 3: `.
+  /// Returns an empty string for other fields and manifests.
+  func prefix(forField field: String) -> String {
+    source.position(ofField: field).map { "\(path), line \($0.line): " } ?? ""
+  }
+
+  /// The first mistake, with the line of its handler.
+  var firstProblem: Problem? {
+    guard let mistake = mistakes.first else { return nil }
+    var problem = mistake.problem
+    problem.message = prefix(forField: "manifest" + mistake.pointer) + problem.message
+    return problem
   }
 
   /// Derives a module's name from its directory, for a manifest that has no name.
@@ -106,7 +145,7 @@ struct ModuleManifest {
     var info = carillon_file_t()
     guard unsafe carillon_file(path, true, &info) == 0 else {
       throw Problem(
-        "handler \(handler) in \(ModuleManifest.fileName) does not exist",
+        "handler \(handler) in \(fileName) does not exist",
         hint: handler.contains("\\")
           ? "use / to separate directories"
           : handler.hasPrefix("/") || handler.contains(" ")
@@ -169,7 +208,7 @@ struct ModuleManifest {
         report.line = UInt32(clamping: before.count { $0 == 10 } + 1)
         report.column = UInt32(clamping: before.reversed().prefix { $0 != 10 }.count + 1)
       }
-      return report
+      return source.locating(report)
     }
   }
 }

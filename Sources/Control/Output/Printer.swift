@@ -1,4 +1,5 @@
 internal import Messages
+internal import YAML
 
 /// Prints results in the requested format.
 struct Printer {
@@ -64,45 +65,5 @@ struct Printer {
   private func yaml<Item: WireMessage>(_ item: Item) {
     guard let tree = try? JSON(parsing: item.json) else { return Terminal.print(item.json) }
     show(YAMLText.lines(tree))
-  }
-}
-
-/// Formats a JSON tree in YAML's block style. Strings that YAML might read as another type are
-/// quoted.
-enum YAMLText {
-  static func lines(_ value: JSON) -> [String] {
-    switch value {
-    case .object(let members) where !members.isEmpty:
-      return members.flatMap { member -> [String] in
-        let key = scalar(member.key)
-        if let short = inline(member.value) { return ["\(key): \(short)"] }
-        return ["\(key):"] + lines(member.value).map { "  " + $0 }
-      }
-    case .array(let items) where !items.isEmpty:
-      return items.flatMap { item -> [String] in
-        if let short = inline(item) { return ["- \(short)"] }
-        let inner = lines(item)
-        return ["- " + (inner.first ?? "")] + inner.dropFirst().map { "  " + $0 }
-      }
-    default: return [inline(value) ?? ""]
-    }
-  }
-
-  private static func inline(_ value: JSON) -> String? {
-    switch value {
-    case .object(let members): members.isEmpty ? "{}" : nil
-    case .array(let items): items.isEmpty ? "[]" : nil
-    case .string(let text): scalar(text)
-    default: value.encoded
-    }
-  }
-
-  private static func scalar(_ text: String) -> String {
-    let isPlain =
-      !text.isEmpty
-      && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "_-./".contains($0)) }
-      && text.first.map { $0.isLetter || $0 == "/" } ?? false
-      && !["true", "false", "null", "yes", "no", "on", "off", "y", "n"].contains(text.lowercased())
-    return isPlain ? text : JSON.string(text).encoded
   }
 }

@@ -2,7 +2,9 @@ internal import GRPC
 internal import Messages
 internal import Node
 internal import StateMachine
+internal import Synchronization
 internal import Units
+internal import YAML
 
 /// Implements `carillon.v1.ModuleService`: bundles, which are stored by content hash, and the
 /// manifests that register their contents.
@@ -39,7 +41,7 @@ struct ModuleService {
         let request = try ValidateManifestRequest(decoding: call.request)
         let checks = Checks(node)
         let isAccepted = node.runOffLoop(bytes: max(call.request.count, 16 << 10)) {
-          checks.problems(of: ManifestText.strict(request.manifest, name: request.name)).encoded()
+          checks.validate(request).encoded()
         } then: {
           call.respond($0, at: node.appliedPosition)
         }
@@ -55,14 +57,28 @@ struct ModuleService {
   private func apply(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node)
+      // A large request is converted on another thread.
+      let converted = Mutex<ManifestSource?>(nil)
       context.handle(call, method, .applyModule) { command in
-        deploys.submit(command, for: call) { call.finish($0) }
+        let source = converted.withLock { $0 }
+        deploys.submit(command, for: call) { answer in
+          let result = answer.result.mapError { source?.locating($0) ?? $0 }
+          call.finish(NodeAnswer(result, at: answer.position))
+        }
       } _: { (body, _) throws(Failure) in
         var request = try ApplyModuleRequest(decoding: body)
         if let refusal = ManifestCheck.sizeRefusal(request.manifest) { throw refusal.clientFailure }
-        request.manifest = ManifestText.strict(request.manifest, name: request.name)
-        request.name = ""
-        try checks.manifest(request.manifest)
+        let source: ManifestSource
+        do throws(YAMLError) {
+          source = try ManifestSource(request: request.manifest, name: request.name)
+        } catch {
+          throw error.manifestFailure
+        }
+        converted.withLock { $0 = source }
+        (request.manifest, request.name) = (source.json, "")
+        do throws(Failure) { try checks.manifest(source.json) } catch {
+          throw source.locating(error)
+        }
         return ServiceContext.ConvertedRequest(kind: .applyModule, body: request.encoded())
       }
     }
@@ -102,6 +118,23 @@ struct ModuleService {
 }
 
 extension Checks {
+  /// Finds every problem in a manifest that is JSON or YAML.
+  fileprivate func validate(_ request: ValidateManifestRequest) -> ValidateManifestResponse {
+    if ManifestCheck.sizeRefusal(request.manifest) != nil { return problems(of: request.manifest) }
+    do {
+      let source = try ManifestSource(request: request.manifest, name: request.name)
+      var response = problems(of: source.json)
+      response.problems = response.problems.map(source.locating)
+      return response
+    } catch {
+      let problem = ValidateManifestResponse.Problem(
+        line: UInt32(clamping: error.position.line),
+        column: UInt32(clamping: error.position.column),
+        reason: Reason.jsonSyntax.rawValue, message: error.sentence)
+      return ValidateManifestResponse(problems: [problem])
+    }
+  }
+
   /// Checks what apply does not: that the manifest is valid JSON and that its schedules can be
   /// parsed. Apply checks its structure.
   func manifest(_ bytes: Bytes) throws(Failure) {

@@ -8,6 +8,7 @@ from browser import ConsoleTest
 from datacenter import module
 from nodes import BIN, eventually, free_port
 from playwright.sync_api import expect
+from rest_api import tar
 
 
 class Cluster(ConsoleTest):
@@ -109,6 +110,29 @@ class Cluster(ConsoleTest):
         self.sees("cooling/module.json", "archive the directory's contents")
         self.press("Apply")
         self.is_refused("choose a file first")
+
+    def test_a_yaml_manifest_is_uploaded_and_its_mistakes_have_lines(self):
+        self.tolerate(400)
+        self.open("/modules/-/apply")
+        start = "\nname: vents\nversion: 1.10\ncapabilities:\n jobs:\n  handlers:\n  - name: vent\n"
+        for line, shown in [
+            ("schedule: */5 * * * *", "module.yaml, line 8"),
+            ("retries: many", "line 8 of the manifest"),
+            ("retries: 1", "Dry run of vents 1.10"),
+        ]:
+            archive = tar({"module.yaml": f"{start}    {line}\n    command: |\n     ls\n".encode()})
+            file = {"name": "vents.tar", "mimeType": "application/x-tar", "buffer": archive}
+            self.field("Archive").set_input_files(file)
+            self.sees(shown)
+        self.press("Apply")
+        self.assertEqual(self.site.get("/jobs/vent")["command"], "ls\n")
+
+    def test_forms_warn_that_an_apply_overwrites_an_owned_job(self):
+        file = "name: filed\ncommand: date\nschedule: '@yearly'"
+        self.site.ctl("job", "apply", "-f", "-", "--owner", "git", stdin=file)
+        for path in "/jobs/filed/edit", "/jobs/filed/schedules/default/edit":
+            self.open(path)
+            self.sees("overwrites changes that you make here", "the owner git")
 
     def member_row(self, name):
         return self.main.locator(f"#members tr[data-key={name}]")

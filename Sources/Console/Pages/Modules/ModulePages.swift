@@ -45,7 +45,7 @@ enum ModulePages {
     let nothing = listing.nothing(
       "module",
       otherwise:
-        "No modules yet. A module is a directory with handlers and a <code>module.json</code>.")
+        "No modules yet. A module is a directory with handlers and a YAML or JSON manifest.")
     return Page(
       "Modules",
       [

@@ -7,6 +7,7 @@ import Messages
 import NIOCore
 import NIOPosix
 import Units
+import YAML
 
 /// Deploys a module in two steps. `forms.js` uploads the archive and puts its hash and manifest
 /// into the form. The form then shows a dry run and applies the module.
@@ -15,7 +16,6 @@ enum ModuleUpload {
   /// The maximum size of an archive, which equals the node's limit.
   private static let maxBytes = 64 << 20
   private static let maxManifestBytes = 1 << 20
-  private static let manifestName = "module.json"
 
   static func apply(_ visit: RequestContext) async throws -> Form {
     let enable = Field("enable", "Enable the module even if it was disabled", .checkbox)
@@ -23,19 +23,21 @@ enum ModuleUpload {
       "archive", "Archive", .file(.modules / "-" / "upload"),
       hint: "Create it with: tar czf module.tgz -C DIRECTORY ."
     )
-    let name = Field("name", "Name", .text, hint: "Needed only if module.json has no name.")
+    let name = Field("name", "Name", .text, hint: "Needed only if the manifest has no name.")
     var form = Form(
       "Upload module", [archive, name, .hidden("bundle"), .hidden("manifest"), enable], visit,
       back: .modules)
     form.about =
       """
-      Choose a tar or zip archive with <code>module.json</code> at the top level. Nothing \
-      changes until you apply it.
+      Choose a tar or zip archive with <code>module.yaml</code> or <code>module.json</code> at the \
+      top level. Nothing changes until you apply it.
       """
     form.command = CLICommand("module apply", "DIRECTORY").flag(
       "enable", if: form.values.flag("enable"))
-    let manifest = ManifestText.strict(
-      form.values.bytes("manifest"), name: form.values.text("name"))
+    // The node reports a manifest that cannot be read.
+    let text = form.values.bytes("manifest")
+    let source = try? ManifestSource(request: text, name: form.values.text("name"))
+    let manifest = source?.json ?? text
     // A new module is always enabled, because nobody can have disabled it.
     var isNew = false
     if let name = (try? JSON(parsing: manifest))?["name"]?.text, !name.isEmpty {
@@ -49,8 +51,7 @@ enum ModuleUpload {
       guard !request.bundle.isEmpty else { return "" }
       var dryRun = request
       dryRun.validateOnly = true
-      let answer: ApplyModuleResponse = try await visit.write(
-        Methods.ModuleService.applyModule, dryRun)
+      let answer = try await send(dryRun, from: source, visit)
       return """
         <p>Dry run of <b>\(answer.module?.name ?? "") \(answer.module?.moduleVersion ?? "")</b></p>\
         \(HTML.warnings(answer.warnings))\(ModuleForms.changes(answer.changes))
@@ -60,9 +61,19 @@ enum ModuleUpload {
       guard !request.bundle.isEmpty else {
         throw Failure.field("archive", .fieldInvalid, "choose a file first")
       }
-      let answer: ApplyModuleResponse = try await visit.write(
-        Methods.ModuleService.applyModule, request)
+      let answer = try await send(request, from: source, visit)
       return .done("Applied.", at: answer.module?.link ?? .modules)
+    }
+  }
+
+  private static func send(
+    _ request: ApplyModuleRequest, from source: ManifestSource?, _ visit: RequestContext
+  ) async throws -> ApplyModuleResponse {
+    do {
+      return try await visit.write(Methods.ModuleService.applyModule, request)
+    } catch var problem as HTTPProblem {
+      problem.failure = source?.locating(problem.failure) ?? problem.failure
+      throw problem
     }
   }
 
@@ -93,39 +104,52 @@ enum ModuleUpload {
     return response
   }
 
+  /// Returns the manifest for the form. YAML is wrapped in a JSON string, so that its white space
+  /// survives the form.
   static func manifest(in archive: Bytes) throws(Failure) -> String {
     func refusal(_ why: String) -> Failure { .field("archive", .fieldInvalid, why) }
-    var (found, nested): (Bytes?, String?)
+    let names = ManifestSource.fileNames
+    var manifests: [String: Bytes] = [:]
+    var nested: String?
     do {
       try BundleReader.read(archive) { reader in
         while let entry = try reader.next() {
-          if entry.path.hasSuffix("/" + manifestName) { nested = nested ?? entry.path }
+          let isManifest = names.contains(entry.path) && !entry.isDirectory
+          if names.contains(where: { entry.path.hasSuffix("/" + $0) }) {
+            nested = nested ?? entry.path
+          }
           var content = Bytes()
           // If two entries have the same name, the later one wins, as it does when the archive is
           // extracted.
           while case let piece = try reader.piece(), !piece.isEmpty {
-            if entry.path == manifestName, content.count <= maxManifestBytes { content += piece }
+            if isManifest, content.count <= maxManifestBytes { content += piece }
           }
-          if entry.path == manifestName { found = content }
+          if isManifest { manifests[entry.path] = content }
         }
       }
     } catch {
       throw refusal("\(error)")
     }
-    guard let found else {
+    guard let manifestName = names.first(where: { manifests[$0] != nil }),
+      let found = manifests[manifestName]
+    else {
       let hint = nested.map {
         """
         , only \($0.prefix(bytes: 200)): archive the directory's contents instead of the \
         directory
         """
       }
-      throw refusal("the archive has no \(manifestName) at the top level\(hint ?? "")")
+      throw refusal("the archive has no module.yaml or module.json at the top level\(hint ?? "")")
     }
     guard found.count <= maxManifestBytes else {
       throw refusal("\(manifestName) is larger than 1 MiB")
     }
     do {
-      return String(decoding: try TextFileDecoder.utf8(found), as: UTF8.self)
+      let bytes = try TextFileDecoder.utf8(found)
+      let text = String(decoding: bytes, as: UTF8.self)
+      if manifestName.hasSuffix(".json") { return text }
+      _ = try ManifestSource(yaml: bytes, name: "")
+      return JSON.string(text).encoded
     } catch {
       throw refusal("\(manifestName), \(error)")
     }

@@ -11,6 +11,7 @@ enum ScheduleEditor {
     let names = [try await jobField(visit), Field("name", "Name", hint: "For example, nightly.")]
     var form = Form(
       "New schedule", names.map(\.required) + definition.fields, visit, back: .schedules)
+    form.about = await overwriteWarning(forJob: form["job"], visit)
     try await form.tryOut(visit) {
       try await CronFields.preview(of: definition.read($0).schedule, visit)
     }
@@ -41,6 +42,7 @@ enum ScheduleEditor {
       $0.name == "payload" ? $0.hiding(passwords.hiding(in:)) : $0
     }
     var form = Form("Edit \(stored.path)", shown, visit, back: stored.link)
+    form.about = await overwriteWarning(forJob: stored.job, visit)
     form.version = stored.version
     form.command = definition.command(CLICommand("schedule update", stored.path), form.values)
     try await form.tryOut(visit) {
@@ -55,6 +57,14 @@ enum ScheduleEditor {
       )
       return .done("Saved.", at: stored.link)
     }
+  }
+
+  /// An unknown job has no warning here, because submitting the form reports it.
+  private static func overwriteWarning(forJob name: String, _ visit: RequestContext) async -> HTML {
+    guard !name.isEmpty, visit.purpose != .submit else { return "" }
+    let job: Job? = try? await visit.readIfServed(
+      Methods.JobService.getJob, GetJobRequest(job: name))
+    return job?.overwriteWarning ?? ""
   }
 
   /// Returns a drop-down list of the jobs that the user may schedule.

@@ -1,5 +1,6 @@
 internal import Messages
 internal import Units
+internal import YAML
 
 /// Fetches, prints and acknowledges the events of one consumer.
 struct ConsumerReader {

@@ -33,7 +33,8 @@ enum ImportModules {
             """,
           code: refusal.reason.rawValue, status: .data)
       }
-      let path = "\(root)\(inner)/\(ModuleManifest.fileName)"
+      let file = ModuleManifest.fileNames(in: root + inner).first ?? ModuleManifest.fileName
+      let path = "\(root)\(inner)/\(file)"
       let old = try ImportHost.contents(path)
       guard old == nil || old == text else {
         throw Problem(

@@ -9,7 +9,7 @@ struct ModuleApply: ClusterCommand {
     commandName: "apply",
     abstract: "Deploy a module from a directory.",
     discussion: """
-      Uploads a directory that contains a module.json, and registers the jobs, schedules and \
+      Uploads a directory that contains a manifest, and registers the jobs, schedules and \
       listeners that it defines. It prints the planned changes first, and then the changes that were \
       made. Anything that you disabled, paused, added or edited manually is preserved.
 
@@ -19,7 +19,7 @@ struct ModuleApply: ClusterCommand {
       """, aliases: ["push"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The directory that contains module.json.", completion: .directory)
+  @Argument(help: "The directory that contains module.yaml or module.json.", completion: .directory)
   var directory: String
   @Flag(help: "Show what would change, without changing anything.") var dryRun = false
   @Flag(
@@ -53,6 +53,9 @@ struct ModuleApply: ClusterCommand {
           "finish the upgrade; 'clusterctl doctor' shows which nodes still run an older release",
         code: problem.code,
         status: problem.status)
+    } catch var problem as Problem {
+      problem.message = folder.file.prefix(forField: problem.field) + problem.message
+      throw problem
     }
   }
 

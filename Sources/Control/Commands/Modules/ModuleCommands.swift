@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Messages
 internal import Units
+internal import YAML
 
 struct ModuleCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
@@ -250,7 +251,7 @@ struct ModuleValidate: ClusterCommand {
     commandName: "validate",
     abstract: "Check a module for errors without deploying it.",
     discussion: """
-      Checks the handler functions on this machine, and sends module.json to the cluster to be checked. \
+      Checks the handler functions on this machine, and sends the manifest to the cluster to be checked. \
       No files are uploaded. To also check for name conflicts with existing jobs, use 'clusterctl module \
       apply --dry-run'.
 
@@ -260,14 +261,14 @@ struct ModuleValidate: ClusterCommand {
       """, aliases: ["check"])
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The directory that contains module.json.", completion: .directory)
+  @Argument(help: "The directory that contains module.yaml or module.json.", completion: .directory)
   var directory: String
 
   func run(on cluster: Cluster) async throws {
     var manifest = try ModuleManifest(in: directory)
     manifest.checkFunctions()
     for warning in manifest.warnings { Terminal.printError("warning: \(warning)") }
-    let path = "\(directory)/\(ModuleManifest.fileName)"
+    let path = manifest.path
     var answer: ValidateManifestResponse
     do {
       answer = try await cluster.read(
@@ -276,7 +277,7 @@ struct ModuleValidate: ClusterCommand {
       for report in manifest.reports { Terminal.printError(ModuleText.line(report, in: path)) }
       throw error
     }
-    answer.problems += manifest.reports
+    answer.problems = answer.problems.map(manifest.source.locating) + manifest.reports
     let mistakes = answer.problems.filter { !$0.warning }.count
     if mistakes > 0 {
       answer.module = nil

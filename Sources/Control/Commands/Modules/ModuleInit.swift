@@ -37,10 +37,10 @@ struct ModuleInit: AsyncParsableCommand {
         """,
         hint: "choose a directory such as 'billing'", status: .usage)
     }
-    if let taken = template.files.first(where: { HostFiles.resolved("\(root)/\($0.path)") != nil })
-    {
+    let paths = ModuleManifest.fileNames(in: root) + template.files.map(\.path)
+    if let taken = paths.first(where: { HostFiles.resolved("\(root)/\($0)") != nil }) {
       throw Problem(
-        "\(directory)/\(taken.path) already exists", hint: "choose an empty directory",
+        "\(directory)/\(taken) already exists", hint: "choose an empty directory",
         status: .data)
     }
     do throws(HostFiles.Failure) {
