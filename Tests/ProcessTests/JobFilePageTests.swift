@@ -1,12 +1,12 @@
 import TestKit
 import Testing
 
-/// Runs the `job export` and `job apply` commands of `docs/guides/jobs.md`.
+/// Runs the `job export` and `job apply` commands of `docs/guides/job-files.md`.
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct JobFilePageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
-      let parts = try await ManualPage("guides/jobs").run(
+      let parts = try await ManualPage("guides/job-files").run(
         in: directory.path, ports: 2, within: .seconds(90))
       let expected = [
         [],

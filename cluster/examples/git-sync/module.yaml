@@ -1,0 +1,36 @@
+# Copy this directory and edit the environment below. docs/guides/job-files.md explains the setup.
+name: git-sync
+version: 1.0
+description: Applies the job files of a git repository.
+capabilities:
+  jobs:
+    handlers:
+      - name: git-sync
+        description: Makes the cluster's jobs match the repository.
+        handler: sync.sh
+        schedule: "*/5 * * * *"
+        # With two runs at once, an older commit could be applied after a newer one.
+        concurrency: 1
+        timeout: 4m
+        retries: 0
+        environment:
+          SYNC_REPOSITORY: https://git.example.org/ops/jobs.git
+          SYNC_BRANCH: main
+          SYNC_DIRECTORY: jobs
+          SYNC_OWNER: git
+          SYNC_MAX_PRUNE: 50%
+          SYNC_ENDPOINTS: 127.0.0.1:7600
+          # For a cluster with TLS, the path of its CA certificate on the worker's host.
+          SYNC_TLS_AUTHORITY: ""
+        secrets:
+          - {name: git-sync/token, file: SYNC_TOKEN_FILE}
+  routes:
+    # The request's body is never used, so a replayed request only causes one more sync.
+    - {name: push, event: git-sync.pushed, secret: git-sync/hook}
+  events:
+    listeners:
+      - name: git-sync-on-push
+        event: git-sync.pushed
+        coalesce: true
+        steps:
+          - {name: git-sync, payload: {}}

@@ -1,0 +1,16 @@
+#!/bin/sh
+# Applies the job files of a branch. The clone is in the attempt's directory, which the worker deletes.
+set -eu
+
+# Links become plain files, so that a commit cannot make this job read the host's files.
+GIT_TERMINAL_PROMPT=0 git clone --quiet --depth 1 --config core.symlinks=false \
+  --branch "$SYNC_BRANCH" -- "$SYNC_REPOSITORY" checkout
+commit=$(git -C checkout rev-parse HEAD)
+echo "applying commit $commit of branch $SYNC_BRANCH"
+
+# Stay outside the clone, where clusterctl would look for a context file.
+clusterctl job apply --file "checkout/$SYNC_DIRECTORY" \
+  --owner "$SYNC_OWNER" --prune --max-prune "$SYNC_MAX_PRUNE" --yes \
+  --endpoint "$SYNC_ENDPOINTS" --token-file "$SYNC_TOKEN_FILE" --timeout 60s \
+  ${SYNC_TLS_AUTHORITY:+--tls-authority "$SYNC_TLS_AUTHORITY"}
+printf '{"commit": "%s"}' "$commit" >&3
