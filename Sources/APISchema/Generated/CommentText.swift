@@ -82,7 +82,7 @@ extension Comments {
     carillon.v1.ApplyModuleRequest.enable If true, the module is also enabled, in the same atomic change.
     carillon.v1.ApplyModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.ApplyModuleRequest.functions The bundle's function handlers. The leader reads them from the bundle, so a client's value is used only in a dry run before the upload.
-    carillon.v1.ApplyModuleRequest.manifest The manifest, as JSON. Comments and trailing commas are allowed.
+    carillon.v1.ApplyModuleRequest.manifest The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a string. Releases before 0.4.0 accept only JSON.
     carillon.v1.ApplyModuleRequest.name The module's name, if the manifest has none.
     carillon.v1.ApplyModuleRequest.validate_only If true, the response lists what would change, but nothing is changed. The bundle does not have to be uploaded yet.
     carillon.v1.ApplyModuleResponse.Change What happened to one resource of the module.
@@ -2358,7 +2358,7 @@ extension Comments {
     carillon.v1.UploadBundleRequest.offset The offset of `data` within the archive. To resume an upload, start at `Bundle.received`.
     carillon.v1.UploadBundleRequest.size The size of the whole archive, in bytes. It is required in the first message.
     carillon.v1.UploadBundleResponse.bundle The status of the bundle after the upload.
-    carillon.v1.ValidateManifestRequest.manifest The manifest, as JSON. Comments and trailing commas are allowed.
+    carillon.v1.ValidateManifestRequest.manifest The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a string. Releases before 0.4.0 accept only JSON.
     carillon.v1.ValidateManifestRequest.name The module's name, if the manifest has none.
     carillon.v1.ValidateManifestResponse.Problem An error or a warning about a manifest.
     carillon.v1.ValidateManifestResponse.Problem.column The column number in the manifest.

@@ -352,7 +352,8 @@ public struct Module: WireMessage {
 }
 
 public struct ApplyModuleRequest: WireMessage {
-  /// The manifest, as JSON. Comments and trailing commas are allowed.
+  /// The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a
+  /// string. Releases before 0.4.0 accept only JSON.
   public var manifest: Bytes = []
   /// The hash of a bundle that has been uploaded.
   public var bundle: String = ""
@@ -566,7 +567,8 @@ public struct DeleteModuleRequest: WireMessage {
 }
 
 public struct ValidateManifestRequest: WireMessage {
-  /// The manifest, as JSON. Comments and trailing commas are allowed.
+  /// The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a
+  /// string. Releases before 0.4.0 accept only JSON.
   public var manifest: Bytes = []
   /// The module's name, if the manifest has none.
   public var name: String = ""
