@@ -15,6 +15,7 @@ struct Compiler {
   private var dialect = Dialect.current
   private(set) var firstNewFeature: SchemaError?
   private(set) var dialectConflict: SchemaError?
+  private(set) var misplacedMark: SchemaError?
 
   /// A location in the schema: a keyword of the schema `parent`, and optionally a name or an index
   /// within that keyword.
@@ -233,6 +234,16 @@ struct Compiler {
     let keyword = site.keyword
     switch keyword {
     case "$ref": references.append((index, try text(value, site)))
+    case JobParameters.mark:
+      let isProperty = sites[index].parent == 0 && sites[index].keyword == "properties"
+      guard misplacedMark == nil, value != .bool(false), value != .bool(true) || !isProperty else {
+        return
+      }
+      misplacedMark = error(
+        site,
+        isProperty
+          ? "must be true or false: the variable always has the name of the property"
+          : "only a member of the schema's top-level 'properties' can be a parameter")
     case "$schema", "$id":
       // In a subschema, these keywords would change the meaning of other keywords and of
       // references.

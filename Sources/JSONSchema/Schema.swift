@@ -13,6 +13,8 @@ public struct Schema: Sendable {
   /// The location at which `$schema` calls for a different meaning than the one that is enforced.
   /// Such schemas still compile, because release 0.2.0 stored them.
   public let dialectConflict: SchemaError?
+  /// The first `x-variable` that does not define a parameter, although its author would expect that.
+  public let misplacedMark: SchemaError?
 
   /// The maximum number of subschemas in a schema, including the root.
   public static let maxSubschemas = 10_000
@@ -32,6 +34,7 @@ public struct Schema: Sendable {
     rules = try compiler.compile(json)
     firstNewFeature = compiler.firstNewFeature
     dialectConflict = compiler.dialectConflict
+    misplacedMark = compiler.misplacedMark
   }
 
   /// Validates a value and returns at most `maximum` mismatches. The result is empty if the value

@@ -1,10 +1,11 @@
 internal import GRPC
+internal import JSONSchema
 internal import Messages
 internal import Node
 internal import StateMachine
 internal import Units
 
-/// Implements `GetExecution`, and adds the command, and the end of the log if the request asks for it.
+/// Implements `GetExecution`, and adds the command, the parameters and, on request, the end of the log.
 struct ExecutionRead {
   let context: ServiceContext
 
@@ -15,13 +16,24 @@ struct ExecutionRead {
     node.serve(into: &router, method, .read) { call in
       do throws(Failure) {
         let freshness = try context.freshness(call)
-        let wantsLogs = (try? GetExecutionRequest(decoding: call.request))?.includeLogs == true
+        let request = try? GetExecutionRequest(decoding: call.request)
+        let wantsLogs = request?.includeLogs == true
         node.query(Query(.getExecution, call.request), freshness, for: call) { answer in
           guard var execution = try? Execution(decoding: answer.result.get()) else {
             return call.finish(answer)
           }
           node.definition(of: execution) { job in
             execution.command = job?.command ?? ""
+            if request?.omitPayload != true, let parameters = job?.parameters,
+              let values = parameters.values(in: execution.payload)
+            {
+              // The values of an event may be invalid, and a message cannot hold NUL.
+              execution.parameters = parameters.variables(for: values).map {
+                Label(
+                  $0.key.withoutNUL,
+                  $0.value.prefix(bytes: ParameterSchema.maxValueBytes).withoutNUL)
+              }
+            }
             guard wantsLogs else { return call.respond(execution.encoded(), at: answer.position) }
             addLogs(to: execution, call)
           }

@@ -10,6 +10,8 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   /// The worker can leave a job's background processes running after the attempt.
   case keepBackground = "keep-background"
   case successExitCodes = "success-exit-codes"
+  /// The worker validates the values of a job's parameters, and sets their variables.
+  case parameters
 
   // The resource limits that the worker's host enforces.
   case memory

@@ -47,7 +47,14 @@ import Units
     func flow(_ step: FlowStep) -> Job { Self.job { ($0.handler, $0.steps) = ("", [step]) } }
     let (own, other) = (flow(FlowStep(name: "s", command: "x")), flow(FlowStep(name: "ours")))
     let secret = [SecretReference(name: "s")]
+    func schema(_ rules: String) -> Bytes {
+      Bytes(#"{"properties":{"p":{"x-variable":true\#(rules)}}}"#.utf8)
+    }
+    let marked = Self.job { $0.payloadSchema = schema(#","enum":[1]"#) }
+    #expect(outcomes(marked, narrowing) { $0.payloadSchema.append(0x0A) } == [true])
     let guarded: [(Job, (inout Job) -> Void)] = [
+      (Self.plain, { $0 = marked }), (marked, { $0.payloadSchema = [] }),
+      (marked, { $0.payloadSchema = schema("") }),
       (Self.plain, { $0 = command }), (Self.plain, { $0.environment = [Label("LD_PRELOAD", "x")] }),
       (Self.plain, { $0.user = "root" }), (Self.plain, { $0.directory = "/" }),
       (Self.plain, { $0.secrets = secret }),

@@ -53,6 +53,14 @@ extension Checks {
         for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
+    if version >= .v10, case .array(let items) = tree["capabilities"]?["events"]?["listeners"] {
+      for (index, listener) in items.prefix(ManifestCheck.maxItems).enumerated() {
+        let failure = schemaRefusal(of: listener, at: "/capabilities/events/listeners/\(index)")
+        if let failure, let found = failure.violations.first {
+          add(found.field, failure.reason, found.description)
+        }
+      }
+    }
     if version >= .v9, case .array(let items) = tree["capabilities"]?["events"]?["emitters"] {
       for (index, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
         guard let schema = emitter["schema"], schema != .null else { continue }

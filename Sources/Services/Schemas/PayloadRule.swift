@@ -10,6 +10,10 @@ struct PayloadRule: Sendable {
   let schema: PayloadSchema
   /// The steps that lead to the schema's job, outermost first.
   var steps: [FlowStep] = []
+  /// For each step, the schema of the job that defines it. That job adds its defaults to the payload.
+  var flows: [PayloadSchema?] = []
+
+  var isCompiled: Bool { schema.isCompiled && flows.allSatisfy { $0?.isCompiled ?? true } }
 
   /// The schema of a job, and those of its steps that run other jobs.
   typealias Definition = (schema: PayloadSchema?, steps: [FlowStep])
@@ -18,22 +22,28 @@ struct PayloadRule: Sendable {
   private static let maxVisits = 10_000
 
   /// Returns the rules for a payload that `steps` inherit, at any depth.
-  static func rules(through steps: [FlowStep], find: (String) -> Definition?) -> [PayloadRule] {
+  static func rules(
+    through steps: [FlowStep], of flow: PayloadSchema? = nil, find: (String) -> Definition?
+  ) -> [PayloadRule] {
     var (rules, seen) = ([PayloadRule](), Set<[String]>())
-    var open = steps.reversed().map { [$0] }
-    while let route = open.popLast(), let step = route.last, seen.count < maxVisits {
+    var open = steps.reversed().map { ([$0], [flow]) }
+    while let (route, flows) = open.popLast(), let step = route.last, seen.count < maxVisits {
       // A list in a result is not known before the run.
       if case .result = step.listSource { continue }
-      // A job receives the same payloads on all routes that fan out over the same lists. A request
+      let key: [String] =
+        route.map(\.forEach).filter { !$0.isEmpty } + flows.compactMap { $0?.name }
+      // A job receives the same payloads on all routes with the same lists and schemas. A request
       // may still contain a cycle at this point.
       guard step.runsJob, step.payload.isEmpty,
         !route.dropLast().contains(where: { $0.jobName == step.jobName }),
-        seen.insert(route.map(\.forEach).filter { !$0.isEmpty } + [step.jobName]).inserted,
+        seen.insert(key + [step.jobName]).inserted,
         let found = find(step.jobName)
       else { continue }
-      if let schema = found.schema { rules.append(PayloadRule(schema: schema, steps: route)) }
+      if let schema = found.schema {
+        rules.append(PayloadRule(schema: schema, steps: route, flows: flows))
+      }
       if route.count < StateMachine.maxFlowDepth {
-        open += found.steps.reversed().map { route + [$0] }
+        open += found.steps.reversed().map { (route + [$0], flows + [found.schema]) }
       }
     }
     return rules
@@ -44,8 +54,18 @@ struct PayloadRule: Sendable {
     -> Failure?
   {
     guard !steps.isEmpty else { return try schema.refusal(of: payload, &budget) }
-    var parts = [payload]
-    for step in steps where !step.forEach.isEmpty {
+    var (parts, isShared) = ([payload], false)
+    for (step, flow) in zip(steps, flows) {
+      if let parameters = flow?.parameterSchema?.parameters {
+        isShared = true
+        for (index, part) in parts.enumerated() {
+          parts[index].bytes = parameters.addingDefaults(
+            to: part.bytes, contentType: part.contentType)
+          try budget.spend(parts[index].bytes.count * PayloadSchema.unitsPerByte)
+        }
+      }
+      guard !step.forEach.isEmpty else { continue }
+      isShared = false
       try budget.spend(parts.reduce(0) { $0 + $1.bytes.count } * PayloadSchema.unitsPerByte)
       parts = parts.flatMap { whole in
         step.items(in: whole.bytes).enumerated().map { index, item in
@@ -56,7 +76,9 @@ struct PayloadRule: Sendable {
       }
     }
     for part in parts {
-      guard var failure = try schema.refusal(of: part, &budget) else { continue }
+      guard var failure = try schema.refusal(of: part, isShared: isShared, &budget) else {
+        continue
+      }
       let path = steps.map(\.name).joined(separator: "/").prefix(bytes: 400)
       failure.message +=
         " (step '\(path)' passes \(part.pointer.isEmpty ? "it" : "this item") to that job)"
@@ -87,7 +109,9 @@ extension ServiceContext {
     let own = found.schema.map { [PayloadRule(schema: $0)] } ?? []
     guard !found.steps.isEmpty, node.machineVersion >= .v10 else { return own }
     return own
-      + PayloadRule.rules(through: found.steps) { schemas.definition(of: .nameOrID($0), at: node) }
+      + PayloadRule.rules(through: found.steps, of: found.schema) {
+        schemas.definition(of: .nameOrID($0), at: node)
+      }
   }
 
   /// Checks the payloads that a command gives to steps, after `first` has passed.

@@ -20,9 +20,11 @@ struct Payload: Sendable {
 /// on first use.
 final class PayloadSchema: Sendable {
   let name: String
-  private let isOfJob: Bool
+  let isOfJob: Bool
   let source: Bytes
   private let compiled = Mutex<Result<Schema, SchemaError>?>(nil)
+  /// Set before `compiled`.
+  private let marked = Mutex<ParameterSchema?>(nil)
 
   /// The work allowed for all checks of one request, on the event loop and on another thread
   /// respectively.
@@ -51,14 +53,24 @@ final class PayloadSchema: Sendable {
     let result = Result<Schema, SchemaError> { () throws(SchemaError) in
       try Schema(parsing: source)
     }
+    if isOfJob, let schema = try? result.get(), let found = JobParameters(schema: source) {
+      marked.withLock { $0 = ParameterSchema(found, schema) }
+    }
     compiled.withLock { $0 = result }
     return try result.get()
   }
 
+  /// Nil unless this is the valid schema of a job with parameters. Compiles the schema if necessary.
+  var parameterSchema: ParameterSchema? {
+    _ = try? schema()
+    return marked.withLock { $0 }
+  }
+
   /// Returns the reason why the payload is rejected, or nil if it matches the schema. An empty
   /// payload counts as `{}`.
+  /// - Parameter isShared: whether a flow with parameters passes the payload on to all its steps.
   func refusal(
-    of payload: Payload, _ budget: inout WorkBudget
+    of payload: Payload, isShared: Bool = false, _ budget: inout WorkBudget
   ) throws(WorkBudget.Exceeded) -> Failure? {
     let schema: Schema
     do throws(SchemaError) {
@@ -88,7 +100,17 @@ final class PayloadSchema: Sendable {
           payload.field, .jsonSyntax, error.description.withoutNUL.prefix(bytes: 200))
       }
     }
-    let mismatches = try schema.mismatches(of: value, maximum: 10, budget: &budget)
+    let mismatches: [Mismatch]
+    if let parameterSchema {
+      guard let members = value.objectMembers else {
+        return .field(
+          payload.field, .schemaMismatch,
+          "the payload must be a JSON object, because \(owner) has parameters")
+      }
+      mismatches = try parameterSchema.mismatches(of: members, isShared: isShared, budget: &budget)
+    } else {
+      mismatches = try schema.mismatches(of: value, maximum: 10, budget: &budget)
+    }
     return mismatches.isEmpty ? nil : failure(mismatches, in: payload)
   }
 
@@ -119,20 +141,24 @@ final class PayloadSchema: Sendable {
     var violations: [FieldViolation] = []
     var sentences: [String] = []
     var size = 0
+    let parameters = parameterSchema?.parameters.names ?? []
     for mismatch in mismatches where size < 1_600 {
       let pointer = mismatch.pointer.prefix(bytes: 240)
       violations.append(FieldViolation(field: field + pointer, description: mismatch.message))
       size += field.utf8.count + pointer.utf8.count + mismatch.message.utf8.count
       if size < 600 || sentences.isEmpty {
-        sentences.append("\(pointer.isEmpty ? "the payload" : pointer) \(mismatch.message)")
+        let key = String(pointer.dropFirst())
+        let place = parameters.contains(key) ? "parameter '\(key)'" : pointer
+        sentences.append("\(pointer.isEmpty ? "the payload" : place) \(mismatch.message)")
       }
     }
     if sentences.count < mismatches.count { sentences.append("and more") }
     let subject =
       payload.bytes.isEmpty ? "an empty payload counts as {}, which does" : "the payload does"
+    let lead = parameters.isEmpty ? "\(subject) not match the schema of" : "invalid values for"
     return Failure(
       .invalidArgument, .schemaMismatch,
-      "\(field): \(subject) not match the schema of \(owner): "
+      "\(field): \(lead) \(owner): "
         + sentences.joined(separator: "; "),
       violations: violations, metadata: [Failure.Entry(isOfJob ? "job" : "event_type", name)])
   }

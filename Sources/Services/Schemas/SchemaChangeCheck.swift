@@ -87,6 +87,14 @@ extension PayloadSchema {
     do throws(SchemaError) {
       let schema = try schema()
       if let conflict = schema.dialectConflict { throw conflict }
+      if isOfJob, let mark = schema.misplacedMark { throw mark }
+      if let parameterSchema {
+        guard version >= .v10 else {
+          return .field(
+            field, .fieldInvalid, "parameters require release 0.4.0 or later on all nodes")
+        }
+        try parameterSchema.checkDefinition()
+      }
       guard version < .v9, var feature = schema.firstNewFeature else { return nil }
       feature.message += " requires release 0.3.0 or later on all nodes"
       throw feature

@@ -134,7 +134,7 @@ extension ServiceContext {
     }
     return { [found] done in
       if size <= ServiceContext.largePayloadsSize,
-        found.values.joined().allSatisfy(\.schema.isCompiled),
+        found.values.joined().allSatisfy(\.isCompiled),
         byEvent.values.allSatisfy(\.isCompiled)
       {
         switch ServiceContext.checkOnLoop(payloads.paired(found, byEvent)) {

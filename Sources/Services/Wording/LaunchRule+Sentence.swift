@@ -34,6 +34,15 @@ extension LaunchRule {
     case .keepsBackgroundWithoutCommand:
       "only a command can keep background processes: give the job a command, or use "
         + "--no-keep-background"
+    case .parameterIsVariable:
+      "parameter \(text) is also set by the job's environment or by a secret: rename one of the two"
+    case .stepPayloadHidesParameters:
+      "the payload of step \(text) must be a JSON object, because the job has parameters"
+    case .listenerSchemaWithoutParameters:
+      """
+      a listener can have a payload schema only to define parameters: mark a property with \
+      "x-variable": true, or give the schema to the event type
+      """
     case .successCodeIsFinal:
       """
       exit code \(text) cannot be both a success and a final failure: remove it from the \

@@ -31,7 +31,10 @@ extension StateMachine {
     let approval = approvalItems(from: old, to: new)
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)
-    guard old.code != new.code || new.isLessProtected(than: old) else { return approval }
+    guard
+      old.code != new.code || new.isLessProtected(than: old)
+        || version >= .v10 && new.changesParameters(of: old)
+    else { return approval }
     return approval
       + [old.module, new.module].map {
         CommandScope.Item(
@@ -55,6 +58,16 @@ extension Job {
     guard code != Job() else { return [] }
     (code.module, code.handler, code.placement) = (module, handler, placement.orEmpty)
     return code.encoded()
+  }
+
+  /// The schema decides which variables callers can set, and to which values. Reformatting it is not a
+  /// change.
+  fileprivate func changesParameters(of old: Job) -> Bool {
+    guard payloadSchema != old.payloadSchema, parameters != nil || old.parameters != nil else {
+      return false
+    }
+    let texts = [self, old].map { (try? JSON(parsing: $0.payloadSchema))?.encoded ?? "" }
+    return !texts[0].utf8.elementsEqual(texts[1].utf8)
   }
 
   fileprivate func isLessProtected(than old: Job) -> Bool {

@@ -60,6 +60,8 @@ extension StateMachine {
   /// Sets a new execution's deduplication key, and its delay if it is debounced.
   /// - Returns: The effective rule, or nil if the execution has no key.
   func resolveDedupKey(of new: inout NewExecution) -> Deduplication? {
+    // The key may be a parameter, and the payload may replace that of another execution.
+    addDefaults(to: &new)
     // Children are not deduplicated, because a child's key could collide with that of another
     // parent's child.
     if new.options.isChild { return nil }

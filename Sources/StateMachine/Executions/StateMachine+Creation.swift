@@ -78,6 +78,7 @@ extension StateMachine {
   @inline(never)
   private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
+    addDefaults(to: &new)
     let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
     if hasOptions || hasFlow(job: jobSlot) || new.version != nil { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id

@@ -169,7 +169,9 @@ extension StateMachine {
     if kind == .steps, options.target?.isSpread == true {
       throw .flow(FlowRefusal(.takesNoChildren, "\(path)target", names: [name]))
     }
-    try checkLists(of: steps, in: new.payload, "\(path)payload")
+    var complete = new
+    if !steps.isEmpty { addDefaults(to: &complete) }
+    try checkLists(of: steps, in: complete.payload, "\(path)payload")
     if kind == .hosts { try FlowCheck.target(options.target, "\(path)target") }
     if kind != .children {
       demand.memory = demand.memory + FlowSize(members: 1, bytes: new.payload.count)

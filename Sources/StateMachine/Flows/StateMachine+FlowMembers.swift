@@ -102,6 +102,8 @@ extension StateMachine {
       new.version = jobs[job: parent.job].current
     }
     (new.payload, new.contentType, new.labels) = (source.payload, source.contentType, source.labels)
+    // A deploy may have added parameters between the creation of the run and its start.
+    addDefaults(to: &new)
     (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
     new.options.attempts = parent.options.attempts
     var (requested, fixed) = (parent.placement?.requested, parent.placement?.fixed ?? Placement())
@@ -121,6 +123,11 @@ extension StateMachine {
       (options.step, options.isCommandStep) = (member.name, member.rule.isCommand)
       if !member.rule.forEach.isEmpty { options.fanOut = Int(step.parallel) }
       if !member.input.isEmpty { (new.payload, new.contentType) = (member.input, "") }
+      if member.rule.isCommand, !member.input.isEmpty,
+        let own = parameters(ofVersion: parent.version)
+      {
+        new.payload = own.payload(ofStep: member.input, inRun: source.payload)
+      }
       if !member.rule.isCommand {
         guard let version = version(ofPart: member.job, in: parent.id) else { return nil }
         (new.job, new.version, new.queue) = (jobs[version: version].job, version, nil)

@@ -17,12 +17,18 @@ extension JobDefinition {
 
   /// Adds the job's process settings to a lease that was built locally rather than granted by a
   /// cluster.
-  public func describeProcess(in lease: inout Lease) { lease.describeProcess(of: message) }
+  public func describeProcess(in lease: inout Lease) {
+    lease.describeProcess(of: message)
+    if let parameters { lease.launch.orEmpty.parameterSchema = parameters.source }
+  }
 
   /// Like `describeProcess(in:)`, for a step with a command of its own.
   public func describeProcess(ofStep name: String, in lease: inout Lease) {
     lease.describeProcess(of: message.running(step: name))
+    if let parameters { lease.launch.orEmpty.parameterSchema = parameters.source }
   }
+
+  public var parameters: JobParameters? { message.parameters }
 
   /// The job's steps as they were written.
   public var definedSteps: [FlowStep] { message.steps }

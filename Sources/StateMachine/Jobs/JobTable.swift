@@ -13,7 +13,7 @@ struct JobVersion: Sendable {
       let job = definition.message
       (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
       (placement, movedTo, definedRequirements) = (job.placement.orEmpty, nil, requirements)
-      limits = JobLimits(job)
+      (limits, parameters) = (JobLimits(job), job.parameters)
       describesProcess = runtime != nil || job.describesProcess || job.hasStepCommands
       runLimit = job.hasStepCommands ? 0 : Int(definition.concurrency)
     }
@@ -31,6 +31,7 @@ struct JobVersion: Sendable {
   /// Whether the definition has process settings, so that it must be decoded for each lease.
   private(set) var describesProcess = false
   private(set) var limits: JobLimits?
+  private(set) var parameters: JobParameters?
   /// The maximum number of running executions, or 0 for no limit. The concurrency limit of a job with
   /// steps counts whole runs, so it does not apply to the steps that run as executions of that job.
   private(set) var runLimit = 0

@@ -35,6 +35,7 @@ enum JobValidation {
       span: job.timeouts?.startWithin, "\(path).timeouts.start_within", .hours(24 * 366))
     if version >= .v6 { try checkPayloadFields(of: job, path) }
     try FieldTable.job.check(job, path, at: version)
+    if version >= .v10 { try LaunchCheck.parameters(of: job, "\(path).payload_schema") }
     return JobDefinition(job, at: version)
   }
 

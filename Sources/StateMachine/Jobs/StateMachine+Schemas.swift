@@ -183,7 +183,8 @@ extension StateMachine {
     let old = modules.index(ofName: manifest.name).map { modules.modules[$0] } ?? ModuleState()
     var module = old
     module.apply(manifest, bundle: old.bundle, bytes: [])
-    let items = planRegistration(of: module, since: old).items.prefix(manifest.handlers.count)
+    let items = planRegistration(of: module, since: old).items
+      .prefix(manifest.handlers.count + (version >= .v10 ? manifest.subscriptions.count : 0))
     return items.enumerated().compactMap { index, item in
       var (sets, replaced, payloads) = (false, [String](), [SchedulePayload]())
       for change in item.schedules {
@@ -193,8 +194,10 @@ extension StateMachine {
           SchedulePayload(
             job: .none, name: new.name, payload: new.payload, contentType: new.contentType))
       }
+      let listener = index - manifest.handlers.count
+      let path = listener < 0 ? "jobs/handlers/\(index)" : "events/listeners/\(listener)"
       return change(
-        item.definition.name, "manifest/capabilities/jobs/handlers/\(index)",
+        item.definition.name, "manifest/capabilities/\(path)",
         item.definition.message.payloadSchema, replacing: item.slot, setsSchedule: sets,
         replaced: replaced, payloads: payloads)
     }

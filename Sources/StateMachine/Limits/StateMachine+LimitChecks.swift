@@ -18,6 +18,8 @@ extension StateMachine {
       }
       let queue = new.queue ?? jobs[version: jobs[job: new.job].current].queue
       let limit = queues[queue].depthPerKey
+      var new = new
+      if limit > 0 { addDefaults(to: &new) }
       guard limit > 0,
         let key = limitOptions(new.options.limits, job: new.job, payload: new.payload)?.fairnessKey
       else { continue }

@@ -64,6 +64,7 @@ extension Manifest {
         job, item.field((entry.objects + [entry.key.name]).joined(separator: "/")), at: item.version
       )
     }
+    if version >= .v10 { try LaunchCheck.parameters(of: job, item.field("payloadSchema")) }
     return job
   }
 

@@ -86,8 +86,12 @@ struct Manifest {
   private func subscription(_ item: ManifestObject) throws(Refusal) -> ModuleState.Subscription {
     let pattern = try item.text("event") ?? ""
     if let refusal = Names.refuse(pattern: pattern, item.field("event")) { throw refusal }
-    var listener = ModuleState.Subscription(
-      pattern: pattern, definition: definition(of: try job(item)))
+    let job = try job(item)
+    guard job.payloadSchema.isEmpty || job.parameters != nil else {
+      throw .badLaunch(
+        item.field("payloadSchema"), rule: .listenerSchemaWithoutParameters, text: "")
+    }
+    var listener = ModuleState.Subscription(pattern: pattern, definition: definition(of: job))
     listener.options = try ListenerOptions(item)
     return listener
   }

@@ -170,12 +170,12 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       "name", .text(maximum: 255), "the name of the handler's file",
       "The name of the listener's job."),
   ]
-  /// The job keys that a listener accepts. A listener is started by events, so it has no schedule,
-  /// and event payloads are not checked against a job's schema.
+  /// The job keys that a listener accepts. A listener is started by events, so it has no schedule.
   private static let listenerJob: [ManifestKey] = job.compactMap { key in
     var key = key
     if key.name == "enabled" { key.since = .v9 }
-    return ["schedule", "timezone", "atBoot", "payloadSchema"].contains(key.name) ? nil : key
+    if key.name == "payloadSchema" { key.since = .v10 }
+    return ["schedule", "timezone", "atBoot"].contains(key.name) ? nil : key
   }
 
   private static let schedules = ManifestKey(

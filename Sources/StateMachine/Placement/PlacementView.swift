@@ -63,6 +63,8 @@ extension Rendering {
         cannot keep background processes, which requires clusterd 0.4.0 or later without \
         --worker-isolation sandbox
         """
+    case .feature(.parameters):
+      return "does not support parameters, which require clusterd 0.4.0 or later"
     case .feature(.successExitCodes):
       return "does not support success exit codes, which require clusterd 0.4.0 or later"
     case .feature(let feature) where session.capabilities.features.isEmpty:

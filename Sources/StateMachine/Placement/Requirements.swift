@@ -41,6 +41,7 @@ final class Requirements: Sendable, Hashable {
     }
     if job.keepBackground { parts.features.append(.keepBackground) }
     if !job.successExitCodes.isEmpty { parts.features.append(.successExitCodes) }
+    if job.parameters != nil { parts.features.append(.parameters) }
     if job.isolation == .sandbox { parts.features.append(.sandbox) }
     if !job.secrets.isEmpty { parts.features.append(.secrets) }
     if job.masking?.rules.isEmpty == false { parts.features.append(.masking) }
@@ -72,7 +73,8 @@ final class Requirements: Sendable, Hashable {
     for selector in selectors where !selector.matches(session) { return .labels }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
-      return .feature(feature)
+      // Under earlier machine versions, the mark of a parameter is only an annotation.
+      if feature != .parameters || version >= .v10 { return .feature(feature) }
     }
     for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
       // A worker that declares no features decides for itself, as in earlier releases. The

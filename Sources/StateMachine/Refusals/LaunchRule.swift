@@ -15,4 +15,9 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case keepsBackgroundWithoutCommand = 11
   /// An exit code counts both as a success and as a final failure.
   case successCodeIsFinal = 12
+  /// The job's environment or one of its secrets sets the variable of a parameter.
+  case parameterIsVariable = 13
+  /// A command step's payload is not an object, so it cannot hold the values of the parameters.
+  case stepPayloadHidesParameters = 14
+  case listenerSchemaWithoutParameters = 15
 }

@@ -47,6 +47,8 @@ public struct Grant: Hashable, Sendable {
   public var masking: MaskingPolicy?
   /// The results of the steps that the execution depends on, and of its children.
   var results: Boxed<ResultPage>?
+  /// The job's payload schema followed by those of its flows, or empty if the job has no parameters.
+  var parameterSchemas: [Bytes] = []
 
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,

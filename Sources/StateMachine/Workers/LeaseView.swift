@@ -48,6 +48,12 @@ extension Rendering {
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
       lease.describeProcess(of: job)
     }
+    if let own = grant.parameterSchemas.first {
+      lease.launch.orEmpty.parameterSchema = own
+      lease.launch.orEmpty.flowParameterSchemas = grant.parameterSchemas.dropFirst().map {
+        String(decoding: $0, as: UTF8.self)
+      }
+    }
     lease.masking = grant.masking
     if let children {
       (lease.children, lease.childrenPageToken) = (children, grant.results?.value.nextToken ?? "")

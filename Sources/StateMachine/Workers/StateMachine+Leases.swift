@@ -102,6 +102,9 @@ extension StateMachine {
         step.map { commandJob(ofStep: $0, version: version, on: grant.session).encoded() }
         ?? jobs[version: version].definition.resource
     }
+    if let own = parameters(ofVersion: version) {
+      grant.parameterSchemas = [own.source] + flowParameterSchemas(of: slot)
+    }
     if !flows.isEmpty { grant.results = resultPage(for: slot).map(Boxed.init) }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact

@@ -68,11 +68,12 @@ struct HandlerPlan: Sendable {
   func prepare(
     _ program: HandlerProgram, compiled: String? = nil, in scratch: String
   ) throws -> (start: HandlerStart, warning: String?) {
+    let (parameters, payload) = try lease.resolveParameters()
     var start = HandlerStart(
       attempt: grant.token, arguments: try arguments(of: program, compiled, in: scratch),
       environment: [],
       directory: "\(scratch)/\(HandlerPlan.work)", scratch: scratch,
-      payload: launch.input.isEmpty ? lease.payload : Bytes(launch.input.utf8), limits: limits,
+      payload: launch.input.isEmpty ? payload : Bytes(launch.input.utf8), limits: limits,
       deadline: deadline, grace: grant.killGrace)
     start.beyondLease = grant.withoutContact
     start.user = try options.rules.user(of: launch)
@@ -85,7 +86,7 @@ struct HandlerPlan: Sendable {
     {
       start.readable.append(handlers)
     }
-    try HostFiles.write(lease.payload, to: scratch + "/payload", mode: 0o600)
+    try HostFiles.write(payload, to: scratch + "/payload", mode: 0o600)
     try HostFiles.write(lease.config, to: scratch + "/config", mode: 0o600)
     if !lease.children.isEmpty {
       try HostFiles.write(
@@ -96,7 +97,9 @@ struct HandlerPlan: Sendable {
     try HostFiles.makeDirectories(start.directory)
 
     var variables = defaultVariables(of: start, in: scratch)
-    for one in options.environment + launch.environment { variables[one.key] = one.value }
+    for one in options.environment + launch.environment + parameters {
+      variables[one.key] = one.value
+    }
     variables.merge(attemptVariables(in: scratch)) { $1 }
     try chooseDirectory(of: &start, home: variables["HOME"] ?? "/")
     if case .script = program {

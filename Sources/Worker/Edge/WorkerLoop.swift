@@ -449,6 +449,8 @@ public final class WorkerLoop {
       // The directory may have been created after the token was cleared.
       clear(token)
       feed(.report(.refused(attempt: token, message: "the attempt was stopped before it started")))
+    case .failure(let error as InvalidParameters) where !isUnwanted:
+      feed(.invalidParameters(token: token, error.description))
     case .failure(let error): feed(.report(.refused(attempt: token, message: "\(error)")))
     }
   }

@@ -29,6 +29,8 @@ enum WorkerInput: Hashable, Sendable {
   case masking(token: UInt64, Masker)
   /// The isolation of an attempt that is about to start.
   case surroundings(token: UInt64, HostHint.Surroundings)
+  /// The attempt cannot start with the values of its parameters, and must not be retried.
+  case invalidParameters(token: UInt64, String)
   case bundleReady(String)
   /// `isFinal` is true if retrying would not help.
   case bundleFailed(String, message: String, isFinal: Bool)

@@ -209,6 +209,12 @@ struct WorkerState: Sendable {
       if let index = attemptIndex(of: token) { attempts[index].mask(with: masker) }
     case .surroundings(let token, let surroundings):
       if let index = attemptIndex(of: token) { attempts[index].surroundings = surroundings }
+    case .invalidParameters(let token, let message):
+      guard let index = attemptIndex(of: token), attempts[index].phase == .running else { break }
+      actions.append(.clear(token: token))
+      let failure = EndReport.Failure(
+        outcome: .failed, error: message, reason: "INVALID_PARAMETERS", retryRequest: .final)
+      conclude(index, failure, now, &actions)
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)

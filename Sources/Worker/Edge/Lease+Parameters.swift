@@ -1,0 +1,56 @@
+import JSONSchema
+import Messages
+import Units
+
+/// The reason why an attempt cannot start with its parameters. Another attempt would fail the same way.
+struct InvalidParameters: Error, CustomStringConvertible {
+  let description: String
+
+  fileprivate init(_ detail: String) { description = "invalid parameters: \(detail)" }
+}
+
+extension Lease {
+  /// Validates the values of the job's parameters, and returns their variables and the payload with the
+  /// defaults. A deploy may have added defaults since the execution was created.
+  func resolveParameters() throws(InvalidParameters) -> (variables: [Label], payload: Bytes) {
+    guard let launch, let own = JobParameters(schema: launch.parameterSchema) else {
+      return ([], payload)
+    }
+    let values = try validValues(of: own, for: "job '\(job)'")
+    for flow in launch.flowParameterSchemas.compactMap({ JobParameters(schema: Bytes($0.utf8)) }) {
+      _ = try validValues(of: flow, for: "the flow that runs job '\(job)'")
+    }
+    // A deploy can add a parameter to a job to which an operator has added a variable.
+    var settings = Job()
+    (settings.environment, settings.secrets) = (launch.environment, secrets)
+    if let name = settings.variableNames.first(where: own.names.contains) {
+      throw InvalidParameters(
+        "the environment or a secret of job '\(job)' also sets '\(name)': rename one of the two")
+    }
+    return (own.variables(for: values), own.addingDefaults(to: payload, contentType: contentType))
+  }
+
+  private func validValues(of parameters: JobParameters, for owner: String)
+    throws(InvalidParameters) -> [JSON.Member]
+  {
+    let schema: ParameterSchema
+    do throws(SchemaError) {
+      schema = ParameterSchema(parameters, try Schema(parsing: parameters.source))
+      try schema.checkDefinition()
+    } catch {
+      throw InvalidParameters("in the payload schema of \(owner): \(error.message)")
+    }
+    guard let values = parameters.values(in: payload) else {
+      throw InvalidParameters("the payload of \(owner) must be a JSON object without repeated keys")
+    }
+    var budget = WorkBudget(units: 100_000_000)
+    guard let found = try? schema.mismatches(of: values, isShared: true, budget: &budget) else {
+      throw InvalidParameters("validating the payload of \(owner) takes too long")
+    }
+    guard !found.isEmpty else { return values }
+    let sentences = found.prefix(3).map {
+      ($0.pointer.isEmpty ? "the payload" : String($0.pointer.dropFirst())) + " " + $0.message
+    }
+    throw InvalidParameters("for \(owner), \(sentences.joined(separator: "; "))")
+  }
+}

@@ -1,0 +1,44 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+@Suite struct JobParameterTests {
+  private static let schema = Bytes(#"{"properties":{"p":{"x-variable":true,"default":"d"}}}"#.utf8)
+
+  private func payload(_ id: RecordID, _ node: SingleNode) -> String {
+    let found = node.query(.getExecution, GetExecutionRequest(execution: id.text))
+    return String(decoding: found.message(Execution.self)?.payload ?? [], as: UTF8.self)
+  }
+
+  @Test(arguments: [9, 10] as [UInt32])
+  func marksTakeEffectFromMachineVersion10(version: UInt32) throws {
+    var node = SingleNode(version: version)
+    let session = node.worker(on: "h") { $0.capabilities = Capabilities(features: ["commands"]) }
+    var job = Job(name: "a", command: "true")
+    job.payloadSchema = Self.schema
+    node.send(.createJob, CreateJobRequest(job: job))
+    node.machine = try node.reloaded()
+    let id = try node.newExecution("a")
+    #expect(payload(id, node) == (version == 10 ? #"{"p":"d"}"# : ""))
+    if version == 10 {
+      #expect(node.placeAll().isEmpty)
+      node.send(
+        .setCapabilities, Capabilities(features: ["commands", "parameters"]), session: session)
+    }
+    #expect(node.placeAll() == ["a@h"])
+    job.environment = [Label("p", "x")]
+    #expect(node.send(.updateJob, UpdateJobRequest(job: job)).isSuccess == (version == 9))
+  }
+
+  @Test func defaultCountsAsADeduplicationKey() throws {
+    var node = SingleNode()
+    _ = node.job("a") {
+      ($0.payloadSchema, $0.deduplication) = (Self.schema, Deduplication(keyPointer: "/p"))
+    }
+    _ = node.enqueue("a") { $0.payload = Bytes(#"{"p":"d"}"#.utf8) }
+    _ = node.enqueue("a")
+    #expect(node.machine.counts.created == 1)
+  }
+}
