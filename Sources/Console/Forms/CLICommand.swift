@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// The `clusterctl` command that is equivalent to a form, quoted for a POSIX shell.
@@ -47,6 +48,20 @@ struct CLICommand: Sendable {
       guard value.isEmpty else { return command.option(pair.value, value) }
       return command.adding("--\(pair.value) " + (values.isNumber(pair.key) ? "0" : "''"))
     }
+  }
+
+  /// Adds the values of a job's parameters as `KEY=VALUE` if they make up the whole payload, and
+  /// otherwise `--payload`.
+  func payload(_ payload: Bytes, of job: Job) -> CLICommand {
+    let values = (JobParameters.members(of: payload) ?? []).map {
+      Label($0.key, $0.value.text ?? $0.value.encoded)
+    }
+    guard (try? job.parameters?.payload([], setting: values)) == payload else {
+      return option("payload", String(decoding: payload, as: UTF8.self))
+    }
+    var command = self
+    command.arguments += values.map { "\($0.key)=\($0.value)" }
+    return command
   }
 
   func flag(_ name: StaticString, if isSet: Bool = true) -> CLICommand {

@@ -15,6 +15,8 @@ struct PayloadFields: Sendable {
     let key: String
     let kind: Kind
     let field: Field
+    /// Whether empty text is a value. Otherwise a parameter that the user cleared would get its default.
+    var keepsEmpty = false
   }
 
   /// The maximum number of fields. Together with their fingerprints, they must stay below the limit
@@ -33,7 +35,7 @@ struct PayloadFields: Sendable {
   /// form.
   init?(schema bytes: Bytes) {
     guard let root = try? JSON(parsing: bytes) else { return nil }
-    let schema = PayloadFields.resolved(root, in: root)
+    let schema = root.resolvingReference(in: root)
     guard case .object(let members)? = schema["properties"],
       (1...PayloadFields.maximum).contains(members.count),
       members.allSatisfy({ $0.key.utf8.count <= 100 && !$0.key.contains(where: \.isNewline) })
@@ -43,7 +45,7 @@ struct PayloadFields: Sendable {
     var (properties, room) = ([Property](), PayloadFields.maxBytes)
     let passwords = PasswordSchema(bytes)
     for member in members {
-      let schema = PayloadFields.resolved(member.value, in: root)
+      let schema = member.value.resolvingReference(in: root)
       room -= schema.encoded.utf8.count
       guard room > 0 else { return nil }
       let isRequired = required.contains(.string(member.key))
@@ -54,12 +56,14 @@ struct PayloadFields: Sendable {
     self.properties = properties
   }
 
-  /// Builds the payload. An empty field produces no property.
+  /// Builds the payload. An empty field usually produces no property.
   func payload(_ values: FormValues) throws(Failure) -> Bytes {
     var members: [JSON.Member] = []
     for property in properties {
       let text = values[property.field.name]
-      guard !(property.kind == .string ? text : text.trimmed).isEmpty else { continue }
+      guard property.keepsEmpty || !(property.kind == .string ? text : text.trimmed).isEmpty else {
+        continue
+      }
       do {
         let value = property.kind == .string ? .string(text) : try JSON(parsing: text)
         members.append(JSON.Member(property.key, value))
@@ -77,13 +81,15 @@ struct PayloadFields: Sendable {
     -> Property
   {
     let type = schema["type"]?.text
+    let appliesDefault = schema[JobParameters.mark] == .bool(true) && schema["default"] != nil
     var choices: [JSON]?
     if type == "boolean" { choices = [.bool(true), .bool(false)] }
     if let only = schema["const"] { choices = [only] }
     if case .array(let values)? = schema["enum"] { choices = values }
     var (kind, control) = (Kind.json, Field.Kind.lines(3))
     if let choices {
-      control = .choice([("", "")] + choices.map { ($0.encoded, $0.text ?? $0.encoded) })
+      let blank: [(String, String)] = appliesDefault ? [] : [("", "")]
+      control = .choice(blank + choices.map { ($0.encoded, $0.text ?? $0.encoded) })
     } else if type == "string" {
       (kind, control) = (
         .string, schema["default"]?.text?.contains("\n") == true ? .lines(3) : .text
@@ -105,16 +111,8 @@ struct PayloadFields: Sendable {
       "payload/" + pointer, schema["title"]?.text ?? key, control, initial ?? "",
       hint: hints.compactMap { $0 }.joined(separator: " "))
     field.isRequired = isRequired
-    return Property(key: key, kind: kind, field: field)
-  }
-
-  /// Returns the schema followed by the keywords of its `$ref` target. The depth is limited,
-  /// because references may be circular.
-  private static func resolved(_ schema: JSON, in root: JSON, depth: Int = 0) -> JSON {
-    guard depth < 8, case .object(let own) = schema, let reference = schema["$ref"]?.text,
-      reference.hasPrefix("#"), let target = root.value(at: String(reference.dropFirst())),
-      case .object(let others) = resolved(target, in: root, depth: depth + 1)
-    else { return schema }
-    return .object(own + others)
+    return Property(
+      key: key, kind: kind, field: field,
+      keepsEmpty: appliesDefault && kind == .string && !isPassword)
   }
 }

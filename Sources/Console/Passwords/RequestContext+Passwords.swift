@@ -35,7 +35,8 @@ extension RequestContext {
     guard !execution.payload.isEmpty else { return Passwords() }
     var all = try await schemas(ofJob: execution.job)
     if let event = (try? JSON(parsing: execution.payload))?["event"]?.text {
-      for var schema in try await eventPasswords().schemas(of: event) {
+      // The job's parameters also take their values from the event's payload.
+      for var schema in try await all + eventPasswords().schemas(of: event) {
         schema.path = ["payload"]
         all.append(schema)
       }

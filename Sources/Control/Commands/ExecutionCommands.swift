@@ -41,7 +41,7 @@ enum ExecutionText {
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
       return "approval \(approval.summary)"
     }
-    return execution.error
+    return execution.failureText
   }
 
   static func attempt(_ execution: Execution) -> String {
@@ -140,6 +140,7 @@ struct ExecutionGet: ClusterCommand {
         lines.append("backfill of \(TimeText.utc(time)) by operation \(due.backfill)")
       }
       lines += ChangeText.command(of: found)
+      lines += ParameterFlags.lines(of: found).map { "param    \($0)" }
       lines += ExecutionText.settings(found) + FlowText.relatives(of: found)
       if !found.payload.isEmpty {
         lines.append("payload  \(JSONLine.payload(found.payload))")
@@ -183,7 +184,7 @@ enum ExecutionEnd {
     if let approval = ended.approval, approval.decision != .approved {
       line += ", approval \(approval.summary)"
     }
-    if !ended.error.isEmpty { line += ": \(ended.error)" }
+    if !ended.failureText.isEmpty { line += ": \(ended.failureText)" }
     return [line]
   }
 

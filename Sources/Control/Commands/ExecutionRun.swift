@@ -74,6 +74,7 @@ struct ExecutionRun: ClusterCommand {
 
       Examples:
         clusterctl execution run sync-inventory --wait
+        clusterctl execution run restart service=db wait=10
         clusterctl execution run report --payload '{"month":"2027-03"}' -o name
         clusterctl execution run report --delay 2h --dedup-key 2027-03
         clusterctl execution run patch --on role=hypervisor --target all --wave 5 --stop-after \
@@ -83,6 +84,7 @@ struct ExecutionRun: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   /// Optional for the parser, because `clusterctl run` shares these options with one-off commands.
   @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job = ""
+  @OptionGroup var arguments: ParameterArguments
   @OptionGroup var settings: FieldFlags<ExecutionOptions>
   @Flag(
     help: """
@@ -96,10 +98,20 @@ struct ExecutionRun: ClusterCommand {
   @Flag(help: "Validate the request and list its hosts and steps, without running anything.")
   var dryRun = false
 
-  func request(_ inherited: FieldValues = [:]) async throws -> Request {
-    let values = try await settings.given.applied(
+  private var parameters: [String] { arguments.words }
+
+  func validate() throws { try ParameterFlags.check(parameters) }
+
+  /// - Parameter stored: the job, which is needed only to read the values of parameters.
+  func request(_ inherited: FieldValues = [:], of stored: Job? = nil) async throws -> Request {
+    var values = try await settings.given.applied(
       to: inherited.merging(["job": .text(job), "validate_only": .number(dryRun ? 1 : 0)]) { $1 }
     ) { try MomentText.local(.future).read($0, $1).local }
+    if !parameters.isEmpty {
+      let given: EnqueueRequest = try values.message()
+      values["payload"] = .bytes(
+        try ParameterFlags.payload(given.payload, adding: parameters, job: job, stored?.parameters))
+    }
     let manual = MessageType(ExecuteJobRequest.self)
     guard let other = values.keys.sorted().first(where: { manual[$0] == nil }) else {
       var request: ExecuteJobRequest = try values.message()
@@ -120,7 +132,12 @@ struct ExecutionRun: ClusterCommand {
         hint: "name a job, or run a one-off command with 'clusterctl run --on HOST -- COMMAND'",
         status: .usage)
     }
-    let request = try await request(FlowFlags.inherited(from: job, by: settings.given, on: cluster))
+    var stored: Job?
+    if !parameters.isEmpty {
+      stored = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job)) as Job
+    }
+    let request = try await request(
+      FlowFlags.inherited(from: job, by: settings.given, on: cluster), of: stored)
     let made = try await submit(request, on: cluster)
     guard dryRun, duplicateLine(made) == nil else {
       return try await report(made, waits: wait, on: cluster)

@@ -207,6 +207,7 @@ enum JobText {
     } else {
       add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
     }
+    add("parameters", block: ParameterFlags.lines(job.parameters).joined(separator: "\n"))
     add("input", block: job.input)
     let variables = job.environment.map { LogText.printable("\($0.key)=\($0.value)") }
     add("environment", block: variables.joined(separator: "\n"))
@@ -237,7 +238,8 @@ enum JobText {
     add("usually", job.usualDuration.map(TimeText.duration) ?? "")
     add(
       "schema",
-      job.payloadSchema.isEmpty ? "" : Table.cut(JSONLine.payload(job.payloadSchema), to: 400))
+      job.payloadSchema.isEmpty || job.parameters?.isWholeSchema == true
+        ? "" : Table.cut(JSONLine.payload(job.payloadSchema), to: 400))
     let labels = job.indexedLabels.map { $0.pointer.isEmpty ? $0.key : "\($0.key)=\($0.pointer)" }
     add("labels", job.labels.map { "\($0.key)=\($0.value)" }.joined(separator: " "))
     add("indexed", labels.joined(separator: ", "))
@@ -264,6 +266,7 @@ struct JobCreate: ClusterCommand {
       --retries 2
         clusterctl job create nightly --handler sync --schedule '30 2 * * *' --zone \
       Europe/Berlin
+        clusterctl job create reload --command 'systemctl reload "$service"' --param 'service=web|db'
         clusterctl job create release --step build --step test:build --step ship=deploy:test
         clusterctl job create restart --on role=web --target all --wave 25% --canary 1 \\
           --step 'stop -- systemctl stop app' --step 'start when=always -- systemctl start app'
@@ -273,6 +276,7 @@ struct JobCreate: ClusterCommand {
   @Argument(help: "The name of the job: lower-case letters, digits, dots, dashes and underscores.")
   var name: String
   @OptionGroup var settings: FieldFlags<JobOptions>
+  @Option(help: ParameterFlags.definitionHelp) var param: [String] = []
   @Flag(help: "Validate the definition without creating anything.") var dryRun = false
 
   func validate() throws {
@@ -283,7 +287,9 @@ struct JobCreate: ClusterCommand {
   }
 
   func definition() async throws -> Job {
-    try await settings.given.job(["name": .text(name)], isNew: true)
+    var job = try await settings.given.job(["name": .text(name)], isNew: true)
+    job.payloadSchema = try ParameterFlags.schema(job.payloadSchema, setting: param)
+    return job
   }
 
   func run(on cluster: Cluster) async throws {

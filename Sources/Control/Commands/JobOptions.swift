@@ -230,7 +230,8 @@ struct JobUpdate: ClusterCommand {
       An empty value, such as --retry-delay '', resets a setting to its default. A flag that \
       can be repeated replaces the whole list: --label replaces all labels, and --env all \
       environment variables. To change a single variable, use --set-env or --unset-env. To change \
-      a single step, use --set-step or --unset-step.
+      a single step, use --set-step or --unset-step. --param is an exception: it adds or replaces one \
+      parameter and keeps the others.
 
       Examples:
         clusterctl job update backup --schedule '0 3 * * *' --zone Europe/Berlin
@@ -260,14 +261,21 @@ struct JobUpdate: ClusterCommand {
   @Option(
     help: ArgumentHelp("Remove one step and keep the others. Can be repeated.", valueName: "name"))
   var unsetStep: [String] = []
+  @Option(help: ParameterFlags.definitionHelp) var param: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "Remove one parameter and keep the others. Can be repeated.", valueName: "name"))
+  var unsetParam: [String] = []
   @Flag(help: "Validate the change without applying it.") var dryRun = false
 
   /// The fields that the flags change.
   private var paths: [String] {
     let given = settings.given.paths
-    return given
-      + (setEnv.isEmpty && unsetEnv.isEmpty || given.contains("environment") ? [] : ["environment"])
-      + (setStep.isEmpty && unsetStep.isEmpty || given.contains("steps") ? [] : ["steps"])
+    let edits: [(path: String, texts: [String])] = [
+      ("environment", setEnv + unsetEnv), ("steps", setStep + unsetStep),
+      ("payload_schema", param + unsetParam),
+    ]
+    return given + edits.filter { !$0.texts.isEmpty && !given.contains($0.path) }.map(\.path)
   }
 
   func run(on cluster: Cluster) async throws {
@@ -307,6 +315,8 @@ struct JobUpdate: ClusterCommand {
         hint: "to replace its command or handler with steps, use --step", status: .usage)
     }
     job.steps = try StepFlags.steps(job.steps, setting: setStep, unsetting: unsetStep)
+    job.payloadSchema = try ParameterFlags.schema(
+      job.payloadSchema, setting: param, removing: unsetParam)
     return UpdateJobRequest(
       job: job, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)
   }
@@ -332,7 +342,12 @@ struct JobUpdate: ClusterCommand {
       "--label replaces all labels, and \(verb) \($0)"
     }
     let unknown = unsetEnv.filter { name in !stored.environment.contains { $0.key == name } }
-    return [variables, labels].compactMap { $0 }
+    let kept = (changed.parameters?.names ?? []) + unsetParam
+    let lost = (stored.parameters?.names ?? []).filter { !kept.contains($0) }.joined(
+      separator: ", ")
+    let parameters =
+      lost.isEmpty ? nil : "changing the payload schema \(verb) these parameters: \(lost)"
+    return [variables, labels, parameters].compactMap { $0 }
       + unknown.map { "--unset-env: the job has no variable '\($0)'" }
   }
 }

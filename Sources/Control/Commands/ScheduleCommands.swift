@@ -176,21 +176,27 @@ struct ScheduleCreate: ClusterCommand {
       Examples:
         clusterctl schedule create nightly --job report --cron '30 2 * * *' --zone Europe/Berlin
         clusterctl schedule create often --job report --every 90s --overlap skip
+        clusterctl schedule create weekly --job restart --cron '0 4 * * 0' service=db
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the schedule, which must be unique within its job.") var name: String
+  @Argument(help: ParameterFlags.valueHelp) var parameters: [String] = []
   @Option(help: "The job to run.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<ScheduleOptions>
   @Flag(help: "Validate the definition without creating anything.") var dryRun = false
+
+  func validate() throws { try ParameterFlags.check(parameters) }
 
   func definition(time: GivenFields.ReadTime) async throws -> Schedule {
     try await settings.given.schedule(["name": .text(name), "job": .text(job)], time: time)
   }
 
   func run(on cluster: Cluster) async throws {
-    let schedule = try await definition(
+    var schedule = try await definition(
       time: ScheduleOptions.time(in: settings.given["zone"] ?? "", on: cluster))
+    schedule.payload = try await ParameterFlags.payload(
+      schedule.payload, adding: parameters, job: job, on: cluster)
     let made: Schedule = try await cluster.write(
       Methods.ScheduleService.createSchedule,
       CreateScheduleRequest(schedule: schedule, validateOnly: dryRun))
@@ -408,6 +414,9 @@ struct ScheduleTrigger: ClusterCommand {
   var overlap: String?
   @Option(help: ArgumentHelp("The payload for this run, as JSON or @FILE.", valueName: "json"))
   var payload: String?
+  @Argument(help: ParameterFlags.valueHelp) var parameters: [String] = []
+
+  func validate() throws { try ParameterFlags.check(parameters) }
 
   func request() throws -> TriggerScheduleRequest {
     var request = TriggerScheduleRequest(schedule: schedule)
@@ -417,8 +426,16 @@ struct ScheduleTrigger: ClusterCommand {
   }
 
   func run(on cluster: Cluster) async throws {
+    var request = try request()
+    if !parameters.isEmpty {
+      let stored: Schedule = try await cluster.read(
+        Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
+      request.payload = try await ParameterFlags.payload(
+        payload == nil ? stored.payload : request.payload, adding: parameters, job: stored.job,
+        on: cluster)
+    }
     let fired: TriggerScheduleResponse = try await cluster.write(
-      Methods.ScheduleService.triggerSchedule, try request())
+      Methods.ScheduleService.triggerSchedule, request)
     Printer(format: cluster.output).object(fired, name: fired.execution) {
       if fired.skipped { return ["skipped: \(fired.reason)"] }
       return fired.execution.isEmpty

@@ -148,16 +148,22 @@ struct ScheduleUpdate: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
+  @Argument(help: ParameterFlags.valueHelp) var parameters: [String] = []
   @OptionGroup var settings: FieldFlags<Updating<ScheduleOptions>>
   @Flag(help: "Validate the change without applying it.") var dryRun = false
+
+  func validate() throws { try ParameterFlags.check(parameters) }
 
   func run(on cluster: Cluster) async throws {
     let stored: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
-    let request = try await request(
+    var request = try await request(
       for: stored,
       time: ScheduleOptions.time(in: settings.given["zone"] ?? stored.zone, on: cluster)
     )
+    let payload = try await ParameterFlags.payload(
+      request.schedule?.payload ?? [], adding: parameters, job: stored.job, on: cluster)
+    request.schedule?.payload = payload
     let changed: Schedule = try await cluster.write(Methods.ScheduleService.updateSchedule, request)
     let moves = request.updateMask.contains {
       ["zone", "calendars", "exclusions"].contains($0) || ScheduleOptions.timings.contains($0)
@@ -178,7 +184,8 @@ struct ScheduleUpdate: ClusterCommand {
   func request(
     for stored: Schedule, time: GivenFields.ReadTime
   ) async throws -> UpdateScheduleRequest {
-    let mask = ScheduleOptions.mask(for: settings.given.paths)
+    let mask = ScheduleOptions.mask(
+      for: settings.given.paths + (parameters.isEmpty ? [] : ["payload"]))
     // An empty mask would replace the whole definition.
     guard !mask.isEmpty else {
       throw Problem(

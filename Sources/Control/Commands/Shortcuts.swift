@@ -16,6 +16,7 @@ struct RunShortcut: ClusterCommand {
       Examples:
         clusterctl run backup --wait
         clusterctl run backup --on db2
+        clusterctl run restart service=db
         clusterctl run report --payload '{"month":"2027-03"}' --delay 2h
         clusterctl run --on role=web --target all -- uptime
         clusterctl run --on db1 -- 'df -h | tail -n 3'
@@ -42,6 +43,7 @@ struct JobRun: ClusterCommand {
       Examples:
         clusterctl job run backup --wait
         clusterctl job run backup --on db2
+        clusterctl job run restart service=db
       """)
 
   @OptionGroup var command: ExecutionRun

@@ -203,7 +203,7 @@ struct GivenFields: Sendable {
   }
 }
 
-private struct FlagKey: CodingKey {
+struct FlagKey: CodingKey {
   let stringValue: String
   var intValue: Int? { nil }
 

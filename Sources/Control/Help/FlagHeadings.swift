@@ -9,6 +9,7 @@ extension JobCreate: HasFlagHeadings {
           ["env", "step"].contains(row.flag) ? ["set-\(row.flag)", "unset-\(row.flag)"] : []
         return [row.flag] + single + (row.clearFlag.map { [$0] } ?? [])
       }
+      if group == .data { flags = ["param", "unset-param"] + flags }
       if group == .common { flags.append("dry-run") }
       return FlagHeading(group.title, flags.joined(separator: " "))
     }

@@ -114,7 +114,8 @@ enum ApprovalPages {
       execution.awaitsApproval
       ? try await visit.readIfServed(
         Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: execution.id)) : nil
-    var preview = await visit.review(plan)
+    var preview = try await visit.parameterSection(of: execution)
+    preview += await visit.review(plan)
     if !payload.isEmpty {
       preview += .section("Payload", Payload(payload).html(download: link / "payload"))
     }

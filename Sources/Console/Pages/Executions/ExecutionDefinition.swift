@@ -15,7 +15,8 @@ enum ExecutionDefinition {
     let block: HTML = command.isEmpty ? "" : #"<pre class="document">\#(command)</pre>"#
     // A long script would push the log out of view.
     let isLong = command.utf8.count > 1_000 || command.utf8.count { $0 == 0x0A } > 8
-    return try await changes(execution, visit)
+    let values = try await visit.parameterSection(of: execution)
+    return try await changes(execution, visit) + values
       + (isLong ? .fold("Command", block) : .section("Command", block))
   }
 

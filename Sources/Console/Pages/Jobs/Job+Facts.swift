@@ -54,6 +54,10 @@ extension Job {
   /// The job's command with its passwords hidden, or nothing if the job has no command.
   var commandBlock: HTML { Job.block(Passwords.hiding(inText: command)) }
 
+  private var parameterList: HTML? {
+    parameters.map { HTML($0.all.map { HTML.code($0.text) }, separator: ", ") }
+  }
+
   /// The fields that are set and have no hand-written fact.
   var derivedFacts: [(String, HTML?)] { JobRow.facts(of: self, Job.derivedRows) }
 
@@ -72,7 +76,7 @@ extension Job {
   var launchFacts: [(String, HTML?)] {
     let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     return [
-
+      ("Parameters", parameterList),
       ("Standard input", Job.block(Passwords.hiding(inText: input))),
       ("Environment variables", Job.block(variables.joined(separator: "\n"))),
       ("Secrets", HTML(secrets.map { .code($0.text) }, separator: ", ")),

@@ -5,7 +5,7 @@ import Units
 /// The job that a form describes. Saving may take several writes, so everything is validated before
 /// the first one.
 struct JobDraft: Sendable {
-  private static let paths = Set(JobRow.all.map(\.path))
+  private static let paths = Set(JobRow.all.map(\.path) + [ParametersField.name])
 
   private let visit: RequestContext
   private let values: FormValues
@@ -134,6 +134,12 @@ struct JobDraft: Sendable {
         job: job, updateMask: JobEditor.mask(values),
         expectedVersion: visit.purpose == .submit ? values.version : 0, validateOnly: isDryRun)
       return try await visit.node.write(Methods.JobService.updateJob, request, form: key)
+    } catch let problem as HTTPProblem
+      where !values.changed.contains("payload_schema") && !values.text(ParametersField.name).isEmpty
+      && problem.failure.violations.first?.field.hasPrefix("job.payload_schema") == true
+    {
+      throw Failure.field(
+        ParametersField.name, problem.failure.reason, problem.failure.violations[0].description)
     } catch let problem as HTTPProblem where problem.failure.violations.isEmpty {
       if problem.failure.code == .alreadyExists { throw problem.at("name") }
       let module = values.text("module")

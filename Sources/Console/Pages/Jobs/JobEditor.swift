@@ -89,6 +89,11 @@ enum JobEditor {
     let shown = JobDraft.jobValues(values)
     var all = FormValues(fields: fields(blank), input: Parameters(), isPosted: false)
     for field in shown.fields { all.input.set(field.name, shown[field.name]) }
+    if JobParameters(schema: shown.bytes("payload_schema"))?.isWholeSchema == true,
+      !shown.changed.contains("payload_schema")
+    {
+      all.input.set("payload_schema", "")
+    }
     return command(CLICommand("job create", values["name"]), all).after(NewSecret(values)?.command)
   }
 
@@ -109,8 +114,10 @@ enum JobEditor {
       "labels": FormValues.canEdit(job.labels), "environment": FormValues.canEdit(job.environment),
       "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
     ]
-    return JobRow.all.filter { isEditable[$0.path] ?? true }
+    var fields = JobRow.all.filter { isEditable[$0.path] ?? true }
       .map { hidingPasswords($0.field(shown)) }
+    fields.insert(ParametersField.field(job), at: fields.prefix(while: \.group.isEmpty).count)
+    return fields
   }
 
   private static func hidingPasswords(_ field: Field) -> Field {
@@ -125,6 +132,9 @@ enum JobEditor {
   /// Returns `base` with the user's changes applied.
   static func read(_ values: FormValues, into base: Job) throws(Failure) -> Job {
     var job = try JobRow.all.read(values, into: base)
+    if values.changed.contains(ParametersField.name) {
+      job.payloadSchema = try ParametersField.schema(values)
+    }
     guard values.changed.contains(where: waits.contains) else { return job }
     job.retry.orEmpty.jitterPercent = try values.number("retry.jitter_percent") ?? defaultJitter
     // A jitter of 0 is absent on the wire, so another field must show that the backoff is set.
@@ -133,7 +143,10 @@ enum JobEditor {
   }
 
   static func mask(_ values: FormValues) -> [String] {
-    let changed = values.changed
+    var changed = values.changed.filter { $0 != ParametersField.name }
+    if changed != values.changed, !changed.contains("payload_schema") {
+      changed.append("payload_schema")
+    }
     let together = changed.contains(where: waits.contains) ? waits : []
     // A cluster that is being upgraded can update `concurrency` only as a whole.
     return (changed.filter { !together.contains($0) } + together)
@@ -141,7 +154,7 @@ enum JobEditor {
   }
 
   static func command(_ start: CLICommand, _ values: FormValues) -> CLICommand {
-    JobRow.all.command(start, values)
+    ParametersField.adding(to: JobRow.all.command(start, values), values)
   }
 }
 

@@ -48,12 +48,7 @@ enum JobForms {
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
     form.command = target.command(CLICommand("run", job.name), form.values)
-      .option(
-        "payload",
-        String(
-          decoding: Passwords(schemas: [job.payloadSchema]).hiding(in: shown.payload), as: UTF8.self
-        )
-      )
+      .payload(Passwords(schemas: [job.payloadSchema]).hiding(in: shown.payload), of: job)
       .option("priority", shown.priority == 0 ? "" : String(shown.priority))
       .option("on", shown.placement?.required ?? "")
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })

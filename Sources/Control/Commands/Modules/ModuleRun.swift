@@ -23,6 +23,7 @@ struct ModuleRun: AsyncParsableCommand {
   var directory: String
   @Argument(help: "The job or listener to run. Can be omitted if the manifest has only one job.")
   var job: String?
+  @Argument(help: ParameterFlags.valueHelp) var parameters: [String] = []
   @Option(
     help: ArgumentHelp(
       """
@@ -67,6 +68,12 @@ struct ModuleRun: AsyncParsableCommand {
     help: ArgumentHelp("The output format: table, json or yaml.", valueName: "format"))
   var output = OutputFormat.table
 
+  mutating func validate() throws {
+    // The job can be omitted, and its name never contains an equals sign.
+    if let first = job, first.contains("=") { (job, parameters) = (nil, [first] + parameters) }
+    try ParameterFlags.check(parameters)
+  }
+
   func run() async throws {
     let manifest = try ModuleManifest(in: directory)
     var local = try LocalLease(job: job, of: manifest, in: directory)
@@ -76,7 +83,7 @@ struct ModuleRun: AsyncParsableCommand {
     }
     let now = TimeText.now()
     var lease = local.lease(
-      payload: try ModuleRun.json(payload, "--payload"),
+      payload: try local.payload(ModuleRun.json(payload, "--payload"), adding: parameters),
       config: try config.map { try ModuleRun.json($0, "--config") }, event: event,
       due: try due.map { try MomentText.local(.past, now: now).read($0, "--due").local } ?? now,
       now: now)
@@ -92,6 +99,7 @@ struct ModuleRun: AsyncParsableCommand {
     }
     let path = Terminal.variable("PATH") ?? WorkerOptions.defaultPath
     try ModuleRun.checkRuntime(of: lease.handler, in: manifest, path: path)
+    let schemas = try EmitterSchemas(of: manifest)
     var attempt = LocalAttempt(
       lease, folder: manifest.root, path: path, secrets: try secrets(of: lease))
     let end: LocalAttempt.End
@@ -101,7 +109,7 @@ struct ModuleRun: AsyncParsableCommand {
     } catch {
       throw Problem("\(error)", status: .failed)
     }
-    try report(end)
+    try report(schemas.checked(end))
   }
 
   /// Reads the job's secrets from files, because the cluster gives their values only to workers.

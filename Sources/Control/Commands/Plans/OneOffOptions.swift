@@ -54,7 +54,8 @@ struct OneOffOptions: ParsableArguments {
     guard shared.job.isEmpty else {
       throw Problem(
         "cannot run both the job '\(Table.cut(shared.job, to: 80))' and a one-off command",
-        hint: "omit the job to run the command, or use --payload to pass values to the job",
+        hint:
+          "omit the job to run the command, or use KEY=VALUE or --payload to pass values to the job",
         status: .usage)
     }
     let given = shared.settings.given

@@ -50,6 +50,7 @@ struct PlanDetails {
     return [
       ("env", variables.flatMap(lines)), ("directory", [job.directory]),
       ("input", lines(masker.mask(job.input))),
+      ("params", ParameterFlags.lines(job.parameters)),
     ]
   }
 }

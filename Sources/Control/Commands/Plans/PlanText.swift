@@ -26,6 +26,7 @@ enum PlanText {
       plan.overrides.map {
         "\($0.field): \($0.after)" + ($0.before.isEmpty ? "" : " (the job has: \($0.before))")
       })
+    if let execution { lines += field("values", ParameterFlags.lines(of: execution)) }
     if let execution, !execution.payload.isEmpty {
       let text = JSONLine.payload(execution.payload)
       let rest = "the whole payload is in 'clusterctl execution get \(execution.id) -o json'"
