@@ -223,7 +223,7 @@ extension Comments {
     carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
     carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
     carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
-    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background` and `success-exit-codes` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`.
     carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
     carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
     carillon.v1.CertificateTerm The validity period of a certificate.
@@ -757,6 +757,7 @@ extension Comments {
     carillon.v1.Execution.module The name of the job's module, if it has one.
     carillon.v1.Execution.not_before_time The time until which the execution is delayed.
     carillon.v1.Execution.origin What created the execution.
+    carillon.v1.Execution.parameters The values of the job's parameters, as the execution receives them in its variables. Only GetExecution sets this field, and not with `omit_payload`.
     carillon.v1.Execution.parent The ID of the parent execution, if this one is a child, a step or the run on one host.
     carillon.v1.Execution.payload The input of the execution.
     carillon.v1.Execution.payload_bytes The size of the payload, in bytes.
@@ -1094,7 +1095,7 @@ extension Comments {
     carillon.v1.Job.next_run_time Output only. The time of the job's next scheduled run.
     carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
     carillon.v1.Job.owner Output only. The `owner` of the ApplyJobs call that created the job.
-    carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.
+    carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.	A top-level property with `"x-variable": true` is a parameter: the job receives its value, or else its `default`, in the environment variable of that name.
     carillon.v1.Job.placement The workers that may run the job.
     carillon.v1.Job.pools Up to 8 pools from which each attempt takes units. An attempt starts only when all the units that it needs are free.
     carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
@@ -1222,6 +1223,8 @@ extension Comments {
     carillon.v1.KeepAliveResponse.drain Set if the worker is being drained.
     carillon.v1.KeepAliveResponse.ttl The session's time to live, counted from when the request was sent.
     carillon.v1.Launch Describes how to start the process of an attempt. Each field has the same meaning as the field of that name in `Job`.
+    carillon.v1.Launch.flow_parameter_schemas The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job. The payload must satisfy them too.
+    carillon.v1.Launch.parameter_schema The job's payload schema, if it has parameters. The worker validates the payload against it, and sets a variable for each top-level property that has `"x-variable": true`.
     carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.
     carillon.v1.Lease.attempt The number of this attempt, counting from 1.
     carillon.v1.Lease.bundle The hash of the bundle that contains the handler.

@@ -421,6 +421,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 8, 0},
   {10, 66, 4, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 25, 0},
+  {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
@@ -994,6 +999,16 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 8, 0},
+  {65535, 0, 0, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -3121,6 +3136,11 @@ const char *const carillon_field_names[] = {
   "command",
   "failed_part",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  "parameters",
+  NULL,
   "path",
   "execution",
   "job",
@@ -3694,6 +3714,16 @@ const char *const carillon_field_names[] = {
   "writable_paths",
   "keep_background",
   "success_exit_codes",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "parameter_schema",
+  "flow_parameter_schemas",
   NULL,
   "session",
   "ttl",
@@ -5467,355 +5497,355 @@ const carillon_message_rule carillon_message_rules[] = {
   {328, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
   {333, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
   {335, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {337, 81, 65535, 0, 0}, /* carillon.v1.Execution */
-  {418, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {425, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {433, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {457, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {469, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {473, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
-  {483, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {515, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {521, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {523, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {525, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {529, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {540, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {545, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {547, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {552, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {558, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {561, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {568, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {573, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {580, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {583, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {588, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {597, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {605, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {613, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {619, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {626, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {629, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {631, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {638, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {643, 18, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {661, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {664, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {669, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {672, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {674, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {677, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {684, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {689, 20, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {709, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {721, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {723, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {729, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {737, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {794, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {798, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {803, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {806, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {808, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {814, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {819, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {824, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {828, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {832, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {834, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {839, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {843, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {848, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {853, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {856, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {865, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {872, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {877, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {882, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {887, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {896, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {902, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {905, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {926, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {929, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {931, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {936, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {939, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {944, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {948, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {952, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {957, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {974, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {980, 12, 10, 0, 0}, /* carillon.v1.Launch */
-  {992, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1005, 49, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1054, 11, 10, 0, 0}, /* carillon.v1.ChildResult */
-  {1065, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1070, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1073, 9, 10, 0, 0}, /* carillon.v1.Complete */
-  {1082, 16, 10, 0, 0}, /* carillon.v1.Fail */
-  {1098, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1102, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
-  {1110, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1122, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1124, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1128, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1133, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
-  {1146, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1148, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1150, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1153, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1161, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1167, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1172, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1174, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1177, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1180, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1184, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1186, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1188, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1192, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1196, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1202, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1206, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1210, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1212, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1216, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1219, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1223, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1226, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1230, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1233, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1237, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1239, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1245, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1250, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1275, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1280, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1285, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1287, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1292, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1330, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1333, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1337, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1339, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1344, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1349, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1354, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1358, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1360, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1364, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1369, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1403, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1406, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1408, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1413, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1416, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1421, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1425, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1434, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1438, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1441, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1443, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1449, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1459, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1462, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1466, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1469, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1516, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1521, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1525, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1532, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1564, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1564, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1568, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1577, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1581, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1586, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1594, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1598, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1600, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1604, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1606, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1610, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1616, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1620, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1626, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1630, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1633, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1637, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1637, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1643, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1665, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1668, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1670, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1675, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1677, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1679, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1685, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1694, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1702, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1708, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1712, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1717, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1720, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1724, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1727, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1734, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1739, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1747, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1756, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1794, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1797, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1799, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1804, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1807, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1812, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1816, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1861, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1864, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1866, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1871, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1874, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1879, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1883, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1887, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1889, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1894, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1900, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1904, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1907, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1910, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1916, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1918, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1920, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1922, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1927, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1932, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1936, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1940, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1943, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1949, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1951, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {1954, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {1956, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {1960, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {1963, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1968, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1974, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1977, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1981, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1985, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2004, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2008, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2013, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2015, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2017, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2019, 68, 65535, 0, 0}, /* carillon.v1.Job */
-  {2087, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2100, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2108, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2112, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2115, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2118, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2123, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2126, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2129, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2132, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2134, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2140, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2145, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2153, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2158, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2182, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2187, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2190, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2193, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2201, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2206, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2211, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2214, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2218, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2230, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2235, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2237, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2243, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2248, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2251, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2255, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2269, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2274, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2276, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2283, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2287, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2289, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2292, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2298, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2304, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2306, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2308, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2311, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2316, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2339, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2347, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2354, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2358, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2368, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2373, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2381, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2383, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2388, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2397, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2399, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2404, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2408, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2411, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2415, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2420, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2424, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2427, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2430, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2437, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2443, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2468, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2490, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2520, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2520, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2525, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2528, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2530, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2533, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2536, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2541, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2545, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2551, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2554, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2557, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2559, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2561, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2563, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2584, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2587, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2589, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2594, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2597, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2602, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2606, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2608, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2610, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2614, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2618, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2623, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2626, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2630, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2635, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2637, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2641, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2686, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2686, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2691, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2694, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {337, 86, 65535, 0, 0}, /* carillon.v1.Execution */
+  {423, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {430, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {438, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {462, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {474, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {478, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
+  {488, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {520, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {526, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {528, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {530, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {534, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {545, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {550, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {552, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {557, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {563, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {566, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {573, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {578, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {585, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {588, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {593, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {602, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {610, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {618, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {624, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {631, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {634, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {636, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {643, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {648, 18, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {666, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {669, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {674, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {677, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {679, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {682, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {689, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {694, 20, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {714, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {726, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {728, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {734, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {742, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {799, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {803, 5, 7, 0, 0}, /* carillon.v1.Pause */
+  {808, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {811, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {813, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {819, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {824, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {829, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {833, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {837, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {839, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {844, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {848, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {853, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {858, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {861, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {870, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {877, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {882, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {887, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {892, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {901, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {907, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {910, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {931, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {934, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {936, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {941, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {944, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {949, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {953, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {957, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {962, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {979, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {985, 22, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1007, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1020, 49, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1069, 11, 10, 0, 0}, /* carillon.v1.ChildResult */
+  {1080, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1085, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1088, 9, 10, 0, 0}, /* carillon.v1.Complete */
+  {1097, 16, 10, 0, 0}, /* carillon.v1.Fail */
+  {1113, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1117, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
+  {1125, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1137, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1139, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1143, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1148, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1161, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1163, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1165, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1168, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1176, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1182, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1187, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1189, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1192, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1195, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1199, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1201, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1203, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1207, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1211, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1217, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1221, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1225, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1227, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1231, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1234, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1238, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1241, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1245, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1248, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1252, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1254, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1260, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1265, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1290, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1295, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1300, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1302, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1307, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1345, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1348, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1352, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1354, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1359, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1364, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1369, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1373, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1375, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1379, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1384, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1418, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1421, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1423, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1428, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1431, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1436, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1440, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1449, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1453, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1456, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1458, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1464, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1474, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1477, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1481, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1484, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1531, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1536, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1540, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1547, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1579, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1579, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1583, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1592, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1596, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1601, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1609, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1613, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1615, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1619, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1621, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1625, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1631, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1635, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1641, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1645, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1648, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1652, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1652, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1658, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1680, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1683, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1685, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1690, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1692, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1694, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1700, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1709, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1717, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1723, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1727, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1732, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1735, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1739, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1742, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1749, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1754, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1762, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1771, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1809, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1812, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1814, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1819, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1822, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1827, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1831, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1876, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1879, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1881, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1886, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1889, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1894, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1898, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1902, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1904, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1909, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1915, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1919, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1922, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1925, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1931, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1933, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1935, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1937, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1942, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1947, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1951, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1955, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1958, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1964, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1966, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {1969, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {1971, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {1975, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {1978, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1983, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1989, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1992, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1996, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2000, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2019, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2023, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2028, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2030, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2032, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2034, 68, 65535, 0, 0}, /* carillon.v1.Job */
+  {2102, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2115, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2123, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2127, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2130, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2133, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2138, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2141, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2144, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2147, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2149, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2155, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2160, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2168, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2173, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2197, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2202, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2205, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2208, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2216, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2221, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2226, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2229, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2233, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2245, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2250, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2252, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2258, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2263, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2266, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2270, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2284, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2289, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2291, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2298, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2302, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2304, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2307, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2313, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2319, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2321, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2323, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2326, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2331, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2354, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2362, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2369, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2373, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2383, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2388, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2396, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2398, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2403, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2412, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2414, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2419, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2423, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2426, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2430, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2435, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2439, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2442, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2445, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2452, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2458, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2483, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2505, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2535, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2535, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2540, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2543, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2545, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2548, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2551, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2556, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2560, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2566, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2569, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2572, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2574, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2576, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2578, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2599, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2602, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2604, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2609, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2612, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2617, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2621, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2623, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2625, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2629, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2633, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2638, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2641, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2645, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2650, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2652, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2656, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2701, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2701, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2706, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2709, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6603,58 +6633,58 @@ const char *const carillon_field_deprecations[] = {
   [354] = "Use `start_time`, `end_time` and the times in `attempts`.",
   [357] = "Executions have no versions. Use FollowExecution to receive each change.",
   [394] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [431] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [445] = "The log of every attempt begins at offset 0.",
-  [459] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [465] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [466] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [467] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [472] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [551] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [560] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [608] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [781] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [788] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [790] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [999] = "Send all requests that have no result again. None is applied twice.",
-  [1002] = "Use the results of log chunks to limit the rate of logs.",
-  [1035] = "Use the member `event` of the listener's payload.",
-  [1160] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1261] = "A session does not belong to any node.",
-  [1265] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1267] = "Use `create_time` and the `worker.*` events.",
-  [1270] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1294] = "Queues have no IDs. Use `name`.",
-  [1304] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1311] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1475] = "Use `address`, which also serves clients.",
-  [1492] = "Use `log_bytes` for the size of the log.",
-  [1493] = "Use Diagnose, which compares the clocks.",
-  [1495] = "Use the node's metrics.",
-  [1496] = "Use the node's metrics.",
-  [1497] = "Use the node's metrics.",
-  [1498] = "Use `log_bytes` for the size of the log.",
-  [1534] = "A cluster has no name. Use its ID in `cluster`.",
-  [1641] = "Use the time of the event `zones.updated`.",
-  [1662] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2329] = "Use `Job.isolation`.",
-  [2334] = "Use `Job.labels`.",
-  [2342] = "Use `Job.description`.",
-  [2648] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2649] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2650] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2651] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2665] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2670] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2671] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2672] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2674] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2675] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2676] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2677] = "Use `retention`.",
-  [2678] = "Use `retention`.",
-  [2682] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2697] = NULL,
+  [436] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [450] = "The log of every attempt begins at offset 0.",
+  [464] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [470] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [471] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [472] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [477] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [556] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [565] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [613] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [786] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [793] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [795] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1014] = "Send all requests that have no result again. None is applied twice.",
+  [1017] = "Use the results of log chunks to limit the rate of logs.",
+  [1050] = "Use the member `event` of the listener's payload.",
+  [1175] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1276] = "A session does not belong to any node.",
+  [1280] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1282] = "Use `create_time` and the `worker.*` events.",
+  [1285] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1309] = "Queues have no IDs. Use `name`.",
+  [1319] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1326] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1490] = "Use `address`, which also serves clients.",
+  [1507] = "Use `log_bytes` for the size of the log.",
+  [1508] = "Use Diagnose, which compares the clocks.",
+  [1510] = "Use the node's metrics.",
+  [1511] = "Use the node's metrics.",
+  [1512] = "Use the node's metrics.",
+  [1513] = "Use `log_bytes` for the size of the log.",
+  [1549] = "A cluster has no name. Use its ID in `cluster`.",
+  [1656] = "Use the time of the event `zones.updated`.",
+  [1677] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2344] = "Use `Job.isolation`.",
+  [2349] = "Use `Job.labels`.",
+  [2357] = "Use `Job.description`.",
+  [2663] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2664] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2665] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2666] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2680] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2685] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2686] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2687] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2689] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2690] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2691] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2692] = "Use `retention`.",
+  [2693] = "Use `retention`.",
+  [2697] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2712] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

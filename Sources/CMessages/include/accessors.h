@@ -134,6 +134,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cancel_operation_request(void) { return &carillon__v1__cancel_operation_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__wait_operation_request(void) { return &carillon__v1__wait_operation_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution__labels_entry(void) { return &carillon__v1__execution__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution__parameters_entry(void) { return &carillon__v1__execution__parameters_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution(void) { return &carillon__v1__execution__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__failed_part(void) { return &carillon__v1__failed_part__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__waiting(void) { return &carillon__v1__waiting__descriptor; }

@@ -86,6 +86,9 @@ public struct Job: WireMessage {
   }
   private var resourcesBox: Box<ResourceLimits>?
   /// A JSON Schema (2020-12) that every payload must satisfy.
+  ///
+  /// A top-level property with `"x-variable": true` is a parameter: the job receives its value, or else
+  /// its `default`, in the environment variable of that name.
   public var payloadSchema: Bytes = []
   /// Make each execution wait until somebody with this role approves it.
   public var approval: Approval?

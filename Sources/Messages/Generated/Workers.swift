@@ -113,8 +113,9 @@ public struct Capabilities: WireMessage {
   /// worker only if the worker names the job's handler.
   public var runtimes: [String] = []
   /// The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`),
-  /// `secrets`, `masking`, `sandbox`, and `keep-background` and `success-exit-codes` (the worker honours
-  /// those fields of `Launch`). For jobs with strict limits, the list also names the limits that the
+  /// `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes` and `parameters` (the
+  /// worker honours those fields of `Launch`).
+  /// For jobs with strict limits, the list also names the limits that the
   /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
   public var features: [String] = []
   /// The users as which the worker can run a handler, with its default user first. `*` means any user.
@@ -150,8 +151,14 @@ public struct Launch: WireMessage {
   public var writablePaths: [String] = []
   public var keepBackground: Bool = false
   public var successExitCodes: [Int32] = []
+  /// The job's payload schema, if it has parameters. The worker validates the payload against it, and
+  /// sets a variable for each top-level property that has `"x-variable": true`.
+  public var parameterSchema: Bytes = []
+  /// The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job.
+  /// The payload must satisfy them too.
+  public var flowParameterSchemas: [String] = []
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = []) {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], parameterSchema: Bytes = [], flowParameterSchemas: [String] = []) {
     self.command = command
     self.shell = shell
     self.input = input
@@ -163,6 +170,8 @@ public struct Launch: WireMessage {
     self.writablePaths = writablePaths
     self.keepBackground = keepBackground
     self.successExitCodes = successExitCodes
+    self.parameterSchema = parameterSchema
+    self.flowParameterSchemas = flowParameterSchemas
   }
 
   public init() {}
@@ -1865,6 +1874,10 @@ extension Launch: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_success_exit_codes > 0 {
       self.successExitCodes = unsafe Reading.numbers(c.pointee.n_success_exit_codes, c.pointee.success_exit_codes)
     }
+    if unsafe c.pointee.parameter_schema.len > 0 { self.parameterSchema = unsafe Reading.bytes(c.pointee.parameter_schema) }
+    if unsafe c.pointee.n_flow_parameter_schemas > 0 {
+      self.flowParameterSchemas = try unsafe Reading.texts(c.pointee.n_flow_parameter_schemas, c.pointee.flow_parameter_schemas, "flow_parameter_schemas")
+    }
   }
 
   @inline(never)
@@ -1904,6 +1917,13 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_success_exit_codes = successExitCodes.count
       unsafe c.pointee.success_exit_codes = Writing.numbers(successExitCodes)
     }
+    if !parameterSchema.isEmpty {
+      unsafe c.pointee.parameter_schema = Writing.bytes(parameterSchema)
+    }
+    if !flowParameterSchemas.isEmpty {
+      unsafe c.pointee.n_flow_parameter_schemas = flowParameterSchemas.count
+      unsafe c.pointee.flow_parameter_schemas = Writing.all(flowParameterSchemas)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1919,6 +1939,8 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("writablePaths", writablePaths)
     writer.field("keepBackground", keepBackground)
     writer.field("successExitCodes", successExitCodes)
+    writer.field("parameterSchema", json: parameterSchema, contentType: "")
+    writer.field("flowParameterSchemas", flowParameterSchemas)
     writer.endObject()
   }
 }

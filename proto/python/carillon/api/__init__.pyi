@@ -952,6 +952,7 @@ class Execution(_Message):
     item: _b.bytes
     command: _b.str
     failed_part: _api.FailedPart
+    parameters: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
         id: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -1022,6 +1023,7 @@ class Execution(_Message):
         item: _b.bytes | None = ...,
         command: _b.str | None = ...,
         failed_part: _api.FailedPart | _b.dict[_b.str, _t.Any] | None = ...,
+        parameters: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
 class FailedPart(_Message):
     path: _b.str
@@ -2276,6 +2278,8 @@ class Launch(_Message):
     writable_paths: _containers.RepeatedScalarFieldContainer[_b.str]
     keep_background: _b.bool
     success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
+    parameter_schema: _b.bytes
+    flow_parameter_schemas: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         command: _b.str | None = ...,
         shell: _b.str | None = ...,
@@ -2288,6 +2292,8 @@ class Launch(_Message):
         writable_paths: _t.Iterable[_b.str] | None = ...,
         keep_background: _b.bool | None = ...,
         success_exit_codes: _t.Iterable[_b.int] | None = ...,
+        parameter_schema: _b.bytes | None = ...,
+        flow_parameter_schemas: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class Welcome(_Message):
     session: _b.str

@@ -13,6 +13,12 @@ void   carillon__v1__execution__labels_entry__init
   static const Carillon__V1__Execution__LabelsEntry init_value = CARILLON__V1__EXECUTION__LABELS_ENTRY__INIT;
   *message = init_value;
 }
+void   carillon__v1__execution__parameters_entry__init
+                     (Carillon__V1__Execution__ParametersEntry         *message)
+{
+  static const Carillon__V1__Execution__ParametersEntry init_value = CARILLON__V1__EXECUTION__PARAMETERS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__execution__init
                      (Carillon__V1__Execution         *message)
 {
@@ -352,6 +358,57 @@ const ProtobufCMessageDescriptor carillon__v1__execution__labels_entry__descript
   (ProtobufCMessageInit) carillon__v1__execution__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor carillon__v1__execution__parameters_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution__ParametersEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution__ParametersEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__execution__parameters_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__execution__parameters_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__execution__parameters_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Execution.ParametersEntry",
+  "ParametersEntry",
+  "Carillon__V1__Execution__ParametersEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Execution__ParametersEntry),
+  2,
+  carillon__v1__execution__parameters_entry__field_descriptors,
+  carillon__v1__execution__parameters_entry__field_indices_by_name,
+  1,  carillon__v1__execution__parameters_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__execution__parameters_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCEnumValue carillon__v1__execution__state__enum_values_by_number[10] =
 {
   { "STATE_UNSPECIFIED", "CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED", 0 },
@@ -474,7 +531,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[72] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[73] =
 {
   {
     "id",
@@ -1340,6 +1397,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "parameters",
+    85,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Execution, n_parameters),
+    offsetof(Carillon__V1__Execution, parameters),
+    &carillon__v1__execution__parameters_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1385,6 +1454,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   33,   /* field[33] = module */
   48,   /* field[48] = not_before_time */
   34,   /* field[34] = origin */
+  72,   /* field[72] = parameters */
   36,   /* field[36] = parent */
   8,   /* field[8] = payload */
   57,   /* field[57] = payload_bytes */
@@ -1415,12 +1485,13 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   67,   /* field[67] = worker_host */
   68,   /* field[68] = worker_lost_time */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
   { 75, 66 },
-  { 0, 72 }
+  { 85, 72 },
+  { 0, 73 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1430,10 +1501,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  72,
+  73,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  3,  carillon__v1__execution__number_ranges,
+  4,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -909,7 +909,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descri
   (ProtobufCMessageInit) carillon__v1__launch__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[13] =
 {
   {
     "command",
@@ -1043,24 +1043,51 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[11
     0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "parameter_schema",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, parameter_schema),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flow_parameter_schemas",
+    21,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Launch, n_flow_parameter_schemas),
+    offsetof(Carillon__V1__Launch, flow_parameter_schemas),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   0,   /* field[0] = command */
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
+  12,   /* field[12] = flow_parameter_schemas */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
   9,   /* field[9] = keep_background */
+  11,   /* field[11] = parameter_schema */
   1,   /* field[1] = shell */
   10,   /* field[10] = success_exit_codes */
   5,   /* field[5] = user */
   6,   /* field[6] = wait_for_background */
   8,   /* field[8] = writable_paths */
 };
-static const ProtobufCIntRange carillon__v1__launch__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__launch__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 20, 11 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1070,10 +1097,10 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  11,
+  13,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
-  1,  carillon__v1__launch__number_ranges,
+  2,  carillon__v1__launch__number_ranges,
   (ProtobufCMessageInit) carillon__v1__launch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -23,6 +23,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__Execution Carillon__V1__Execution;
 typedef struct Carillon__V1__Execution__LabelsEntry Carillon__V1__Execution__LabelsEntry;
+typedef struct Carillon__V1__Execution__ParametersEntry Carillon__V1__Execution__ParametersEntry;
 typedef struct Carillon__V1__FailedPart Carillon__V1__FailedPart;
 typedef struct Carillon__V1__Waiting Carillon__V1__Waiting;
 typedef struct Carillon__V1__Attempt Carillon__V1__Attempt;
@@ -197,6 +198,17 @@ struct  Carillon__V1__Execution__LabelsEntry
     , {0,NULL}, {0,NULL} }
 
 
+struct  Carillon__V1__Execution__ParametersEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__EXECUTION__PARAMETERS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__parameters_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__V1__Execution
 {
   ProtobufCMessage base;
@@ -277,10 +289,12 @@ struct  Carillon__V1__Execution
   ProtobufCBinaryData item;
   ProtobufCBinaryData command;
   Carillon__V1__FailedPart *failed_part;
+  size_t n_parameters;
+  Carillon__V1__Execution__ParametersEntry **parameters;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, 0,NULL }
 
 
 struct  Carillon__V1__FailedPart
@@ -1033,6 +1047,9 @@ struct  Carillon__V1__ExecutionChanges
 /* Carillon__V1__Execution__LabelsEntry methods */
 void   carillon__v1__execution__labels_entry__init
                      (Carillon__V1__Execution__LabelsEntry         *message);
+/* Carillon__V1__Execution__ParametersEntry methods */
+void   carillon__v1__execution__parameters_entry__init
+                     (Carillon__V1__Execution__ParametersEntry         *message);
 /* Carillon__V1__Execution methods */
 void   carillon__v1__execution__init
                      (Carillon__V1__Execution         *message);
@@ -1181,6 +1198,9 @@ void   carillon__v1__execution_changes__init
 
 typedef void (*Carillon__V1__Execution__LabelsEntry_Closure)
                  (const Carillon__V1__Execution__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Execution__ParametersEntry_Closure)
+                 (const Carillon__V1__Execution__ParametersEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Execution_Closure)
                  (const Carillon__V1__Execution *message,
@@ -1334,6 +1354,7 @@ typedef void (*Carillon__V1__ExecutionChanges_Closure)
 
 extern const ProtobufCMessageDescriptor carillon__v1__execution__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__execution__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__execution__parameters_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__state__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__child_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__origin__descriptor;

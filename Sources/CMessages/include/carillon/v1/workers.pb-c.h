@@ -225,10 +225,13 @@ struct  Carillon__V1__Launch
   protobuf_c_boolean keep_background;
   size_t n_success_exit_codes;
   int32_t *success_exit_codes;
+  ProtobufCBinaryData parameter_schema;
+  size_t n_flow_parameter_schemas;
+  ProtobufCBinaryData *flow_parameter_schemas;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__Welcome
