@@ -167,6 +167,13 @@ let package = Package(
     module("YAML", ["CYaml", "Messages", "Units"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
     module("Notices", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
+    module(
+      "OpenID",
+      [
+        "CCurl", "Curl", "Messages", "Units",
+        .product(name: "CryptoExtras", package: "swift-crypto"),
+      ]
+        + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
     // Layer 4: the node, its services, clients and workers.
@@ -186,7 +193,8 @@ let package = Package(
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages",
-        "Certificates", "Functions", "Telemetry", "Notices", "Sealing", "Units", "YAML", deque,
+        "Certificates", "Functions", "Telemetry", "Notices", "OpenID", "Sealing", "Units", "YAML",
+        deque,
         logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
@@ -227,7 +235,8 @@ let package = Package(
       "Control",
       [
         "Files", "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine",
-        "GRPC", "APISchema", "JobImport", "Certificates", "Messages", "SystemClock", "Sealing",
+        "GRPC", "APISchema", "JobImport", "JSONSchema", "Certificates", "Messages", "SystemClock",
+        "Sealing",
         "Masking", "Units", "YAML", arguments,
       ] + nio),
 
@@ -356,6 +365,10 @@ let package = Package(
       ] + nio),
     tests("FunctionsTests", ["TestKit", "Functions", "Sandbox", "Units"]),
     tests("NoticesTests", ["Notices", "Messages", "Units"]),
+    tests(
+      "OpenIDTests",
+      ["OpenID", "Messages", "Units", .product(name: "CryptoExtras", package: "swift-crypto")]
+        + signing),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("YAMLTests", ["TestKit", "YAML", "StateMachine", "Messages", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),

@@ -71,7 +71,9 @@ package final class WebConsole: Pages {
       guard let visit = try await admit(visit) else { throw WebConsole.signedOut }
       return try await receive(visit, request)
     case .data(let respond) where !isPost:
-      guard let visit = try await admit(visit) else { return WebConsole.toSignIn(here) }
+      guard let visit = try await admit(visit) else {
+        return WebConsole.toSignIn(here, request.headers)
+      }
       return try await respond(visit)
     case .form(let make) where isPost:
       visit.input = try await WebConsole.fields(of: request, here, access)
@@ -81,6 +83,8 @@ package final class WebConsole: Pages {
     case nil where here.segments == Link.signIn.segments:
       if isPost { visit.input = try await WebConsole.fields(of: request, here, access) }
       return try await signIn(visit, isPost: isPost, request.headers)
+    case nil where here.segments.starts(with: Link.signIn.segments) && !isPost:
+      return try await SingleSignOn(request.head, access).respond(to: here)
     case nil where here.segments == ModuleSwitch.address.segments:
       guard isPost else { return .redirect(to: SignIn.next(here.query)) }
       return try ModuleSwitch.choose(await WebConsole.fields(of: request, here, access))
@@ -88,7 +92,7 @@ package final class WebConsole: Pages {
     default:
       guard !isPost else { throw WebConsole.notAllowed(request) }
       guard let visit = try await admit(visit, onlyReads: true) else {
-        return WebConsole.toSignIn(here)
+        return WebConsole.toSignIn(here, request.headers)
       }
       return try await views.show(visit, request.headers) {
         switch route?.handler {
@@ -147,11 +151,12 @@ package final class WebConsole: Pages {
       visit.input.set(SignIn.tokenName, nil)
       visit.purpose = .preview
       do {
-        session = try await SignIn.exchange(typed, visit.node.access)
+        // The token is empty if the user has signed in through an issuer in another tab.
+        if !typed.isEmpty { session = try await SignIn.exchange(typed, visit.node.access) }
       } catch {
         problem = try HTTPProblem(any: error).failure
       }
-      visit.node.token = session
+      if !typed.isEmpty { visit.node.token = session }
     }
     let admitted: RequestContext?
     do {
@@ -160,7 +165,8 @@ package final class WebConsole: Pages {
       return WebConsole.bare(Form.kept(visit, after: try HTTPProblem(any: error)), headers)
     }
     guard let admitted else {
-      var page = SignIn.page(action: visit.here, kept: visit.input, problem: problem)
+      let choices = await SingleSignOn.choices(visit.node.access, headers, next: .overview)
+      var page = SignIn.page(action: visit.here, choices, kept: visit.input, problem: problem)
       page.status = .forbidden
       return WebConsole.bare(page, headers)
     }
@@ -180,12 +186,14 @@ package final class WebConsole: Pages {
     -> Response
   {
     let next = SignIn.next(visit.input)
-    let action = Link.signIn.with("next", next == .overview ? "" : next.text)
+    let action = Link.signIn.leading(to: next)
+    let choices = await SingleSignOn.choices(visit.node.access, headers, next: next)
     guard isPost else {
       // A signed-in user also gets the page, because its URL may contain a ticket for another
       // principal.
       let isOpen = try await admit(visit)?.identity.accessEnabled == false
-      return isOpen ? .redirect(to: next) : WebConsole.bare(SignIn.page(action: action), headers)
+      return isOpen
+        ? .redirect(to: next) : WebConsole.bare(SignIn.page(action: action, choices), headers)
     }
     do {
       let token = try await SignIn.exchange(visit.input[SignIn.tokenName], visit.node.access)
@@ -193,7 +201,7 @@ package final class WebConsole: Pages {
       response.headers.append(Cookie.session.set(token.secret))
       return response
     } catch {
-      var page = SignIn.page(action: action, problem: try HTTPProblem(any: error).failure)
+      var page = SignIn.page(action: action, choices, problem: try HTTPProblem(any: error).failure)
       page.status = .forbidden
       return WebConsole.bare(page, headers)
     }
@@ -245,8 +253,9 @@ package final class WebConsole: Pages {
     Body(page.bareDocument.bytes, compresses: false).response(status: page.status, to: headers)
   }
 
-  private static func toSignIn(_ here: Link) -> Response {
-    .redirect(to: Link.signIn.with("next", here == .overview ? "" : here.text))
+  private static func toSignIn(_ here: Link, _ headers: HTTPFields) -> Response {
+    let isProxied = SingleSignOn.forwardedToken(in: headers) != nil
+    return .redirect(to: (isProxied ? SingleSignOn.proxy : .signIn).leading(to: here))
   }
 
   private static let signedOut = HTTPProblem(

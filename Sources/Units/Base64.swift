@@ -42,6 +42,12 @@ public enum Base64 {
     }
   }
 
+  /// Encodes with the URL-safe alphabet of RFC 4648, without padding.
+  public static func urlText(_ bytes: Bytes) -> String {
+    let text = String(decoding: encode(bytes, padded: false), as: UTF8.self)
+    return String(text.map { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 })
+  }
+
   /// Decodes a text with or without padding. Returns nil if it has an invalid character or an
   /// impossible length.
   ///

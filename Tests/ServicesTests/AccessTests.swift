@@ -20,7 +20,9 @@ import Units
       try await cluster.grant(role.name, role)
     }
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
-      #expect(try await cluster.call(0, method, Empty()).code == .unauthenticated, "\(method.name)")
+      let isOpen = [Method.getSignInOptions, Method.exchangeToken].contains(method)
+      let code = try await cluster.call(0, method, Empty()).code
+      #expect((code == .unauthenticated) != isOpen, "\(method.name)")
       for who in ["viewer", "publisher", "worker", "narrow"] {
         let check: CheckAccessResponse = try await cluster.ask(
           0, Method.checkAccess, CheckAccessRequest(method: String(method.name)), by: who)

@@ -86,7 +86,7 @@ import Units
       .getWorker, .eventRange,
       .storedEvents,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory, .retention,
-      .listTokens, .listBindings,
+      .listTokens, .listBindings, .getIssuer, .listIssuers,
       .listAudit, .listFreezes, .barrier:
       []
     }

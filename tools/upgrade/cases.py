@@ -574,6 +574,17 @@ CONSOLE: list[Case] = [
     ("QueueService.Unfreeze", "ID_INVALID|UNIMPLEMENTED", {"freeze": "!"}),
     ("AccessService.SignIn", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32)}),
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
+    # Issuers require machine version 10. No provider is contacted while access control is off.
+    ("AccessService.CreateIssuer", "|UNIMPLEMENTED", {"issuer": {
+        "name": "i-~", "url": "https://id.invalid", "client_id": "carillon"}}),
+    ("AccessService.CreateIssuer", "FIELD_INVALID|UNIMPLEMENTED", {"issuer": {
+        "name": "ci-~", "url": "https://id.invalid", "audience": "carillon"}}),
+    ("AccessService.UpdateIssuer", "|NOT_FOUND|UNIMPLEMENTED", {"issuer": {
+        "name": "i-~", "url": "https://id.invalid", "client_id": "other"}}),
+    ("AccessService.CreateBinding", "|NOT_FOUND|NAME_INVALID|UNIMPLEMENTED", {"binding": {
+        "principal": "group:i-~/dba", "role": "VIEWER"}}),
+    ("AccessService.ExchangeToken", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32), "jwt": "a.b.c"}),
+    ("AccessService.DeleteIssuer", "|NOT_FOUND|UNIMPLEMENTED", {"issuer": "i-~"}),
 ]
 
 def of_consumer(method: str, expected: str = "", **fields: Any) -> Case:

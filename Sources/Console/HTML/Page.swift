@@ -57,9 +57,10 @@ extension Page {
       return
         #"<a href="\#(index.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(index.name)</a>"#
     }
+    let name = visit.identity.displayName
     let person: HTML = """
       <form method="post" action="\(Link("sign-out"))">\
-      <span class="muted">\(visit.identity.principal)</span> \
+      <span class="muted">\(name.isEmpty ? visit.identity.principal : name)</span> \
       <button>Sign out</button></form>
       """
     return frame(

@@ -9,6 +9,8 @@ struct Cookie {
   static let session = Cookie(
     name: Link.base == .root ? "__Host-carillon" : "__Secure-carillon", seconds: 12 * 3_600,
     flags: "; Secure")
+  /// Holds a `CodeFlow` while the browser is at the provider.
+  static let codeFlow = Cookie(name: session.name + "-sign-in", seconds: 30 * 60, flags: "; Secure")
   /// Carries a confirmation across the redirect after an action. A query parameter would let any
   /// link forge the message.
   static let notice = Cookie(name: "carillon-notice", seconds: 30, flags: "")

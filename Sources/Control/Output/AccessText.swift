@@ -5,6 +5,11 @@ internal import Units
 enum AccessText {
   static func date(_ time: Instant) -> String { String(time.description.prefix(10)) }
 
+  /// Returns a principal, preceded by its email address or name if an issuer has reported one.
+  static func person(_ principal: String, _ displayName: String) -> String {
+    displayName.isEmpty ? principal : "\(displayName) (\(principal))"
+  }
+
   /// Returns a binding's scope, such as `module datacenter, in queue nightly`.
   static func scope(_ binding: Binding) -> String {
     let parts = [("names", binding.names), ("module", binding.modules), ("queue", binding.queues)]
@@ -27,7 +32,7 @@ enum AccessText {
   }
 
   static func lines(_ identity: WhoAmIResponse) -> [String] {
-    var first = "you are \(identity.principal)"
+    var first = "you are \(person(identity.principal, identity.displayName))"
     if !identity.means.isEmpty { first += ", authenticated by \(identity.means)" }
     if let end = identity.expireTime { first += ", valid until \(date(end))" }
     if identity.accessEnabled && identity.role == .unspecified { first += ", and have no role" }

@@ -7,6 +7,7 @@ enum NodeFacts {
   /// Maps each message to the fields that every request must set, in addition to those in the path.
   private static let required: [String: [String]] = [
     "CheckAccessRequest": ["method"], "SignInRequest": ["secret_hash"],
+    "ExchangeTokenRequest": ["secret_hash"],
     "CreateTokenRequest": ["token"], "Token": ["principal"],
     "RotateTokenRequest": ["secret_hash"], "SetLogLevelRequest": ["level"],
     "AddMemberRequest": ["address"], "ReplaceMemberRequest": ["address"],
@@ -26,7 +27,7 @@ enum NodeFacts {
   /// Maps a method to the fields of its resource that only this method requires.
   private static let requiredInResource: [Substring: [String]] = [
     "CreateJob": ["name"], "CreateSchedule": ["job"], "CreateCalendar": ["name"],
-    "CreatePool": ["name", "units"],
+    "CreatePool": ["name", "units"], "CreateIssuer": ["name", "url"],
     "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
     "CreateSecret": ["name", "value"], "CreateNoticeChannel": ["name"],
   ]

@@ -120,6 +120,13 @@ final class AccessDirectory {
       }
       let secret = String(text.dropFirst(7))
       holder = table.holder(of: credential)
+      if holder == nil, secret.hasPrefix("eyJ") {
+        throw .unauthenticated(
+          """
+          an issuer's token must first be exchanged for a token of this cluster: use 'clusterctl login \
+          --jwt-file FILE'
+          """)
+      }
       // Programs may generate tokens in other formats, so only tokens with our prefix are checked.
       if holder == nil, secret.hasPrefix(AccessToken.prefix) {
         do { _ = try AccessToken(checking: secret) } catch { throw .unauthenticated("\(error)") }
@@ -127,7 +134,10 @@ final class AccessDirectory {
     }
     guard let holder else {
       throw .unauthenticated(
-        "this token has been revoked or belongs to another cluster: ask an admin for a new one")
+        """
+        this token has been revoked or belongs to another cluster: ask an admin for a new one, or sign \
+        in again if it came from a sign-in
+        """)
     }
     guard now < holder.end else {
       throw .unauthenticated(

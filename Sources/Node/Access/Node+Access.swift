@@ -105,6 +105,7 @@ extension Node {
       return identity
     }
     identity.principal = holder.principal
+    identity.displayName = access.displayName(of: holder.principal)
     identity.means =
       if case .token = proof { "token" } else if call.call.isEncrypted { "certificate" } else {
         "loopback"

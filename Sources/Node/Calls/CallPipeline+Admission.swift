@@ -25,7 +25,7 @@ extension CallPipeline {
       } catch {
         refusal = error
       }
-      if refusal != nil, claimsSignature(incoming, method) {
+      if refusal != nil, needsNoCredentials(incoming, method) {
         (principal, refusal) = (directory.anonymous, nil)
       }
     }
@@ -60,11 +60,14 @@ extension CallPipeline {
       """)
   }
 
-  /// The sender of a signed hook has no credentials. The call is admitted without any rights, and
-  /// the handler verifies the signature.
-  private func claimsSignature(_ call: ServerCall, _ method: ServedMethod) -> Bool {
-    method.definition == Methods.ModuleService.callHook
-      && call.metadata[HookSignature.metadataKey] != nil
+  /// The sender of a signed hook has no credentials, and neither has a user who is signing in through an
+  /// issuer. The call is admitted without any rights, and the handler verifies the signature.
+  private func needsNoCredentials(_ call: ServerCall, _ method: ServedMethod) -> Bool {
+    switch method.definition {
+    case Methods.ModuleService.callHook: call.metadata[HookSignature.metadataKey] != nil
+    case Methods.AccessService.getSignInOptions, Methods.AccessService.exchangeToken: true
+    default: false
+    }
   }
 
   private func denial(of principal: Principal, _ method: ServedMethod) -> Failure? {
@@ -126,7 +129,8 @@ extension CallPipeline {
 
   private func identifyAgain(_ call: NodeCall) -> Failure? {
     if let refusal = transportRefusal(call.call, call.method) { return refusal }
-    if call.requester.principal === directory.anonymous, claimsSignature(call.call, call.method) {
+    if call.requester.principal === directory.anonymous, needsNoCredentials(call.call, call.method)
+    {
       return nil
     }
     do {

@@ -43,6 +43,7 @@ struct AccessService {
     context.registerRead(&router, Method.listBindings, .listBindings)
     context.registerRead(&router, Method.listAuditEvents, .listAudit)
     node.serve(into: &router, Method.enableAccess, .write) { enable($0) }
+    registerIssuers(into: &router)
     registerCurrent(&router, Method.getAccessReport) { report(to: $0) }
     registerCurrent(&router, Method.whoAmI) { call in
       call.respond(node.identity(of: call).encoded(), at: node.appliedPosition)
@@ -60,7 +61,7 @@ struct AccessService {
 
   /// Registers a read that is served from this node's memory, once that is as fresh as the call
   /// requires.
-  private func registerCurrent(
+  func registerCurrent(
     _ router: inout Router, _ method: Messages.Method,
     _ handler: @escaping (NodeCall) throws(Failure) -> Void
   ) {

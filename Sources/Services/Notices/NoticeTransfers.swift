@@ -1,27 +1,16 @@
-internal import GRPC
 internal import Messages
-internal import NIOCore
 internal import Node
 internal import Notices
 internal import StateMachine
-internal import Synchronization
 internal import Units
 
-/// Runs individual delivery attempts off the event loop. The loop polls for their results, because
-/// a transfer may outlive the loop and could then not call back into it.
+/// Runs individual delivery attempts off the event loop.
 final class NoticeTransfers {
-  private final class Results: Sendable {
-    let outcomes = Mutex<[(id: UInt64, outcome: SendOutcome)]>([])
-  }
-
   private let node: Node
   private let sender = NoticeSender()
-  private let results = Results()
-  private var running: [UInt64: (task: Task<Void, Never>, done: (SendFailure?) -> Void)] = [:]
-  private var lastID: UInt64 = 0
-  private var timer: Scheduled<Void>?
+  private let tasks: BackgroundTasks<SendOutcome>
 
-  init(_ node: Node) { self.node = node }
+  init(_ node: Node) { (self.node, tasks) = (node, BackgroundTasks(node)) }
 
   /// - Parameter done: receives nil if the receiver accepted the message. It may be called
   ///   immediately.
@@ -58,28 +47,7 @@ final class NoticeTransfers {
   private func start(
     then done: @escaping (SendFailure?) -> Void, _ work: @escaping @Sendable () async -> SendOutcome
   ) {
-    lastID += 1
-    let task = Task { [results, id = lastID] in
-      let outcome = await work()
-      results.outcomes.withLock { $0.append((id, outcome)) }
-    }
-    running[lastID] = (task, done)
-    setTimer()
-  }
-
-  func cancelAll() { for transfer in running.values { transfer.task.cancel() } }
-
-  private func setTimer() {
-    guard timer == nil, !running.isEmpty else { return }
-    timer = node.turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(10)) {
-      [weak self] in
-      self?.collect()
-    }
-  }
-
-  private func collect() {
-    timer = nil
-    for (id, outcome) in results.outcomes.withLock({ exchange(&$0, with: []) }) {
+    tasks.start(work) { outcome in
       let failure: SendFailure? =
         switch outcome {
         case .failed(let failure): failure
@@ -88,8 +56,9 @@ final class NoticeTransfers {
             SendFailure(message: "the mail server rejected \($0.address): \($0.reply)")
           }
         }
-      running.removeValue(forKey: id)?.done(failure)
+      done(failure)
     }
-    setTimer()
   }
+
+  func cancelAll() { tasks.cancelAll() }
 }

@@ -4,7 +4,7 @@ extension Refusal {
   /// The message for an invalid name, with the rules for its kind.
   func sentence(_ kind: NameKind, _ name: String) -> String {
     if name.isEmpty { return "a name is required" }
-    let maximum = kind == .worker ? 255 : 128
+    let maximum = kind == .worker || kind == .externalPrincipal ? 255 : 128
     guard name.utf8.count <= maximum else {
       return "the name is too long (\(name.utf8.count) bytes): the limit is \(maximum) bytes"
     }
@@ -27,6 +27,11 @@ extension Refusal {
     case .worker: "invalid worker name \(quoted(name)): must be 1 to 255 bytes long"
     case .principal:
       "the name \(quoted(name)) is reserved for callers without credentials: choose another name"
+    case .externalPrincipal:
+      """
+      invalid principal \(quoted(name)): use group:ISSUER/GROUP or user:ISSUER/SUBJECT, with at most \
+      216 bytes after the slash
+      """
     case .secret:
       """
       invalid secret name \(quoted(name)): use up to 128 characters from a-z, 0-9, '.', '_', \

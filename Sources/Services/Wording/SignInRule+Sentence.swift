@@ -14,6 +14,17 @@ extension Refusal.SignInRule {
       only a token that was created by signing in can sign out: an admin can revoke other \
       tokens with 'clusterctl access revoke'
       """
+    case .issuerChanged: "the issuer or your roles changed while you were signing in: sign in again"
+    case .lastingToken:
+      """
+      tokens cannot be created or rotated through single sign-on, because they would outlast your \
+      account: sign in with an admin's token instead
+      """
+    case .unboundIssuer:
+      """
+      an issuer needs a client ID for people (--client), or an audience and a bound claim for programs \
+      (as in --audience carillon --claim repository=example/jobs)
+      """
     case .notRotatable:
       "a sign-in cannot be rotated: rotate the token that was used to sign in instead"
     }

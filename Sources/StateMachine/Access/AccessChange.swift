@@ -59,8 +59,13 @@ extension StateMachine {
       else { throw .lastAdmin }
     }
     access = change.table
-    access.revision += 1
     for write in change.writes { output.changes.append(write) }
+    advanceAccessRevision(&output)
+  }
+
+  /// Makes the nodes flush the access table and read it again.
+  mutating func advanceAccessRevision(_ output: inout ApplyOutput) {
+    access.revision += 1
     output.put(Keys.key(.access), access.encodedSwitch())
   }
 }

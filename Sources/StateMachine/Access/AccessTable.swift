@@ -14,6 +14,9 @@ public struct AccessTable: Sendable {
   /// The number of sign-ins in `tokens`, and a lower bound on their expiry times.
   private(set) var signIns = 0
   private(set) var firstSignInEnd = Instant.distantFuture
+  var issuers = ResourceTable<IssuerRecord>()
+  /// The users of issuers, in the order of their last sign-in.
+  var identities = ResourceTable<IdentityRecord>()
   private var tokenIDs: [Credential: RecordID] = [:]
   private var accounts: [String: Account] = [:]
 
@@ -31,6 +34,9 @@ public struct AccessTable: Sendable {
 
   /// Returns the rights that a principal has while access control is on.
   public func grantedRights(of principal: String) -> AccessRights {
+    if identity(of: principal) != nil {
+      return AccessRights(grants: effectiveBindings(of: principal).map(\.grant))
+    }
     if let rights = accounts[principal]?.rights { return rights }
     if principal.hasPrefix(BuiltInPrincipal.nodePrefix) { return .node }
     if principal.hasPrefix(BuiltInPrincipal.signerPrefix) { return .signer }
@@ -46,14 +52,24 @@ public struct AccessTable: Sendable {
 
   public func quota(of principal: String) -> QuotaLimits {
     var quota = QuotaLimits()
-    for binding in bindings(of: principal) where isOn { quota.lower(to: binding.quota) }
+    for binding in effectiveBindings(of: principal) where isOn { quota.lower(to: binding.quota) }
     return quota
   }
 
   func bindings(of principal: String) -> [BindingRecord] { accounts[principal]?.bindings ?? [] }
 
   public func describeBindings(of principal: String) -> [Binding] {
-    bindings(of: principal).map(\.message)
+    effectiveBindings(of: principal).map(\.message)
+  }
+
+  /// Returns a principal's own bindings, followed by those of its groups.
+  private func effectiveBindings(of principal: String) -> [BindingRecord] {
+    bindings(of: principal) + (identity(of: principal)?.groups ?? []).flatMap(exactBindings)
+  }
+
+  /// Compares bytes, because a group whose name only looks like another's must not get its rights.
+  private func exactBindings(of principal: String) -> [BindingRecord] {
+    bindings(of: principal).filter { $0.principal.utf8.elementsEqual(principal.utf8) }
   }
 
   public typealias Holder = (principal: String, end: Instant, ticket: Ticket?)
@@ -72,6 +88,26 @@ public struct AccessTable: Sendable {
       if bindings(of: token.principal).contains(where: \.makesAdmin) { end = token.end }
     }
     return end
+  }
+
+  // MARK: Issuers
+
+  /// The issuers, oldest first.
+  public var trustedIssuers: [Issuer] { issuers.all.map(\.definition) }
+
+  func identity(of principal: String) -> IdentityRecord? {
+    identities.index(named: principal).map { identities[$0] }
+  }
+
+  /// Returns the email address or name of an issuer's user, or an empty string for other principals.
+  public func displayName(of principal: String) -> String {
+    identity(of: principal)?.displayName ?? ""
+  }
+
+  /// Returns the principals that have a binding, without repeats and sorted by their bytes.
+  public func bound(among principals: [String]) -> [String] {
+    Set(principals.filter { !exactBindings(of: $0).isEmpty }.map { Bytes($0.utf8) })
+      .sorted { $0.lexicographicallyPrecedes($1) }.map { String(decoding: $0, as: UTF8.self) }
   }
 
   // MARK: Records

@@ -9,6 +9,7 @@ extension StateMachine {
     func message(_ token: TokenRecord) -> Token {
       var message = token.message
       message.renewable = version >= .v10 && access.isRenewable(token, at: time)
+      message.displayName = access.displayName(of: token.principal)
       return message
     }
     let selected = page.select(

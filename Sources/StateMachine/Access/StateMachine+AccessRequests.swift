@@ -46,6 +46,7 @@ extension StateMachine {
   private mutating func add(
     _ request: CreateTokenRequest, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> CreateTokenResponse {
+    try checkMayCreateTokens(command)
     var token = try AccessValidation.token(request, at: time)
     token.creator = command.principal
     // A certificate's record is never renewed, so the flag applies only to bearer tokens.
@@ -79,9 +80,16 @@ extension StateMachine {
     return response
   }
 
+  /// An issuer's user must not obtain a token that keeps working after the provider has closed the
+  /// user's account.
+  private func checkMayCreateTokens(_ command: Invocation) throws(Refusal) {
+    if version >= .v10, ExternalPrincipal(command.principal) != nil { throw .signIn(.lastingToken) }
+  }
+
   mutating func rotateToken(
-    _ request: RotateTokenRequest, _ output: inout ApplyOutput
+    _ request: RotateTokenRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
+    try checkMayCreateTokens(command)
     let hash = try AccessValidation.hash(request.secretHash)
     let lifetime = try AccessValidation.lifetime(request.lifetime)
     let overlap = try Bounds.check(span: request.overlap, "overlap", .hours(24 * 30)) ?? .zero
@@ -134,13 +142,15 @@ extension StateMachine {
       guard request.token.isEmpty else { throw .exclusive("token", other: "principal") }
       let tokens = access.tokens.filter { $0.principal == request.principal }
       let bindings = access.bindings(of: request.principal)
-      guard !tokens.isEmpty || !bindings.isEmpty else {
+      guard !tokens.isEmpty || !bindings.isEmpty || access.identity(of: request.principal) != nil
+      else {
         throw .notFound(.principal, name: request.principal)
       }
       for token in tokens.reversed() { change.remove(token) }
       for binding in bindings { change.remove(binding) }
     }
     try commit(change, &output)
+    forgetIdentity(of: request.principal, &output)
     return answer(output) { Empty().encoded() }
   }
 
@@ -160,6 +170,11 @@ extension StateMachine {
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
     var binding = try AccessValidation.binding(message, at: version)
+    if let name = ExternalPrincipal(binding.principal)?.issuer,
+      access.issuers.index(named: name) == nil
+    {
+      throw .unknownReference("binding.principal", kind: .issuer, name: name)
+    }
     for (index, name) in message.modules.enumerated() where modules.index(ofName: name) == nil {
       throw .unknownReference("binding.modules[\(index)]", kind: .module, name: name)
     }

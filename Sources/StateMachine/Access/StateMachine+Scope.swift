@@ -199,6 +199,14 @@ extension StateMachine {
       let shown = request.credential.flatMap { access.token($0) }.map { " token=\($0.id)" } ?? ""
       return CommandScope(
         [], subject: command.principal + shown + (request.isTicket ? " ticket=true" : ""))
+    case .exchangeToken:
+      let groups = try command.decode(ExchangeTokenCommand.init).groups
+      return CommandScope([], subject: ([command.principal] + groups).joined(separator: ", "))
+    case .createIssuer:
+      let issuer = try read(CreateIssuerRequest.self).issuer ?? Issuer()
+      return .cluster("\(issuer.name) url=\(issuer.url)")
+    case .updateIssuer: return .cluster(try read(UpdateIssuerRequest.self).issuer?.name ?? "")
+    case .deleteIssuer: return .cluster(try read(DeleteIssuerRequest.self).issuer)
     case .deleteBinding: return .cluster(try read(DeleteBindingRequest.self).binding)
     case .enableAccess: return .cluster(try read(EnableAccessRequest.self).principal)
     case .updateSettings:

@@ -56,7 +56,7 @@ extension StateMachine {
   }
 
   /// Returns the sign-in to remove before adding another, or nil if no limit has been reached.
-  private func signInThatGivesWay(to shown: TokenRecord) -> TokenRecord? {
+  func signInThatGivesWay(to shown: TokenRecord) -> TokenRecord? {
     let own = access.tokens.filter { $0.signIn != nil && $0.principal == shown.principal }
     if own.count >= StateMachine.maxSignInsOfOne { return own.first { $0.id != shown.id } }
     guard access.signIns >= StateMachine.maxSignIns else { return nil }

@@ -29,7 +29,7 @@ struct TokenRecord: Hashable, Sendable {
   var previous: ContentHash?
   var previousEnd = Instant.epoch
   var creator = ""
-  /// Set if `SignIn` created the token.
+  /// Set if `SignIn` or `ExchangeToken` created the token.
   var signIn: SignIn?
   /// If true, use by a connected worker does not extend `end`.
   var hasFixedExpiry = false
@@ -40,8 +40,8 @@ struct TokenRecord: Hashable, Sendable {
   var lifetime: TimeSpan { end - validSince }
 
   struct SignIn: Hashable, Sendable {
-    /// The token or certificate whose expiry or revocation also ends this sign-in. It is never
-    /// another sign-in.
+    /// The token, certificate or issuer whose end also ends this sign-in. It is never another
+    /// sign-in.
     var parent: RecordID
     var isTicket: Bool
     /// The latest expiry of any sign-in created from this one. Only a ticket's limit is later than

@@ -15,6 +15,8 @@ public struct AuditRecord: Hashable, Sendable {
   public var reason = ""
   /// The request's `note` or `reason` field. Recorded from machine version 9 on.
   var note = ""
+  /// The email address or name of an issuer's user. Recorded from machine version 10 on.
+  var displayName = ""
   /// The number of identical calls that this record represents.
   public var count: UInt64 = 1
   /// The timestamp of the entry that wrote the record.
@@ -36,7 +38,8 @@ public struct AuditRecord: Hashable, Sendable {
   }
 
   func write(to record: inout RecordWriter) {
-    record.byte(note.isEmpty ? 1 : 2)
+    let format: UInt8 = !displayName.isEmpty ? 3 : note.isEmpty ? 1 : 2
+    record.byte(format)
     record.time(time)
     record.text(principal)
     record.text(origin)
@@ -45,12 +48,13 @@ public struct AuditRecord: Hashable, Sendable {
     record.byte(code.rawValue)
     record.text(reason)
     record.number(count)
-    if !note.isEmpty { record.text(note) }
+    if format >= 2 { record.text(note) }
+    if format == 3 { record.text(displayName) }
   }
 
   init?(from record: inout RecordReader) {
     let format = record.byte()
-    guard format == 1 || format == 2 else { return nil }
+    guard (1...3).contains(format) else { return nil }
     time = record.time()
     principal = record.text()
     origin = record.text()
@@ -59,7 +63,8 @@ public struct AuditRecord: Hashable, Sendable {
     code = StatusCode(rawValue: record.byte()) ?? .unknown
     reason = record.text()
     count = record.number()
-    if format == 2 { note = record.text() }
+    if format >= 2 { note = record.text() }
+    if format == 3 { displayName = record.text() }
     if record.isDamaged { return nil }
   }
 
@@ -71,7 +76,8 @@ public struct AuditRecord: Hashable, Sendable {
   func message(_ id: RecordID) -> AuditEvent {
     AuditEvent(
       id: id.text, time: time, principal: principal, method: method, subject: subject.withoutNUL,
-      code: UInt32(code.rawValue), reason: reason, peer: origin, note: note, count: count)
+      code: UInt32(code.rawValue), reason: reason, peer: origin, note: note, count: count,
+      displayName: displayName)
   }
 }
 

@@ -57,6 +57,9 @@ extension StateMachine {
 
   func writeAudit(_ output: inout ApplyOutput) {
     for (index, (var record, count)) in entry.audit.counts.enumerated() {
+      if record.displayName.isEmpty {
+        record.displayName = access.displayName(of: record.principal)
+      }
       record.time = time
       record.count = count
       var writer = RecordWriter()

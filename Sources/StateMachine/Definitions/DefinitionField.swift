@@ -142,6 +142,7 @@ extension Refusal.ResourceKind {
     case .job: paths(FieldTable.job)
     case .schedule: paths(FieldTable.schedule)
     case .queue: paths(FieldTable.queue)
+    case .issuer: paths(FieldTable.issuer)
     case .pool: paths(FieldTable.pool)
     default: nil
     }

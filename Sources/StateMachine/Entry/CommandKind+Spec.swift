@@ -139,6 +139,10 @@ extension CommandKind {
       Spec("DisableAccess", .admin, AccessStatus.rules, [.clusterWide, .changesAccess])
     case .signIn: Spec("SignIn", .anyone, Token.rules, .changesAccess)
     case .signOut: Spec("SignOut", .anyone, nil, .changesAccess)
+    case .createIssuer: Spec("CreateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])
+    case .updateIssuer: Spec("UpdateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])
+    case .deleteIssuer: Spec("DeleteIssuer", .admin, nil, [.clusterWide, .changesAccess])
+    case .exchangeToken: Spec("ExchangeToken", .anyone, Token.rules, .changesAccess)
     case .renewToken: Spec(proposedByNodes: .changesAccess)
 
     case .startCancel: Spec("CancelExecutions", .operator, Operation.rules, [])

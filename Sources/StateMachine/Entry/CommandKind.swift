@@ -123,6 +123,11 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case signOut = 189
   /// `RenewTokenCommand`, proposed by the leader.
   case renewToken = 190
+  case createIssuer = 191
+  case updateIssuer = 192
+  case deleteIssuer = 193
+  /// `ExchangeTokenCommand`, proposed by `Services`.
+  case exchangeToken = 194
 
   // Operations. Each `start…` kind is a `StartOperationCommand`, proposed by `Services`.
   case startCancel = 200

@@ -16,7 +16,11 @@ extension StateMachine {
       guard access.isOn || command.kind.has(.changesAccess) else {
         return try dispatch(command, &output)
       }
-      let audit = try authorize(command)
+      var audit = try authorize(command)
+      // The command may remove the caller's own issuer. A sign-in brings a newer name.
+      if command.kind != .exchangeToken {
+        audit?.displayName = access.displayName(of: command.principal)
+      }
       let before = output.changes.count
       let outcome = try dispatch(command, &output)
       if let audit, output.changes.count > before { entry.audit.add(audit) }
@@ -148,7 +152,7 @@ extension StateMachine {
     case .raiseVersion: raiseVersion(try command.decode(RaiseVersionCommand.init), command, &output)
 
     case .createToken: try createToken(command.request(), command, &output)
-    case .rotateToken: try rotateToken(command.request(), &output)
+    case .rotateToken: try rotateToken(command.request(), command, &output)
     case .revokeToken: try revokeToken(command.request(), &output)
     case .createBinding: try createBinding(command.request(), command, &output)
     case .deleteBinding: try deleteBinding(command.request(), &output)
@@ -156,6 +160,11 @@ extension StateMachine {
     case .disableAccess: try disableAccess(command.request(), &output)
     case .signIn: try signIn(command.decode(SignInCommand.init), command, &output)
     case .signOut: try signOut(command.decode(SignInCommand.init), &output)
+    case .createIssuer: try createIssuer(command.request(), command, &output)
+    case .updateIssuer: try updateIssuer(command.request(), &output)
+    case .deleteIssuer: try deleteIssuer(command.request(), &output)
+    case .exchangeToken:
+      try exchangeToken(command.decode(ExchangeTokenCommand.init), command, &output)
     case .renewToken: try renewToken(command.decode(RenewTokenCommand.init), command, &output)
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
 

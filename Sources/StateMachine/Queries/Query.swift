@@ -79,7 +79,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// but without the kind byte. Returns the chunk's bytes.
   case bundleChunk
   case getSettings, listSettingsHistory
-  case listTokens, listBindings, listAudit
+  case listTokens, listBindings, listAudit, getIssuer, listIssuers
   /// Returns an empty response. A linearizable barrier waits until this node has applied every
   /// committed entry.
   case barrier

@@ -174,6 +174,8 @@ extension StateMachine {
     case .keyedAnswer: return keyedAnswer(query.body)
     case .listModules: return try listModules(ListModulesRequest(decoding: query.body), visibility)
     case .listTokens: return try listTokens(ListTokensRequest(decoding: query.body))
+    case .getIssuer: return getIssuer(try GetIssuerRequest(decoding: query.body))
+    case .listIssuers: return try listIssuers(ListIssuersRequest(decoding: query.body))
     case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
     case .listAudit: return try AuditList.begin(ListAuditEventsRequest(decoding: query.body))
     case .barrier: return .answer([])

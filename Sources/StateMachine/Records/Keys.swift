@@ -50,6 +50,8 @@ public import Units
 /// 34 store                    the number of its results
 /// 36 execution                the window in ThrottleWindows that it opened
 /// 39 name of a queue          WindowPlan
+/// 3A issuer                   IssuerRecord
+/// 3B last sign-in             IdentityRecord
 /// 3F owner key                Bucket of a gate
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
@@ -143,6 +145,8 @@ public enum Keys {
     case throttleWindow = 0x36
     /// Keyed by queue name.
     case windowPlan = 0x39
+    case issuer = 0x3A
+    case identity = 0x3B
     /// Keyed by `GateID`. Holds the usage of a rate limit, and any hold on the gate.
     case bucket = 0x3F
     case live = 0x40

@@ -83,6 +83,8 @@ extension StateMachine {
           return false
         }
         machine.access.put(token)
+      case .issuer: return machine.access.issuers.load(key, value)
+      case .identity: return machine.access.identities.load(key, value)
       case .indexedLabel:
         guard let hash = key.number() else { return false }
         return machine.searchIndex.load(labelKey: hash, value)

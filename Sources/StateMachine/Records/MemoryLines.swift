@@ -29,6 +29,8 @@ extension StateMachine {
       for binding in access.bindings {
         add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
       }
+    case .issuer: return access.issuers.memoryLines
+    case .identity: return access.identities.memoryLines
     case .freeze:
       for freeze in freezes.all { add("freeze", freeze.encoded(), "\(freeze.id)") }
     case .job, .jobVersion, .jobCounts: return kind == .job ? jobLines : []

@@ -51,6 +51,8 @@ extension Refusal {
       (.alreadyExists, .alreadyExists)
     case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
+    case .signIn(.unboundIssuer): (.invalidArgument, .fieldInvalid)
+    case .signIn(.lastingToken): (.permissionDenied, .permissionDenied)
     case .signIn: (.failedPrecondition, .fieldInvalid)
     case .gate(let refusal): refusal.status
     case .secret(let refusal): refusal.status
@@ -196,6 +198,7 @@ extension Refusal.ResourceKind {
     case .session: "session"
     case .token: "token"
     case .binding: "binding"
+    case .issuer: "issuer"
     case .principal: "principal"
     case .event: "event"
     case .operation: "operation"

@@ -186,6 +186,12 @@ public enum Refusal: Error, Hashable, Sendable {
     /// `SignOut` was called with a credential that is not a sign-in.
     case noSignIn = 6
     case notRotatable = 7
+    /// The issuer or the user's bindings changed after the leader had verified the token.
+    case issuerChanged = 8
+    /// An issuer's user tried to create or rotate a token.
+    case lastingToken = 9
+    /// An issuer has neither a client ID nor an audience with a bound claim.
+    case unboundIssuer = 10
   }
 
   /// Kinds of names, each with its own rules.
@@ -203,6 +209,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case subject = 7
     case secret = 8
     case header = 9
+    /// A user or group of an issuer.
+    case externalPrincipal = 10
     /// An email address.
     case address = 20
     /// An email address, or the name of a notification channel.
@@ -255,5 +263,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case hold = 31
     case calendar = 32
     case host = 40
+    case issuer = 41
   }
 }

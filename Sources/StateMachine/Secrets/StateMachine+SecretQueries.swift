@@ -15,7 +15,7 @@ extension StateMachine {
 
   public func sealedSecret(named name: String) -> SealedValue? { secrets[name]?.value }
 
-  /// Describes each job, hook, channel or setting that refers to a secret, and says whether its
+  /// Describes each job, hook, channel, issuer or setting that refers to a secret, and says whether its
   /// access to the secret is denied.
   public func users(ofSecret text: String) -> [(user: String, isRefused: Bool)] {
     let name = secretName(text)
@@ -25,6 +25,9 @@ extension StateMachine {
     }
     for channel in noticeState.channels.all where channel.message.uses(secret: name) {
       users.append(("channel \(channel.name)", false))
+    }
+    for issuer in access.trustedIssuers where issuer.clientSecretName == name {
+      users.append(("issuer \(issuer.name)", false))
     }
     for module in modules.modules {
       for route in module.routes where route.secret == name {

@@ -11,11 +11,17 @@ enum AccessForms {
     ]
     let fields =
       [
-        Field("principal", "Principal", hint: "The name of a user or service.").required,
+        Field(
+          "principal", "Principal",
+          hint:
+            "The name of a user or service. For single sign-on: group:ISSUER/GROUP or user:ISSUER/SUBJECT."
+        ).required,
         Field("role", "Role", .choice(roles), "VIEWER"),
         Field(
           "lifetime", "Token lifetime in days", .number, "90",
-          hint: "Leave empty to grant the role without creating a token."),
+          hint:
+            "Leave empty to grant the role without creating a token. Single sign-on needs no token."
+        ),
         Field(
           "fixed_expiry", "Fixed expiry", .checkbox,
           hint: "If this is off, a worker's token is renewed while the worker is connected."),
@@ -25,19 +31,23 @@ enum AccessForms {
       }
     var form = Form("Grant a role", fields, visit, back: .access)
     form.about = "If the principal already has this role, its scope is replaced."
+    let isExternal = form["principal"].contains(":")
     form.command = CLICommand("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
-      .options("name", form.values.list("names")).option("days", form["lifetime"]).flag("new-token")
-      .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
-    // The command always creates a token for a principal that has none, so it would not be
-    // equivalent.
-    if UInt16(form.values.text("lifetime")) ?? 0 == 0 { form.command = nil }
+      .options("name", form.values.list("names"))
+    if !isExternal {
+      form.command = form.command?.option("days", form["lifetime"]).flag("new-token")
+        .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
+      // The command always creates a token for a principal that has none, so it would not be
+      // equivalent.
+      if UInt16(form.values.text("lifetime")) ?? 0 == 0 { form.command = nil }
+    }
     return form.submits("Grant") { values in
       let binding = Binding(
         principal: values.text("principal"), role: values.choice("role"),
         modules: values.list("modules"),
         names: values.list("names"), queues: values.list("queues"))
-      guard let days: UInt16 = try values.number("lifetime"), days > 0 else {
+      guard !isExternal, let days: UInt16 = try values.number("lifetime"), days > 0 else {
         try await visit.perform(
           Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))
         return .done("Granted.", at: .access)

@@ -31,7 +31,10 @@ enum AccessPages {
       "tokens", ["Principal", "ID", .init("Type", .wide), .init("Expires", .named), .actions])
     for token in tokens.tokens {
       let word =
-        token.renewable ? "renewable token" : token.parent.isEmpty ? "token" : "console session"
+        token.renewable
+        ? "renewable token"
+        : ExternalPrincipal(token.principal) != nil
+          ? "single sign-on" : token.parent.isEmpty ? "token" : "console session"
       let kind: HTML =
         token.subject.isEmpty ? .text(word) : "certificate \(HTML.code(token.subject))"
       let revoke = Link.access / "tokens" / token.id / "revoke"
@@ -40,7 +43,9 @@ enum AccessPages {
       proofs.add(
         token.id,
         [
-          principal(token.principal), .code(token.id), kind, .time(token.expireTime),
+          .line(
+            principal(token.principal), token.displayName.isEmpty ? nil : .text(token.displayName)),
+          .code(token.id), kind, .time(token.expireTime),
           (canRotate ? visit.button("Rotate…", rotate, for: .admin) : "")
             + visit.button("Revoke…", revoke.with("of", token.principal), for: .admin),
         ])
@@ -55,7 +60,10 @@ enum AccessPages {
       "Access", refresh: 5,
       [
         ClusterPage.heading(
-          actions: [visit.button("Grant a role…", .access / "grant", for: .admin, isMain: true)],
+          actions: [
+            visit.button("Single sign-on", Issuer.home, for: .admin),
+            visit.button("Grant a role…", .access / "grant", for: .admin, isMain: true),
+          ],
           visit),
         visit.identity.accessEnabled ? "" : open,
         listing.box(example: "Search by principal"),
@@ -91,7 +99,10 @@ enum AccessPages {
       table.add(
         event.id,
         [
-          .exactTime(event.time), narrowing("principal", event.principal, label: event.principal),
+          .exactTime(event.time),
+          .line(
+            event.displayName.isEmpty ? nil : .text(event.displayName),
+            narrowing("principal", event.principal, label: event.principal)),
           narrowing("method", event.method, label: DisplayName.method(event.method)),
           .line(
             .excerpt(event.subject), .muted(.excerpt(Passwords.hiding(inText: event.note))),

@@ -4,10 +4,11 @@ internal import Units
 
 struct AccessCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "access", abstract: "Manage access control: roles, tokens and quotas.",
+    commandName: "access",
+    abstract: "Manage access control: roles, tokens, quotas and single sign-on.",
     subcommands: [
       AccessGrant.self, AccessRotate.self, AccessRevoke.self, AccessList.self, AccessTokens.self,
-      AccessEnable.self, AccessDisable.self, AccessWhoAmI.self, AccessCanI.self,
+      AccessEnable.self, AccessDisable.self, AccessWhoAmI.self, AccessCanI.self, IssuerCommand.self,
     ], defaultSubcommand: AccessList.self)
 }
 
@@ -68,9 +69,12 @@ struct AccessTokens: ListCommand {
       for token in tokens {
         let remark = !token.isValid ? " (expired)" : token.renewable ? " (renewable)" : ""
         let end = token.expireTime.map { AccessText.date($0) + remark }
-        let kind = token.parent.isEmpty ? "token" : "console sign-in of \(token.parent)"
+        let kind =
+          ExternalPrincipal(token.principal) != nil
+          ? "single sign-on" : token.parent.isEmpty ? "token" : "console sign-in of \(token.parent)"
         table.add([
-          token.id, token.principal, token.subject.isEmpty ? kind : token.subject, end ?? "–",
+          token.id, AccessText.person(token.principal, token.displayName),
+          token.subject.isEmpty ? kind : token.subject, end ?? "–",
           token.creator,
         ])
       }

@@ -33,7 +33,9 @@ struct AuditList: WatchableCommand {
       "List only events before this time, in the same format as --since.", valueName: "time"))
   var until: String?
   @Option(
-    help: ArgumentHelp("List only the requests of this person or program.", valueName: "name"))
+    help: ArgumentHelp(
+      "List only the requests of this principal, or of the user with this email address.",
+      valueName: "name"))
   var who: String?
   @Option(help: "List only calls of this API method, such as DeleteJob.") var method: String?
   @Option(
@@ -64,7 +66,8 @@ struct AuditList: WatchableCommand {
       for event in events {
         let time = event.time ?? .epoch
         table.add([
-          isWide ? time.description : TimeText.moment(time, now: now), event.principal, event.peer,
+          isWide ? time.description : TimeText.moment(time, now: now),
+          AccessText.person(event.principal, event.displayName), event.peer,
           event.method, AuditList.result(event),
           event.note.isEmpty ? event.subject : "\(event.subject) (\(event.note))",
         ])
@@ -97,7 +100,11 @@ struct AuditList: WatchableCommand {
       }
       terms.append(FilterText.term("method", method))
     }
-    if let who { terms.append(FilterText.term("principal", who)) }
+    if let who {
+      terms.append(
+        FilterText.term(who.contains("@") && !who.contains(":") ? "display_name" : "principal", who)
+      )
+    }
     if let subject { terms.append(FilterText.term("subject", subject, by: ":")) }
     return terms.joined(separator: " AND ")
   }

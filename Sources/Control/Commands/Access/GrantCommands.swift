@@ -16,16 +16,24 @@ struct AccessGrant: ClusterCommand {
       same role again replaces the earlier grant; to keep both, give the new grant its own name \
       with --binding.
 
+      A runner may run its jobs, and see and cancel its own runs.
+
+      For single sign-on, grant the role to group:ISSUER/GROUP or user:ISSUER/SUBJECT. No token is \
+      created for them.
+
       Examples:
         clusterctl access grant alice viewer
+        clusterctl access grant group:company/helpdesk runner --name 'restart*'
         clusterctl access grant night-shift operator --module datacenter --days 90
         clusterctl access grant ci publisher --name 'deploy.*' --calls 100 \\
           --certificate pki/ci
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name of the person or program.") var who: String
-  @Argument(help: "The role: viewer, operator, publisher, worker or admin.") var role: String
+  @Argument(help: "The name of the person or program, or a group or user of an issuer.") var who:
+    String
+  @Argument(help: "The role: viewer, runner, operator, publisher, worker or admin.") var role:
+    String
   @Option(help: "Limit the role to this module. Can be repeated.") var module: [String] = []
   @Option(help: "Limit the role to this queue. Can be repeated.") var queue: [String] = []
   @Option(
@@ -74,6 +82,16 @@ struct AccessGrant: ClusterCommand {
       return ["\(who) is now \(text)" + (old == text ? "" : " (was \(old))")]
     }
     let printer = Printer(format: cluster.output)
+    if who.contains(":") {
+      guard certificate == nil, days == nil, !newToken, !fixedExpiry else {
+        throw Problem(
+          "'\(who)' signs in through an issuer, and gets no token or certificate",
+          hint: "remove --certificate, --days, --new-token and --fixed-expiry", status: .usage)
+      }
+      let made: Binding = try await cluster.write(
+        Methods.AccessService.createBinding, CreateBindingRequest(binding: wanted))
+      return printer.object(CreateTokenResponse(binding: made), name: made.name) { lines(made) }
+    }
     if certificate != nil {
       let made: CreateTokenResponse = try await cluster.write(
         Methods.AccessService.createToken, request)
@@ -107,7 +125,7 @@ struct AccessGrant: ClusterCommand {
   private func wantedBinding() throws(Problem) -> Binding {
     guard let role = Access.Role.grantable.first(where: { $0.name == role.lowercased() }) else {
       throw Problem(
-        "unknown role '\(role)'", hint: "use viewer, operator, publisher, worker or admin",
+        "unknown role '\(role)'", hint: "use viewer, runner, operator, publisher, worker or admin",
         status: .usage
       )
     }

@@ -13,6 +13,9 @@ struct LoginCommand: AsyncParsableCommand {
       commands. The command prompts for the token, or reads it from --token-file or standard \
       input.
 
+      With --jwt-file, it exchanges a token from a trusted issuer, such as a CI service, for a \
+      short-lived token of the cluster.
+
       Without --tls-authority, it shows the CA that the node presents and asks you to confirm \
       it. Compare the fingerprint with the output of 'clusterctl cert show pki/authority.pem'.
 
@@ -20,6 +23,7 @@ struct LoginCommand: AsyncParsableCommand {
         clusterctl login 10.0.0.1:7600
         clusterctl login 10.0.0.1:7600 --tls-authority authority.pem \\
           --token-file token
+        clusterctl login 10.0.0.1:7600 --jwt-file id-token.txt
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -27,8 +31,18 @@ struct LoginCommand: AsyncParsableCommand {
   var address: String?
   @Option(help: "Trust the node's CA without asking if it has this fingerprint.")
   var fingerprint: String?
+  @Option(
+    help: ArgumentHelp(
+      "A file with an issuer's JSON Web Token, or - for standard input.", valueName: "file"),
+    completion: .file())
+  var jwtFile: String?
+  @Option(
+    help: ArgumentHelp(
+      "The issuer to use with --jwt-file, if several accept the token.", valueName: "name"))
+  var issuer = ""
 
   func run() async throws {
+    let jwt = try readJWT()
     let context =
       try address.map { try Context.parse([$0], origin: "the command line") }
       ?? Context.resolve(flags: global.endpoint)
@@ -39,11 +53,16 @@ struct LoginCommand: AsyncParsableCommand {
     if options.certificates == nil, let authority = try await confirmedAuthority(of: context) {
       options = try context.transport(global, authority: logins.keep([authority]))
     }
-    let token = try readToken()
+    let token = jwt == nil ? try readToken() : NewToken().token
     do { try options.setToken(token, for: context.addresses) } catch {
       throw Problem(error, status: .usage)
     }
     let cluster = try await Cluster.connect(global, context, options)
+    if let jwt {
+      let _: Token = try await cluster.write(
+        Methods.AccessService.exchangeToken,
+        ExchangeTokenRequest(secretHash: token.hash.bytes, issuer: issuer, jwt: jwt))
+    }
     let identity: WhoAmIResponse = try await cluster.read(
       Methods.AccessService.whoAmI, WhoAmIRequest())
     guard identity.means == "token" else {
@@ -71,6 +90,34 @@ struct LoginCommand: AsyncParsableCommand {
     if (try? AccessToken.reading(file: nil)).map({ $0 != token }) == true {
       Terminal.printError("note: CARILLON_TOKEN is set and takes precedence over this login")
     }
+  }
+
+  /// Returns nil if --jwt-file is not given.
+  private func readJWT() throws(Problem) -> String? {
+    guard let jwtFile else {
+      if issuer.isEmpty { return nil }
+      throw Problem("--issuer has no effect without --jwt-file", status: .usage)
+    }
+    guard global.tokenFile == nil else {
+      throw Problem("--jwt-file and --token-file cannot be used together", status: .usage)
+    }
+    guard !jwtFile.hasPrefix("eyJ") else {
+      throw Problem(
+        "--jwt-file requires the path of a file",
+        hint: "to pass the token itself, pipe it to --jwt-file -", status: .usage)
+    }
+    let bytes: Bytes
+    do { bytes = try SmallFile.read(jwtFile, limit: 64 << 10) } catch {
+      throw Problem("cannot read \(jwtFile): \(error)", status: .usage)
+    }
+    let text = String(decoding: (try? TextFileDecoder.utf8(bytes)) ?? bytes, as: UTF8.self)
+    let words = text.split { $0.isWhitespace || $0 == "\"" || $0 == "'" }
+    guard words.count == 1 else {
+      throw Problem(
+        "\(jwtFile) contains \(words.isEmpty ? "no token" : "other text besides a token")",
+        hint: "expected a single word that begins with 'eyJ'", status: .usage)
+    }
+    return String(words[0])
   }
 
   private func readToken() throws(Problem) -> AccessToken {

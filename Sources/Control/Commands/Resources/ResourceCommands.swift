@@ -104,7 +104,7 @@ struct ResourceDelete<Resource: NamedResource>: ClusterCommand {
       commandName: "delete", abstract: "Delete \(help.indefinite).",
       discussion: help.deletionParagraph
         + help.examples(["--dry-run", "--yes"].map { "delete \(help.exampleName) \($0)" }),
-      aliases: ["rm"])
+      aliases: ["rm", "remove"])
   }
 
   @OptionGroup var global: GlobalOptions

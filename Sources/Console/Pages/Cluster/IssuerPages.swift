@@ -1,0 +1,74 @@
+import Gateway
+import Messages
+import Units
+
+/// `/cluster/access/issuers`: the OpenID Connect providers that the cluster trusts.
+enum IssuerPages {
+  static func list(_ visit: RequestContext) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListIssuersResponse = try await listing.read(
+      Methods.AccessService.listIssuers,
+      ListIssuersRequest(
+        pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter),
+      visit)
+    var table = Table("issuers", ["Issuer", .init("URL", .wide), "Used by"])
+    for issuer in list.issuers {
+      table.add(
+        issuer.id,
+        [
+          .link(issuer.name, issuer.link), .excerpt(issuer.url),
+          issuer.clientId.isEmpty ? "programs" : "people",
+        ])
+    }
+    return Issuer.listPage(
+      "Single sign-on", tabs: "", listing, table, next: list.nextPageToken,
+      example: "labels.team = billing",
+      ifEmpty:
+        "No issuers yet. Add your OpenID Connect provider to let people sign in with their accounts.",
+      visit)
+  }
+
+  static func one(_ visit: RequestContext) async throws -> Page {
+    let issuer = try await Issuer.find(visit)
+    func code(_ text: String) -> HTML? { text.isEmpty ? nil : HTML.code(text) }
+    let grant = visit.button(
+      "Grant a role…", (Link.access / "grant").with("principal", "group:\(issuer.name)/"),
+      for: .admin)
+    let facts: [(String, HTML?)] = [
+      ("URL", code(issuer.url)), ("Client ID", code(issuer.clientId)),
+      ("Name of the client secret", code(issuer.clientSecretName)),
+      (
+        "Path of the redirect URI",
+        code(issuer.clientId.isEmpty ? "" : CodeFlow.callback(of: issuer.name).text)
+      ),
+      ("Groups claim", code(issuer.groupsClaim.isEmpty ? "groups" : issuer.groupsClaim)),
+      ("Additional scopes", code(issuer.scopes.joined(separator: " "))),
+      ("Audience", code(issuer.audience)),
+      (
+        "Bound claims",
+        code(issuer.boundClaims.map { "\($0.key)=\($0.value)" }.joined(separator: ", "))
+      ),
+      ("Sign-in lifetime", code(issuer.signInLifetime?.exact ?? "")), ("Proxy", code(issuer.proxy)),
+      ("Labels", issuer.labels.isEmpty ? nil : HTML.labels(issuer.labels)),
+    ]
+    return Page(
+      "Issuer \(issuer.name)", refresh: 0,
+      [
+        .heading(
+          "Issuer \(issuer.name)", about: .text(issuer.description),
+          actions: [grant] + issuer.editButtons(visit)),
+        try await warning(about: issuer, visit), .facts(facts),
+      ])
+  }
+
+  /// Returns a warning if this node cannot read the provider's configuration and keys.
+  private static func warning(about issuer: Issuer, _ visit: RequestContext) async throws -> HTML {
+    do {
+      let _: SignInOptions = try await visit.read(
+        Methods.AccessService.getSignInOptions, GetSignInOptionsRequest(issuer: issuer.name))
+      return ""
+    } catch let problem as HTTPProblem {
+      return .callout(.warning, .failure(problem.failure))
+    }
+  }
+}

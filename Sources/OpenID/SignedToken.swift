@@ -1,0 +1,124 @@
+package import Messages
+import Units
+
+/// A JSON Web Token in compact form (RFC 7519). Nothing in it can be trusted until
+/// `ProviderDirectory.verify` has accepted its signature.
+package struct SignedToken: Sendable {
+  enum Algorithm: String, Sendable {
+    case rs256 = "RS256"
+    case es256 = "ES256"
+  }
+
+  static let maxBytes = 32 << 10
+  /// How far the provider's clock may be ahead of this node's.
+  private static let maxSkew = 300.0
+
+  let algorithm: Algorithm
+  let keyID: String?
+  let signedBytes: Bytes
+  let signature: Bytes
+  let claims: JSON
+
+  package init(_ text: String) throws(Failure) {
+    guard text.utf8.count <= Self.maxBytes else {
+      throw .rejected(
+        "the token is larger than 32 KiB: configure the provider to send fewer groups")
+    }
+    let bytes = Bytes(text.utf8)
+    let texts = bytes.split(
+      separator: UInt8(ascii: "."), maxSplits: 3, omittingEmptySubsequences: false)
+    let parts = texts.compactMap { Base64.decode($0, allowsURLDigits: true) }
+    guard texts.count == 3, parts.count == 3, let header = try? JSON(parsing: parts[0]),
+      let claims = try? JSON(parsing: parts[1])
+    else {
+      throw .rejected(
+        "this is not a JSON Web Token: use the provider's ID token, which has three parts separated by dots"
+      )
+    }
+    let name = header["alg"]?.text ?? "none"
+    guard let algorithm = Algorithm(rawValue: name) else {
+      throw .rejected(
+        "the token's signature algorithm is \(name.quoted): configure the provider to use RS256 or ES256"
+      )
+    }
+    guard header["crit"] == nil else {
+      throw .rejected("the token requires extensions in its 'crit' header, which are not supported")
+    }
+    (self.algorithm, self.claims) = (algorithm, claims)
+    (keyID, signature) = (header["kid"]?.text, parts[2])
+    signedBytes = Bytes(bytes[..<texts[1].endIndex])
+  }
+
+  /// Returns the issuers that have the token's `iss` claim as their URL, of which there is at least one.
+  package func issuers(among issuers: [Issuer]) throws(Failure) -> [Issuer] {
+    let url = claims["iss"]?.text ?? ""
+    let found = issuers.filter { $0.url.utf8.elementsEqual(url.utf8) }
+    guard !found.isEmpty else {
+      throw .rejected(
+        """
+        the token comes from \(url.quoted), which is not the expected issuer: ask an admin to compare it \
+        with 'clusterctl access issuer list'
+        """)
+    }
+    return found
+  }
+
+  /// Checks the claims as in section 3.1.3.7 of OpenID Connect Core. The errors never reveal the expected
+  /// values, because anyone may be able to obtain a token from the provider.
+  ///
+  /// - Parameter nonce: the expected nonce, or an empty string if the token may have any.
+  func checkClaims(for issuer: Issuer, nonce: String, at now: Instant) throws(Failure) {
+    _ = try issuers(among: [issuer])
+    let accepted = [issuer.clientId, issuer.audience].filter { !$0.isEmpty }.map { Bytes($0.utf8) }
+    let audiences = values(of: "aud")
+    // A token with several audiences belongs to the client that `azp` names.
+    let party = audiences.count > 1 && !nonce.isEmpty ? values(of: "azp") : []
+    for names in party.isEmpty ? [audiences] : [audiences, party]
+    where !names.contains(where: { accepted.contains(Bytes($0.utf8)) }) {
+      throw .rejected(
+        """
+        the token is meant for the audience \(names.joined(separator: ", ").quoted): request a token for \
+        the client ID or audience of issuer '\(issuer.name)'
+        """)
+    }
+    guard let end = try seconds("exp") else { throw .rejected("the token has no expiry time") }
+    guard Double(now.seconds) < end else {
+      throw .rejected("the token has expired: request a new one")
+    }
+    for name in ["nbf", "iat"] where try seconds(name) ?? 0 > Double(now.seconds) + Self.maxSkew {
+      throw .rejected("the token is not valid yet: check the clocks of the provider and the nodes")
+    }
+    guard nonce.isEmpty || claims["nonce"]?.text == nonce else {
+      throw .rejected("the token's nonce belongs to another sign-in: sign in again")
+    }
+    for bound in issuer.boundClaims {
+      let found = values(of: bound.key)
+      if found.contains(where: { Glob.matches(bound.value, $0) }) { continue }
+      let value = found.isEmpty ? "missing" : found.joined(separator: ", ").quoted
+      throw .rejected(
+        "the token's claim \(bound.key.quoted) is \(value), which issuer '\(issuer.name)' does not accept"
+      )
+    }
+  }
+
+  /// Returns a claim's value or the elements of its list, as texts.
+  ///
+  /// - Parameter name: the claim's name, or a JSON pointer.
+  func values(of name: String) -> [String] {
+    (name.hasPrefix("/") ? claims.value(at: name) : claims[name]).elements.compactMap {
+      switch $0 {
+      case .string(let text), .number(let text): text
+      case .bool(let value): "\(value)"
+      default: nil
+      }
+    }
+  }
+
+  private func seconds(_ name: String) throws(Failure) -> Double? {
+    guard let claim = claims[name] else { return nil }
+    guard case .number(let text) = claim, let seconds = Double(text), seconds.isFinite else {
+      throw .rejected("the token's claim '\(name)' is not a valid time")
+    }
+    return seconds
+  }
+}

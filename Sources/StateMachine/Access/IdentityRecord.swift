@@ -1,0 +1,39 @@
+import Units
+
+/// What an issuer reported about a user at the user's last sign-in. The record outlives the sign-in, so
+/// that an operation which the user has started keeps its rights.
+struct IdentityRecord: StoredResource {
+  static let keyKind = Keys.Kind.identity
+  static let kind = Refusal.ResourceKind.principal
+
+  var id: RecordID
+  /// The user's principal.
+  var name: String
+  var displayName: String
+  /// The principals of the user's groups that had a binding, sorted by their bytes.
+  var groups: [String]
+  var signInTime: Instant
+
+  var version: UInt64 { 1 }
+}
+
+extension IdentityRecord {
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.text(name)
+    record.text(displayName)
+    record.texts(groups)
+    record.time(signInTime)
+    return record.bytes
+  }
+
+  init?(_ id: RecordID, _ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    self.init(
+      id: id, name: record.text(), displayName: record.text(), groups: record.texts(),
+      signInTime: record.time())
+    if record.isDamaged { return nil }
+  }
+}
