@@ -26,21 +26,28 @@ extension Comments {
     carillon.v1.AccessReport.obstacles The reasons why access control cannot be turned on.
     carillon.v1.AccessReport.silent_nodes The nodes that did not respond, and whose callers are therefore missing from the report.
     carillon.v1.AccessReport.workers The workers that lack the worker role.
-    carillon.v1.AccessService Manages tokens and role bindings, turns access control on or off, and reads the audit log.
+    carillon.v1.AccessService Manages tokens, role bindings and issuers, turns access control on or off, and reads the audit log.
     carillon.v1.AccessService.CheckAccess Checks whether access control permits a call. It also works while access control is off.
     carillon.v1.AccessService.CreateBinding Grants a role to a principal.
+    carillon.v1.AccessService.CreateIssuer Registers an OpenID Connect provider whose tokens the cluster trusts.
     carillon.v1.AccessService.CreateToken Creates a token for a principal, or registers the subject of a client certificate.
     carillon.v1.AccessService.DeleteBinding Deletes a role binding.
+    carillon.v1.AccessService.DeleteIssuer Deletes an issuer, together with its sign-ins and the bindings of its users and groups.
     carillon.v1.AccessService.DisableAccess Turns access control off. Tokens, bindings and audit events are kept.
     carillon.v1.AccessService.EnableAccess Turns access control on, and creates an admin with a token in the same atomic change.
+    carillon.v1.AccessService.ExchangeToken Creates a short-lived token for the user that an issuer's signed token or authorization code identifies. The call needs no other credentials. It fails with PERMISSION_DENIED if no binding names the user or one of the user's groups.
     carillon.v1.AccessService.GetAccessReport Lists the callers and workers that would be rejected if access control were turned on.
+    carillon.v1.AccessService.GetIssuer Returns an issuer.
+    carillon.v1.AccessService.GetSignInOptions Returns the issuers through which a browser can sign in. The call needs no credentials.
     carillon.v1.AccessService.ListAuditEvents Lists audit events.
     carillon.v1.AccessService.ListBindings Lists role bindings.
+    carillon.v1.AccessService.ListIssuers Lists issuers.
     carillon.v1.AccessService.ListTokens Lists tokens. Their secrets are never returned.
     carillon.v1.AccessService.RevokeToken Revokes one token, or all credentials and bindings of a principal.
     carillon.v1.AccessService.RotateToken Replaces a token's secret. The old secret remains valid during an overlap.
     carillon.v1.AccessService.SignIn Creates a short-lived token for the caller's own principal, so that a browser does not have to store the caller's token. The new token expires after twelve hours, and no later than the token that created it.
-    carillon.v1.AccessService.SignOut Revokes the caller's token, which must have been created by SignIn.
+    carillon.v1.AccessService.SignOut Revokes the caller's token, which must have been created by SignIn or ExchangeToken.
+    carillon.v1.AccessService.UpdateIssuer Changes an issuer. A change of `url`, `client_id`, `audience`, `bound_claims` or `groups_claim` ends the issuer's sign-ins.
     carillon.v1.AccessService.WhoAmI Returns the caller's principal and roles.
     carillon.v1.AccessStatus Whether access control is on.
     carillon.v1.AccessStatus.enabled Whether access control is on.
@@ -151,6 +158,7 @@ extension Comments {
     carillon.v1.AuditEvent A record of a change, or of rejected calls.
     carillon.v1.AuditEvent.code The gRPC status code of the call.
     carillon.v1.AuditEvent.count The number of equal calls that this audit event covers.
+    carillon.v1.AuditEvent.display_name For a user of an issuer, the email address or name that the user had at the time.
     carillon.v1.AuditEvent.id The unique ID of the audit event.
     carillon.v1.AuditEvent.method The method that was called.
     carillon.v1.AuditEvent.note The note or reason that the caller gave, or further details.
@@ -178,7 +186,7 @@ extension Comments {
     carillon.v1.Binding.modules Limits the role to these modules.
     carillon.v1.Binding.name The name of the binding. The default is `PRINCIPAL-ROLE`.
     carillon.v1.Binding.names Limits the role to jobs and events whose names match one of these patterns, or to matching handlers for a worker. `*` matches any text.
-    carillon.v1.Binding.principal The principal that receives the role. Required.
+    carillon.v1.Binding.principal The principal that receives the role: a name, `group:ISSUER/GROUP` or `user:ISSUER/SUBJECT`. Required.
     carillon.v1.Binding.queues Limits the role to these queues.
     carillon.v1.Binding.quota Limits on the principal's use of the API.
     carillon.v1.Binding.role The role. Required.
@@ -467,6 +475,8 @@ extension Comments {
     carillon.v1.CreateConsumerRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateEventTypeRequest.event_type The event type to create.
     carillon.v1.CreateEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateIssuerRequest.issuer The issuer to create.
+    carillon.v1.CreateIssuerRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateJobRequest.job The job to create.
     carillon.v1.CreateJobRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateNoticeChannelRequest.channel The channel to create.
@@ -507,6 +517,9 @@ extension Comments {
     carillon.v1.DeleteEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.DeleteExecutionRequest.execution The ID of the execution.
     carillon.v1.DeleteExecutionRequest.expected_version Executions have no versions, and their IDs are never reused. Omit this field.
+    carillon.v1.DeleteIssuerRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteIssuerRequest.issuer The name or ID of the issuer.
+    carillon.v1.DeleteIssuerRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.DeleteJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DeleteJobRequest.job The name or ID of the job.
     carillon.v1.DeleteJobRequest.live_executions What happens to the job's waiting and running executions. The default is REFUSE.
@@ -697,6 +710,13 @@ extension Comments {
     carillon.v1.EventType.update_time Output only. When the event type was last changed.
     carillon.v1.EventType.version Output only. The version of the event type, which increases with each change.
     carillon.v1.EventType.warnings Output only. Human-readable warnings about the request.
+    carillon.v1.ExchangeTokenRequest.code An authorization code, which the cluster redeems at the issuer. Use this field instead of `jwt`.
+    carillon.v1.ExchangeTokenRequest.code_verifier The PKCE verifier of the authorization request. Required with `code`.
+    carillon.v1.ExchangeTokenRequest.issuer The name of the issuer. It is required with `code`. With `jwt`, the default is the oldest issuer that accepts the token and has a binding for its user.
+    carillon.v1.ExchangeTokenRequest.jwt A JSON Web Token that the issuer has signed with RS256 or ES256, at most 32 KiB. It is never stored.
+    carillon.v1.ExchangeTokenRequest.nonce The value that the token's `nonce` claim must have. Required with `code`.
+    carillon.v1.ExchangeTokenRequest.redirect_uri The redirect URI of the authorization request. Required with `code`.
+    carillon.v1.ExchangeTokenRequest.secret_hash The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
     carillon.v1.ExclusionWindow A recurring period in which nothing starts.
     carillon.v1.ExclusionWindow.cron A cron expression for the times at which the window begins.
     carillon.v1.ExclusionWindow.note A note that explains the window.
@@ -967,6 +987,7 @@ extension Comments {
     carillon.v1.GetFlowResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.GetFlowResponse.nodes The nodes in this page. Parents come before their children.
     carillon.v1.GetHostRequest.host The name of the host.
+    carillon.v1.GetIssuerRequest.issuer The name or ID of the issuer.
     carillon.v1.GetJobRequest.job The name or ID of the job.
     carillon.v1.GetJobVersionRequest.job The name or ID of the job.
     carillon.v1.GetJobVersionRequest.version The number of the version.
@@ -979,6 +1000,7 @@ extension Comments {
     carillon.v1.GetScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.GetSecretKeysRequest.local If true, only the node that responds is examined, which works without a leader.
     carillon.v1.GetSecretRequest.secret The name of the secret.
+    carillon.v1.GetSignInOptionsRequest.issuer The name of an issuer whose `authorization_url` to return. The call then fails if the provider's configuration or keys cannot be read.
     carillon.v1.GetStatusRequest.alerts If true, the response includes `alerts` and `alert_counts`, based on the state of the node that responds.
     carillon.v1.GetStatusRequest.local If true, the node reports only what it knows itself, without contacting the other nodes.
     carillon.v1.GetStatusRequest.omit_jobs If true, alerts about jobs are omitted, which saves a scan of all jobs. It applies only with `alerts`.
@@ -1048,6 +1070,25 @@ extension Comments {
     carillon.v1.Interval.every The length of the interval, as a number of units.
     carillon.v1.Interval.unit The unit of `every`.
     carillon.v1.Isolation A namespace for the isolation modes.
+    carillon.v1.Issuer An OpenID Connect provider whose signed tokens the cluster trusts.
+    carillon.v1.Issuer.audience A value of the `aud` claim that is accepted besides `client_id` in the tokens of programs and proxies.
+    carillon.v1.Issuer.bound_claims The claims that every token must have, at most 16. A key is a claim's name or a JSON pointer. In a value, `*` matches any text.
+    carillon.v1.Issuer.client_id The console's client ID at the provider. Without it, the sign-in page does not offer this issuer, and `audience` and `bound_claims` are required.
+    carillon.v1.Issuer.client_secret_name The name of the secret that contains the client secret. Leave it empty for a public client.
+    carillon.v1.Issuer.create_time Output only. When the issuer was created.
+    carillon.v1.Issuer.creator Output only. The principal that created the issuer.
+    carillon.v1.Issuer.description A description of the issuer.
+    carillon.v1.Issuer.groups_claim The claim that lists a user's groups, as a name or a JSON pointer. The default is `groups`.
+    carillon.v1.Issuer.id Output only. The unique ID of the issuer.
+    carillon.v1.Issuer.labels Labels for selecting the issuer in filters.
+    carillon.v1.Issuer.name The name of the issuer in principals and on the sign-in page, at most 32 characters. Required.
+    carillon.v1.Issuer.proxy The proxy for requests to the provider, such as `http://HOST:PORT`.
+    carillon.v1.Issuer.scopes The scopes that the console requests besides `openid`, `profile` and `email`, at most 16.
+    carillon.v1.Issuer.sign_in_lifetime How long a sign-in lasts, at most twelve hours. The default is twelve hours with `client_id`, and one hour without it.
+    carillon.v1.Issuer.trusted_certificates CA certificates in PEM format, which are trusted for the provider in addition to the system's.
+    carillon.v1.Issuer.update_time Output only. When the issuer was last changed.
+    carillon.v1.Issuer.url The provider's URL, exactly as in the `iss` claim of its tokens. It must use HTTPS unless it is a loopback address. Required.
+    carillon.v1.Issuer.version Output only. The version of the issuer, which increases with each change.
     carillon.v1.ItemError The error for one item of a larger request, in the form that a call for that item alone would return.
     carillon.v1.ItemError.code The gRPC status code.
     carillon.v1.ItemError.field The path of the invalid field, if there is one.
@@ -1366,6 +1407,12 @@ extension Comments {
     carillon.v1.ListHostsResponse.hosts The hosts in this page.
     carillon.v1.ListHostsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListHostsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListIssuersRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListIssuersRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListIssuersRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListIssuersRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListIssuersResponse.issuers The issuers in this page.
+    carillon.v1.ListIssuersResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListJobDaysRequest.job The name or ID of a job. If it is empty, the totals cover all jobs that the caller may see.
     carillon.v1.ListJobDaysRequest.module Includes only the jobs of the module with this name.
     carillon.v1.ListJobDaysResponse.Day The totals for one day.
@@ -2181,6 +2228,9 @@ extension Comments {
     carillon.v1.SettingsService.GetSettings Returns the current settings.
     carillon.v1.SettingsService.ListSettingsHistory Lists the current settings and up to 100 earlier versions.
     carillon.v1.SettingsService.UpdateSettings Updates the settings.
+    carillon.v1.SignInOptions The ways in which a browser can sign in.
+    carillon.v1.SignInOptions.authorization_url The URL that begins the code flow at the requested issuer. The client appends `redirect_uri`, `state`, `nonce`, `code_challenge` and `code_challenge_method` to its query.
+    carillon.v1.SignInOptions.issuers The names of the issuers that have a client ID.
     carillon.v1.SignInRequest.secret_hash The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
     carillon.v1.SignInRequest.ticket If true, the call creates a ticket for a sign-in link instead. A ticket is valid for two minutes and for only one SignIn.
     carillon.v1.Skip A range of consecutive scheduled runs that were skipped or missed for the same reason.
@@ -2249,12 +2299,13 @@ extension Comments {
     carillon.v1.Token A credential that authenticates a principal: either a bearer token, or a client certificate with the given `subject`.
     carillon.v1.Token.create_time Output only. When the token was created.
     carillon.v1.Token.creator Output only. The principal that created the token.
+    carillon.v1.Token.display_name Output only. For a user of an issuer, the email address or name that the issuer last reported. Only ListTokens sets this field.
     carillon.v1.Token.expire_time Output only. When the token expires. It is absent for a certificate subject without a lifetime, because the certificate has its own expiry.
     carillon.v1.Token.fixed_expiry If true, the token expires at `expire_time` even if a connected worker uses it.
     carillon.v1.Token.id Output only. The unique ID of the token.
     carillon.v1.Token.labels Tokens have no labels. Select them by the name of their principal.
     carillon.v1.Token.name Tokens have no names. Use `id` and `principal`.
-    carillon.v1.Token.parent Output only. For a token that SignIn created, the ID of the token with which it expires at the latest.
+    carillon.v1.Token.parent Output only. For a token that SignIn created, the ID of the token with which it expires at the latest. For a user of an issuer, the ID of the issuer.
     carillon.v1.Token.previous_expire_time Output only. When the previous secret expires, after a rotation.
     carillon.v1.Token.principal The name of the person or program that the token authenticates. Required.
     carillon.v1.Token.renew_time Output only. When `expire_time` was last extended.
@@ -2314,6 +2365,10 @@ extension Comments {
     carillon.v1.UpdateEventTypeRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.UpdateEventTypeRequest.update_mask The fields to update. An empty mask replaces the whole resource.
     carillon.v1.UpdateEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateIssuerRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateIssuerRequest.issuer The new definition. Its `name` identifies the issuer.
+    carillon.v1.UpdateIssuerRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateIssuerRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.UpdateJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.UpdateJobRequest.job The new definition. Its `name` or `id` identifies the job.
     carillon.v1.UpdateJobRequest.update_mask The fields to update. An empty mask replaces the whole resource.
@@ -2399,7 +2454,8 @@ extension Comments {
     carillon.v1.Welcome.ttl The session's time to live. The worker must stop its attempts if no renewal is confirmed for this long.
     carillon.v1.Welcome.warnings Human-readable warnings about the `Hello`.
     carillon.v1.WhoAmIResponse.access_enabled Whether access control is on.
-    carillon.v1.WhoAmIResponse.bindings The principal's bindings.
+    carillon.v1.WhoAmIResponse.bindings The principal's bindings, including those of its groups.
+    carillon.v1.WhoAmIResponse.display_name For a user of an issuer, the email address or name that the issuer reported.
     carillon.v1.WhoAmIResponse.expire_time When the caller's credential expires.
     carillon.v1.WhoAmIResponse.means How the caller was authenticated: `token`, `certificate` or `loopback`. It is empty for the principal `anonymous`.
     carillon.v1.WhoAmIResponse.principal The caller's principal.

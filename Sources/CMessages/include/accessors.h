@@ -7,10 +7,10 @@
 #include "google/protobuf/timestamp.pb-c.h"
 #include "carillon/v1/types.pb-c.h"
 #include "google/protobuf/empty.pb-c.h"
+#include "google/protobuf/field_mask.pb-c.h"
 #include "carillon/v1/access.pb-c.h"
 #include "carillon/v1/operations.pb-c.h"
 #include "carillon/v1/executions.pb-c.h"
-#include "google/protobuf/field_mask.pb-c.h"
 #include "carillon/v1/schedules.pb-c.h"
 #include "carillon/v1/workers.pb-c.h"
 #include "carillon/v1/queues.pb-c.h"
@@ -95,6 +95,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__item_error(void) { return &carillon__v1__item_error__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__field_change(void) { return &carillon__v1__field_change__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__empty(void) { return &google__protobuf__empty__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__field_mask(void) { return &google__protobuf__field_mask__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__token__labels_entry(void) { return &carillon__v1__token__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__token(void) { return &carillon__v1__token__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_request(void) { return &carillon__v1__create_token_request__descriptor; }
@@ -112,6 +113,18 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_binding_request(void) { return &carillon__v1__delete_binding_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__sign_in_request(void) { return &carillon__v1__sign_in_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__sign_out_request(void) { return &carillon__v1__sign_out_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__issuer__bound_claims_entry(void) { return &carillon__v1__issuer__bound_claims_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__issuer__labels_entry(void) { return &carillon__v1__issuer__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__issuer(void) { return &carillon__v1__issuer__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_issuer_request(void) { return &carillon__v1__create_issuer_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_issuer_request(void) { return &carillon__v1__get_issuer_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_issuers_request(void) { return &carillon__v1__list_issuers_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_issuers_response(void) { return &carillon__v1__list_issuers_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_issuer_request(void) { return &carillon__v1__update_issuer_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_issuer_request(void) { return &carillon__v1__delete_issuer_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_sign_in_options_request(void) { return &carillon__v1__get_sign_in_options_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__sign_in_options(void) { return &carillon__v1__sign_in_options__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__exchange_token_request(void) { return &carillon__v1__exchange_token_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__who_am_irequest(void) { return &carillon__v1__who_am_irequest__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__who_am_iresponse(void) { return &carillon__v1__who_am_iresponse__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__enable_access_request(void) { return &carillon__v1__enable_access_request__descriptor; }
@@ -183,7 +196,6 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_execution_changes_request(void) { return &carillon__v1__get_execution_changes_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution_changes__change(void) { return &carillon__v1__execution_changes__change__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution_changes(void) { return &carillon__v1__execution_changes__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__field_mask(void) { return &google__protobuf__field_mask__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__schedule__labels_entry(void) { return &carillon__v1__schedule__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__schedule(void) { return &carillon__v1__schedule__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__interval(void) { return &carillon__v1__interval__descriptor; }

@@ -30,7 +30,7 @@ public struct Token: WireMessage {
   /// Output only. When the previous secret expires, after a rotation.
   public var previousExpireTime: Instant?
   /// Output only. For a token that SignIn created, the ID of the token with which it expires at the
-  /// latest.
+  /// latest. For a user of an issuer, the ID of the issuer.
   public var parent: String = ""
   /// If true, the token expires at `expire_time` even if a connected worker uses it.
   public var fixedExpiry: Bool = false
@@ -40,6 +40,9 @@ public struct Token: WireMessage {
   public var renewable: Bool = false
   /// Output only. When `expire_time` was last extended.
   public var renewTime: Instant?
+  /// Output only. For a user of an issuer, the email address or name that the issuer last reported. Only
+  /// ListTokens sets this field.
+  public var displayName: String = ""
   /// Output only. When the token was created.
   public var createTime: Instant?
   /// A token changes only through RotateToken, which sets `expire_time`.
@@ -49,7 +52,7 @@ public struct Token: WireMessage {
   /// Output only. The principal that created the token.
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, displayName: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -64,6 +67,7 @@ public struct Token: WireMessage {
     self.fixedExpiry = fixedExpiry
     self.renewable = renewable
     self.renewTime = renewTime
+    self.displayName = displayName
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -211,7 +215,8 @@ public struct Binding: WireMessage {
   public var id: String = ""
   /// Output only. The version of the binding, which increases with each change.
   public var version: UInt64 = 0
-  /// The principal that receives the role. Required.
+  /// The principal that receives the role: a name, `group:ISSUER/GROUP` or `user:ISSUER/SUBJECT`.
+  /// Required.
   public var principal: String = ""
   /// The role. Required.
   public var role: Access.Role = .unspecified
@@ -334,6 +339,228 @@ public struct SignOutRequest: WireMessage {
   public init() {}
 }
 
+/// An OpenID Connect provider whose signed tokens the cluster trusts.
+public struct Issuer: WireMessage {
+  /// The name of the issuer in principals and on the sign-in page, at most 32 characters. Required.
+  public var name: String = ""
+  /// Output only. The unique ID of the issuer.
+  public var id: String = ""
+  /// Output only. The version of the issuer, which increases with each change.
+  public var version: UInt64 = 0
+  /// The provider's URL, exactly as in the `iss` claim of its tokens. It must use HTTPS unless it is a
+  /// loopback address. Required.
+  public var url: String = ""
+  /// The console's client ID at the provider. Without it, the sign-in page does not offer this issuer,
+  /// and `audience` and `bound_claims` are required.
+  public var clientId: String = ""
+  /// The name of the secret that contains the client secret. Leave it empty for a public client.
+  public var clientSecretName: String = ""
+  /// A value of the `aud` claim that is accepted besides `client_id` in the tokens of programs and
+  /// proxies.
+  public var audience: String = ""
+  /// The claims that every token must have, at most 16. A key is a claim's name or a JSON pointer. In a
+  /// value, `*` matches any text.
+  public var boundClaims: [Label] = []
+  /// The claim that lists a user's groups, as a name or a JSON pointer. The default is `groups`.
+  public var groupsClaim: String = ""
+  /// The scopes that the console requests besides `openid`, `profile` and `email`, at most 16.
+  public var scopes: [String] = []
+  /// How long a sign-in lasts, at most twelve hours. The default is twelve hours with `client_id`, and one
+  /// hour without it.
+  public var signInLifetime: TimeSpan?
+  /// CA certificates in PEM format, which are trusted for the provider in addition to the system's.
+  public var trustedCertificates: String = ""
+  /// The proxy for requests to the provider, such as `http://HOST:PORT`.
+  public var proxy: String = ""
+  /// A description of the issuer.
+  public var description: String = ""
+  /// Output only. When the issuer was created.
+  public var createTime: Instant?
+  /// Output only. When the issuer was last changed.
+  public var updateTime: Instant?
+  /// Labels for selecting the issuer in filters.
+  public var labels: [Label] = []
+  /// Output only. The principal that created the issuer.
+  public var creator: String = ""
+
+  public init(name: String = "", id: String = "", version: UInt64 = 0, url: String = "", clientId: String = "", clientSecretName: String = "", audience: String = "", boundClaims: [Label] = [], groupsClaim: String = "", scopes: [String] = [], signInLifetime: TimeSpan? = nil, trustedCertificates: String = "", proxy: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+    self.name = name
+    self.id = id
+    self.version = version
+    self.url = url
+    self.clientId = clientId
+    self.clientSecretName = clientSecretName
+    self.audience = audience
+    self.boundClaims = boundClaims
+    self.groupsClaim = groupsClaim
+    self.scopes = scopes
+    self.signInLifetime = signInLifetime
+    self.trustedCertificates = trustedCertificates
+    self.proxy = proxy
+    self.description = description
+    self.createTime = createTime
+    self.updateTime = updateTime
+    self.labels = labels
+    self.creator = creator
+  }
+
+  public init() {}
+}
+
+public struct CreateIssuerRequest: WireMessage {
+  /// The issuer to create.
+  public var issuer: Issuer?
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(issuer: Issuer? = nil, validateOnly: Bool = false) {
+    self.issuer = issuer
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct GetIssuerRequest: WireMessage {
+  /// The name or ID of the issuer.
+  public var issuer: String = ""
+
+  public init(issuer: String = "") {
+    self.issuer = issuer
+  }
+
+  public init() {}
+}
+
+public struct ListIssuersRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
+  public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
+  public var orderBy: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.filter = filter
+    self.orderBy = orderBy
+  }
+
+  public init() {}
+}
+
+public struct ListIssuersResponse: WireMessage {
+  /// The issuers in this page.
+  public var issuers: [Issuer] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+
+  public init(issuers: [Issuer] = [], nextPageToken: String = "") {
+    self.issuers = issuers
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct UpdateIssuerRequest: WireMessage {
+  /// The new definition. Its `name` identifies the issuer.
+  public var issuer: Issuer?
+  /// The fields to update. An empty mask replaces the whole resource.
+  public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+  public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(issuer: Issuer? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
+    self.issuer = issuer
+    self.updateMask = updateMask
+    self.expectedVersion = expectedVersion
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct DeleteIssuerRequest: WireMessage {
+  /// The name or ID of the issuer.
+  public var issuer: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+  public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(issuer: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
+    self.issuer = issuer
+    self.expectedVersion = expectedVersion
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct GetSignInOptionsRequest: WireMessage {
+  /// The name of an issuer whose `authorization_url` to return. The call then fails if the provider's
+  /// configuration or keys cannot be read.
+  public var issuer: String = ""
+
+  public init(issuer: String = "") {
+    self.issuer = issuer
+  }
+
+  public init() {}
+}
+
+/// The ways in which a browser can sign in.
+public struct SignInOptions: WireMessage {
+  /// The names of the issuers that have a client ID.
+  public var issuers: [String] = []
+  /// The URL that begins the code flow at the requested issuer. The client appends `redirect_uri`,
+  /// `state`, `nonce`, `code_challenge` and `code_challenge_method` to its query.
+  public var authorizationUrl: String = ""
+
+  public init(issuers: [String] = [], authorizationUrl: String = "") {
+    self.issuers = issuers
+    self.authorizationUrl = authorizationUrl
+  }
+
+  public init() {}
+}
+
+public struct ExchangeTokenRequest: WireMessage {
+  /// The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
+  public var secretHash: Bytes = []
+  /// The name of the issuer. It is required with `code`. With `jwt`, the default is the oldest issuer
+  /// that accepts the token and has a binding for its user.
+  public var issuer: String = ""
+  /// A JSON Web Token that the issuer has signed with RS256 or ES256, at most 32 KiB. It is never stored.
+  public var jwt: String = ""
+  /// An authorization code, which the cluster redeems at the issuer. Use this field instead of `jwt`.
+  public var code: String = ""
+  /// The PKCE verifier of the authorization request. Required with `code`.
+  public var codeVerifier: String = ""
+  /// The redirect URI of the authorization request. Required with `code`.
+  public var redirectUri: String = ""
+  /// The value that the token's `nonce` claim must have. Required with `code`.
+  public var nonce: String = ""
+
+  public init(secretHash: Bytes = [], issuer: String = "", jwt: String = "", code: String = "", codeVerifier: String = "", redirectUri: String = "", nonce: String = "") {
+    self.secretHash = secretHash
+    self.issuer = issuer
+    self.jwt = jwt
+    self.code = code
+    self.codeVerifier = codeVerifier
+    self.redirectUri = redirectUri
+    self.nonce = nonce
+  }
+
+  public init() {}
+}
+
 public struct WhoAmIRequest: WireMessage {
 
   public init() {}
@@ -347,20 +574,23 @@ public struct WhoAmIResponse: WireMessage {
   public var means: String = ""
   /// The caller's highest role.
   public var role: Access.Role = .unspecified
-  /// The principal's bindings.
+  /// The principal's bindings, including those of its groups.
   public var bindings: [Binding] = []
   /// When the caller's credential expires.
   public var expireTime: Instant?
   /// Whether access control is on.
   public var accessEnabled: Bool = false
+  /// For a user of an issuer, the email address or name that the issuer reported.
+  public var displayName: String = ""
 
-  public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil, accessEnabled: Bool = false) {
+  public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil, accessEnabled: Bool = false, displayName: String = "") {
     self.principal = principal
     self.means = means
     self.role = role
     self.bindings = bindings
     self.expireTime = expireTime
     self.accessEnabled = accessEnabled
+    self.displayName = displayName
   }
 
   public init() {}
@@ -535,8 +765,10 @@ public struct AuditEvent: WireMessage {
   public var note: String = ""
   /// The number of equal calls that this audit event covers.
   public var count: UInt64 = 0
+  /// For a user of an issuer, the email address or name that the user had at the time.
+  public var displayName: String = ""
 
-  public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "", count: UInt64 = 0) {
+  public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "", count: UInt64 = 0, displayName: String = "") {
     self.id = id
     self.time = time
     self.principal = principal
@@ -547,6 +779,7 @@ public struct AuditEvent: WireMessage {
     self.peer = peer
     self.note = note
     self.count = count
+    self.displayName = displayName
   }
 
   public init() {}
@@ -625,6 +858,7 @@ extension Token: @unsafe ProtobufCBacked {
     self.fixedExpiry = unsafe c.pointee.fixed_expiry != 0
     self.renewable = unsafe c.pointee.renewable != 0
     if unsafe c.pointee.renew_time != nil { self.renewTime = try unsafe Reading.instant(c.pointee.renew_time, "renew_time") }
+    if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -668,6 +902,9 @@ extension Token: @unsafe ProtobufCBacked {
     if let renewTime {
       unsafe c.pointee.renew_time = Writing.instant(renewTime)
     }
+    if !displayName.isEmpty {
+      unsafe c.pointee.display_name = Writing.bytes(displayName)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -703,6 +940,7 @@ extension Token: @unsafe ProtobufCBacked {
     writer.field("fixedExpiry", fixedExpiry)
     writer.field("renewable", renewable)
     writer.field("renewTime", renewTime)
+    writer.field("displayName", displayName)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -1436,10 +1674,582 @@ extension SignOutRequest: @unsafe ProtobufCBacked {
   }
 }
 
+extension Issuer: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Issuer
+  public static var typeName: String { "carillon.v1.Issuer" }
+  public static var rules: MessageRules { MessageRules(45) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__issuer()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    self.version = unsafe c.pointee.version
+    if unsafe c.pointee.url.len > 0 { self.url = try unsafe Reading.text(c.pointee.url, "url") }
+    if unsafe c.pointee.client_id.len > 0 { self.clientId = try unsafe Reading.text(c.pointee.client_id, "client_id") }
+    if unsafe c.pointee.client_secret_name.len > 0 { self.clientSecretName = try unsafe Reading.text(c.pointee.client_secret_name, "client_secret_name") }
+    if unsafe c.pointee.audience.len > 0 { self.audience = try unsafe Reading.text(c.pointee.audience, "audience") }
+    if unsafe c.pointee.n_bound_claims > 0 {
+      self.boundClaims = try unsafe Reading.labels(c.pointee.n_bound_claims, "bound_claims") { place in unsafe (c.pointee.bound_claims[place]?.pointee.key, c.pointee.bound_claims[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.groups_claim.len > 0 { self.groupsClaim = try unsafe Reading.text(c.pointee.groups_claim, "groups_claim") }
+    if unsafe c.pointee.n_scopes > 0 {
+      self.scopes = try unsafe Reading.texts(c.pointee.n_scopes, c.pointee.scopes, "scopes")
+    }
+    if unsafe c.pointee.sign_in_lifetime != nil { self.signInLifetime = try unsafe Reading.timeout(c.pointee.sign_in_lifetime, "sign_in_lifetime") }
+    if unsafe c.pointee.trusted_certificates.len > 0 { self.trustedCertificates = try unsafe Reading.text(c.pointee.trusted_certificates, "trusted_certificates") }
+    if unsafe c.pointee.proxy.len > 0 { self.proxy = try unsafe Reading.text(c.pointee.proxy, "proxy") }
+    if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
+    if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
+    if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
+    if unsafe c.pointee.n_labels > 0 {
+      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__issuer__init(c)
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    unsafe c.pointee.version = version
+    if !url.isEmpty {
+      unsafe c.pointee.url = Writing.bytes(url)
+    }
+    if !clientId.isEmpty {
+      unsafe c.pointee.client_id = Writing.bytes(clientId)
+    }
+    if !clientSecretName.isEmpty {
+      unsafe c.pointee.client_secret_name = Writing.bytes(clientSecretName)
+    }
+    if !audience.isEmpty {
+      unsafe c.pointee.audience = Writing.bytes(audience)
+    }
+    if !boundClaims.isEmpty {
+      unsafe c.pointee.n_bound_claims = boundClaims.count
+      unsafe c.pointee.bound_claims = Writing.labels(boundClaims, Carillon__V1__Issuer__BoundClaimsEntry.self) { entry, key, value in
+        unsafe carillon__v1__issuer__bound_claims_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !groupsClaim.isEmpty {
+      unsafe c.pointee.groups_claim = Writing.bytes(groupsClaim)
+    }
+    if !scopes.isEmpty {
+      unsafe c.pointee.n_scopes = scopes.count
+      unsafe c.pointee.scopes = Writing.all(scopes)
+    }
+    if let signInLifetime {
+      unsafe c.pointee.sign_in_lifetime = Writing.timeout(signInLifetime)
+    }
+    if !trustedCertificates.isEmpty {
+      unsafe c.pointee.trusted_certificates = Writing.bytes(trustedCertificates)
+    }
+    if !proxy.isEmpty {
+      unsafe c.pointee.proxy = Writing.bytes(proxy)
+    }
+    if !description.isEmpty {
+      unsafe c.pointee.description = Writing.bytes(description)
+    }
+    if let createTime {
+      unsafe c.pointee.create_time = Writing.instant(createTime)
+    }
+    if let updateTime {
+      unsafe c.pointee.update_time = Writing.instant(updateTime)
+    }
+    if !labels.isEmpty {
+      unsafe c.pointee.n_labels = labels.count
+      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Issuer__LabelsEntry.self) { entry, key, value in
+        unsafe carillon__v1__issuer__labels_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !creator.isEmpty {
+      unsafe c.pointee.creator = Writing.bytes(creator)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("id", id)
+    writer.field("version", version)
+    writer.field("url", url)
+    writer.field("clientId", clientId)
+    writer.field("clientSecretName", clientSecretName)
+    writer.field("audience", audience)
+    writer.field("boundClaims", labels: boundClaims)
+    writer.field("groupsClaim", groupsClaim)
+    writer.field("scopes", scopes)
+    writer.field("signInLifetime", signInLifetime)
+    writer.field("trustedCertificates", trustedCertificates)
+    writer.field("proxy", proxy)
+    writer.field("description", description)
+    writer.field("createTime", createTime)
+    writer.field("updateTime", updateTime)
+    writer.field("labels", labels: labels)
+    writer.field("creator", creator)
+    writer.endObject()
+  }
+}
+
+extension CreateIssuerRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CreateIssuerRequest
+  public static var typeName: String { "carillon.v1.CreateIssuerRequest" }
+  public static var rules: MessageRules { MessageRules(46) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__create_issuer_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.issuer != nil {
+      self.issuer = try unsafe Reading.message(c.pointee.issuer, "issuer")
+    }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__create_issuer_request__init(c)
+    if let issuer {
+      unsafe c.pointee.issuer = Writing.message(issuer)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuer", issuer)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension GetIssuerRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetIssuerRequest
+  public static var typeName: String { "carillon.v1.GetIssuerRequest" }
+  public static var rules: MessageRules { MessageRules(47) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_issuer_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.issuer.len > 0 { self.issuer = try unsafe Reading.text(c.pointee.issuer, "issuer") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_issuer_request__init(c)
+    if !issuer.isEmpty {
+      unsafe c.pointee.issuer = Writing.bytes(issuer)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuer", issuer)
+    writer.endObject()
+  }
+}
+
+extension ListIssuersRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListIssuersRequest
+  public static var typeName: String { "carillon.v1.ListIssuersRequest" }
+  public static var rules: MessageRules { MessageRules(48) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_issuers_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
+    if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_issuers_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !filter.isEmpty {
+      unsafe c.pointee.filter = Writing.bytes(filter)
+    }
+    if !orderBy.isEmpty {
+      unsafe c.pointee.order_by = Writing.bytes(orderBy)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.endObject()
+  }
+}
+
+extension ListIssuersResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListIssuersResponse
+  public static var typeName: String { "carillon.v1.ListIssuersResponse" }
+  public static var rules: MessageRules { MessageRules(49) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_issuers_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_issuers > 0 {
+      self.issuers = try unsafe Reading.messages(c.pointee.n_issuers, c.pointee.issuers, "issuers")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_issuers_response__init(c)
+    if !issuers.isEmpty {
+      unsafe c.pointee.n_issuers = issuers.count
+      unsafe c.pointee.issuers = Writing.messages(issuers)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuers", issuers)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension UpdateIssuerRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__UpdateIssuerRequest
+  public static var typeName: String { "carillon.v1.UpdateIssuerRequest" }
+  public static var rules: MessageRules { MessageRules(50) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__update_issuer_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.issuer != nil {
+      self.issuer = try unsafe Reading.message(c.pointee.issuer, "issuer")
+    }
+    if unsafe c.pointee.update_mask != nil { self.updateMask = try unsafe Reading.mask(c.pointee.update_mask, "update_mask") }
+    self.expectedVersion = unsafe c.pointee.expected_version
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__update_issuer_request__init(c)
+    if let issuer {
+      unsafe c.pointee.issuer = Writing.message(issuer)
+    }
+    if !updateMask.isEmpty {
+      unsafe c.pointee.update_mask = Writing.mask(updateMask)
+    }
+    unsafe c.pointee.expected_version = expectedVersion
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuer", issuer)
+    writer.field("updateMask", mask: updateMask)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__DeleteIssuerRequest
+  public static var typeName: String { "carillon.v1.DeleteIssuerRequest" }
+  public static var rules: MessageRules { MessageRules(51) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__delete_issuer_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.issuer.len > 0 { self.issuer = try unsafe Reading.text(c.pointee.issuer, "issuer") }
+    self.expectedVersion = unsafe c.pointee.expected_version
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__delete_issuer_request__init(c)
+    if !issuer.isEmpty {
+      unsafe c.pointee.issuer = Writing.bytes(issuer)
+    }
+    unsafe c.pointee.expected_version = expectedVersion
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuer", issuer)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetSignInOptionsRequest
+  public static var typeName: String { "carillon.v1.GetSignInOptionsRequest" }
+  public static var rules: MessageRules { MessageRules(52) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_sign_in_options_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.issuer.len > 0 { self.issuer = try unsafe Reading.text(c.pointee.issuer, "issuer") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_sign_in_options_request__init(c)
+    if !issuer.isEmpty {
+      unsafe c.pointee.issuer = Writing.bytes(issuer)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuer", issuer)
+    writer.endObject()
+  }
+}
+
+extension SignInOptions: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__SignInOptions
+  public static var typeName: String { "carillon.v1.SignInOptions" }
+  public static var rules: MessageRules { MessageRules(53) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__sign_in_options()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_issuers > 0 {
+      self.issuers = try unsafe Reading.texts(c.pointee.n_issuers, c.pointee.issuers, "issuers")
+    }
+    if unsafe c.pointee.authorization_url.len > 0 { self.authorizationUrl = try unsafe Reading.text(c.pointee.authorization_url, "authorization_url") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__sign_in_options__init(c)
+    if !issuers.isEmpty {
+      unsafe c.pointee.n_issuers = issuers.count
+      unsafe c.pointee.issuers = Writing.all(issuers)
+    }
+    if !authorizationUrl.isEmpty {
+      unsafe c.pointee.authorization_url = Writing.bytes(authorizationUrl)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuers", issuers)
+    writer.field("authorizationUrl", authorizationUrl)
+    writer.endObject()
+  }
+}
+
+extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ExchangeTokenRequest
+  public static var typeName: String { "carillon.v1.ExchangeTokenRequest" }
+  public static var rules: MessageRules { MessageRules(54) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__exchange_token_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
+    if unsafe c.pointee.issuer.len > 0 { self.issuer = try unsafe Reading.text(c.pointee.issuer, "issuer") }
+    if unsafe c.pointee.jwt.len > 0 { self.jwt = try unsafe Reading.text(c.pointee.jwt, "jwt") }
+    if unsafe c.pointee.code.len > 0 { self.code = try unsafe Reading.text(c.pointee.code, "code") }
+    if unsafe c.pointee.code_verifier.len > 0 { self.codeVerifier = try unsafe Reading.text(c.pointee.code_verifier, "code_verifier") }
+    if unsafe c.pointee.redirect_uri.len > 0 { self.redirectUri = try unsafe Reading.text(c.pointee.redirect_uri, "redirect_uri") }
+    if unsafe c.pointee.nonce.len > 0 { self.nonce = try unsafe Reading.text(c.pointee.nonce, "nonce") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__exchange_token_request__init(c)
+    if !secretHash.isEmpty {
+      unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
+    }
+    if !issuer.isEmpty {
+      unsafe c.pointee.issuer = Writing.bytes(issuer)
+    }
+    if !jwt.isEmpty {
+      unsafe c.pointee.jwt = Writing.bytes(jwt)
+    }
+    if !code.isEmpty {
+      unsafe c.pointee.code = Writing.bytes(code)
+    }
+    if !codeVerifier.isEmpty {
+      unsafe c.pointee.code_verifier = Writing.bytes(codeVerifier)
+    }
+    if !redirectUri.isEmpty {
+      unsafe c.pointee.redirect_uri = Writing.bytes(redirectUri)
+    }
+    if !nonce.isEmpty {
+      unsafe c.pointee.nonce = Writing.bytes(nonce)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("issuer", issuer)
+    writer.field("jwt", jwt)
+    writer.field("code", code)
+    writer.field("codeVerifier", codeVerifier)
+    writer.field("redirectUri", redirectUri)
+    writer.field("nonce", nonce)
+    writer.endObject()
+  }
+}
+
 extension WhoAmIRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(45) }
+  public static var rules: MessageRules { MessageRules(55) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -1473,7 +2283,7 @@ extension WhoAmIRequest: @unsafe ProtobufCBacked {
 extension WhoAmIResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(46) }
+  public static var rules: MessageRules { MessageRules(56) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -1499,6 +2309,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
     self.accessEnabled = unsafe c.pointee.access_enabled != 0
+    if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
   }
 
   @inline(never)
@@ -1519,6 +2330,9 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.expire_time = Writing.instant(expireTime)
     }
     unsafe c.pointee.access_enabled = accessEnabled ? 1 : 0
+    if !displayName.isEmpty {
+      unsafe c.pointee.display_name = Writing.bytes(displayName)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1529,6 +2343,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
     writer.field("bindings", bindings)
     writer.field("expireTime", expireTime)
     writer.field("accessEnabled", accessEnabled)
+    writer.field("displayName", displayName)
     writer.endObject()
   }
 }
@@ -1536,7 +2351,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
 extension EnableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(57) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -1584,7 +2399,7 @@ extension EnableAccessRequest: @unsafe ProtobufCBacked {
 extension DisableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(58) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -1618,7 +2433,7 @@ extension DisableAccessRequest: @unsafe ProtobufCBacked {
 extension AccessStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(59) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -1662,7 +2477,7 @@ extension AccessStatus: @unsafe ProtobufCBacked {
 extension CheckAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(60) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -1711,7 +2526,7 @@ extension CheckAccessRequest: @unsafe ProtobufCBacked {
 extension CheckAccessResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(61) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -1761,7 +2576,7 @@ extension CheckAccessResponse: @unsafe ProtobufCBacked {
 extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(62) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -1795,7 +2610,7 @@ extension GetAccessReportRequest: @unsafe ProtobufCBacked {
 extension AccessReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -1864,7 +2679,7 @@ extension AccessReport: @unsafe ProtobufCBacked {
 extension AccessReport.Caller: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -1922,7 +2737,7 @@ extension AccessReport.Caller: @unsafe ProtobufCBacked {
 extension AccessReport.Session: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -1971,7 +2786,7 @@ extension AccessReport.Session: @unsafe ProtobufCBacked {
 extension AuditEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -1999,6 +2814,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
     if unsafe c.pointee.peer.len > 0 { self.peer = try unsafe Reading.text(c.pointee.peer, "peer") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     self.count = unsafe c.pointee.count
+    if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
   }
 
   @inline(never)
@@ -2030,6 +2846,9 @@ extension AuditEvent: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
     unsafe c.pointee.count = count
+    if !displayName.isEmpty {
+      unsafe c.pointee.display_name = Writing.bytes(displayName)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2044,6 +2863,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
     writer.field("peer", peer)
     writer.field("note", note)
     writer.field("count", count)
+    writer.field("displayName", displayName)
     writer.endObject()
   }
 }
@@ -2051,7 +2871,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
 extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(57) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -2103,7 +2923,7 @@ extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
 extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(58) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }

@@ -993,7 +993,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1184,7 +1184,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
 extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1236,7 +1236,7 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
 extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1279,7 +1279,7 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
 extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(233) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1343,7 +1343,7 @@ extension Alert: @unsafe ProtobufCBacked {
 extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(234) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1526,7 +1526,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
 extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(235) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1560,7 +1560,7 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
 extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(236) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1608,7 +1608,7 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(237) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1661,7 +1661,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(238) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1706,7 +1706,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(239) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1751,7 +1751,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(240) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1806,7 +1806,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(241) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1853,7 +1853,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(232) }
+  public static var rules: MessageRules { MessageRules(242) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1892,7 +1892,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(233) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -1939,7 +1939,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(234) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -1976,7 +1976,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2024,7 +2024,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2081,7 +2081,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2124,7 +2124,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2184,7 +2184,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2229,7 +2229,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2278,7 +2278,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2327,7 +2327,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2361,7 +2361,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

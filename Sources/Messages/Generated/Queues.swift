@@ -643,7 +643,7 @@ public struct ListFreezesResponse: WireMessage {
 extension Queue: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue
   public static var typeName: String { "carillon.v1.Queue" }
-  public static var rules: MessageRules { MessageRules(193) }
+  public static var rules: MessageRules { MessageRules(203) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue()
   }
@@ -804,7 +804,7 @@ extension Queue: @unsafe ProtobufCBacked {
 extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__FairnessWeight
   public static var typeName: String { "carillon.v1.Queue.FairnessWeight" }
-  public static var rules: MessageRules { MessageRules(194) }
+  public static var rules: MessageRules { MessageRules(204) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__fairness_weight()
   }
@@ -846,7 +846,7 @@ extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
 extension Queue.Depth: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__Depth
   public static var typeName: String { "carillon.v1.Queue.Depth" }
-  public static var rules: MessageRules { MessageRules(195) }
+  public static var rules: MessageRules { MessageRules(205) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__depth()
   }
@@ -893,7 +893,7 @@ extension Queue.Depth: @unsafe ProtobufCBacked {
 extension GetQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetQueueRequest
   public static var typeName: String { "carillon.v1.GetQueueRequest" }
-  public static var rules: MessageRules { MessageRules(196) }
+  public static var rules: MessageRules { MessageRules(206) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_queue_request()
   }
@@ -932,7 +932,7 @@ extension GetQueueRequest: @unsafe ProtobufCBacked {
 extension ListQueuesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesRequest
   public static var typeName: String { "carillon.v1.ListQueuesRequest" }
-  public static var rules: MessageRules { MessageRules(197) }
+  public static var rules: MessageRules { MessageRules(207) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_request()
   }
@@ -984,7 +984,7 @@ extension ListQueuesRequest: @unsafe ProtobufCBacked {
 extension ListQueuesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesResponse
   public static var typeName: String { "carillon.v1.ListQueuesResponse" }
-  public static var rules: MessageRules { MessageRules(198) }
+  public static var rules: MessageRules { MessageRules(208) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_response()
   }
@@ -1046,7 +1046,7 @@ extension ListQueuesResponse: @unsafe ProtobufCBacked {
 extension UpdateQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateQueueRequest
   public static var typeName: String { "carillon.v1.UpdateQueueRequest" }
-  public static var rules: MessageRules { MessageRules(199) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_queue_request()
   }
@@ -1098,7 +1098,7 @@ extension UpdateQueueRequest: @unsafe ProtobufCBacked {
 extension PauseQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseQueueRequest
   public static var typeName: String { "carillon.v1.PauseQueueRequest" }
-  public static var rules: MessageRules { MessageRules(200) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_queue_request()
   }
@@ -1147,7 +1147,7 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
 extension ResumeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeQueueRequest
   public static var typeName: String { "carillon.v1.ResumeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(201) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_queue_request()
   }
@@ -1186,7 +1186,7 @@ extension ResumeQueueRequest: @unsafe ProtobufCBacked {
 extension PurgeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PurgeQueueRequest
   public static var typeName: String { "carillon.v1.PurgeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(202) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__purge_queue_request()
   }
@@ -1233,7 +1233,7 @@ extension PurgeQueueRequest: @unsafe ProtobufCBacked {
 extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReprioritizeQueueRequest
   public static var typeName: String { "carillon.v1.ReprioritizeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(203) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reprioritize_queue_request()
   }
@@ -1283,7 +1283,7 @@ extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
 extension Pool: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pool
   public static var typeName: String { "carillon.v1.Pool" }
-  public static var rules: MessageRules { MessageRules(204) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool()
   }
@@ -1382,7 +1382,7 @@ extension Pool: @unsafe ProtobufCBacked {
 extension CreatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreatePoolRequest
   public static var typeName: String { "carillon.v1.CreatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(205) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_pool_request()
   }
@@ -1426,7 +1426,7 @@ extension CreatePoolRequest: @unsafe ProtobufCBacked {
 extension GetPoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetPoolRequest
   public static var typeName: String { "carillon.v1.GetPoolRequest" }
-  public static var rules: MessageRules { MessageRules(206) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_pool_request()
   }
@@ -1465,7 +1465,7 @@ extension GetPoolRequest: @unsafe ProtobufCBacked {
 extension ListPoolsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsRequest
   public static var typeName: String { "carillon.v1.ListPoolsRequest" }
-  public static var rules: MessageRules { MessageRules(207) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_request()
   }
@@ -1517,7 +1517,7 @@ extension ListPoolsRequest: @unsafe ProtobufCBacked {
 extension ListPoolsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsResponse
   public static var typeName: String { "carillon.v1.ListPoolsResponse" }
-  public static var rules: MessageRules { MessageRules(208) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_response()
   }
@@ -1564,7 +1564,7 @@ extension ListPoolsResponse: @unsafe ProtobufCBacked {
 extension UpdatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdatePoolRequest
   public static var typeName: String { "carillon.v1.UpdatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_pool_request()
   }
@@ -1616,7 +1616,7 @@ extension UpdatePoolRequest: @unsafe ProtobufCBacked {
 extension DeletePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeletePoolRequest
   public static var typeName: String { "carillon.v1.DeletePoolRequest" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_pool_request()
   }
@@ -1661,7 +1661,7 @@ extension DeletePoolRequest: @unsafe ProtobufCBacked {
 extension HoldRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HoldRecord
   public static var typeName: String { "carillon.v1.HoldRecord" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold_record()
   }
@@ -1733,7 +1733,7 @@ extension HoldRecord: @unsafe ProtobufCBacked {
 extension ListHoldsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsRequest
   public static var typeName: String { "carillon.v1.ListHoldsRequest" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_holds_request()
   }
@@ -1780,7 +1780,7 @@ extension ListHoldsRequest: @unsafe ProtobufCBacked {
 extension ListHoldsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsResponse
   public static var typeName: String { "carillon.v1.ListHoldsResponse" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_holds_response()
   }
@@ -1827,7 +1827,7 @@ extension ListHoldsResponse: @unsafe ProtobufCBacked {
 extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseHoldRequest
   public static var typeName: String { "carillon.v1.ReleaseHoldRequest" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_hold_request()
   }
@@ -1866,7 +1866,7 @@ extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
 extension FreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRequest
   public static var typeName: String { "carillon.v1.FreezeRequest" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_request()
   }
@@ -1921,7 +1921,7 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
 extension FreezeRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRecord
   public static var typeName: String { "carillon.v1.FreezeRecord" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_record()
   }
@@ -1994,7 +1994,7 @@ extension FreezeRecord: @unsafe ProtobufCBacked {
 extension UnfreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UnfreezeRequest
   public static var typeName: String { "carillon.v1.UnfreezeRequest" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__unfreeze_request()
   }
@@ -2036,7 +2036,7 @@ extension UnfreezeRequest: @unsafe ProtobufCBacked {
 extension ListFreezesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesRequest
   public static var typeName: String { "carillon.v1.ListFreezesRequest" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_request()
   }
@@ -2081,7 +2081,7 @@ extension ListFreezesRequest: @unsafe ProtobufCBacked {
 extension ListFreezesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesResponse
   public static var typeName: String { "carillon.v1.ListFreezesResponse" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_response()
   }

@@ -462,6 +462,7 @@ class Token(_Message):
     fixed_expiry: _b.bool
     renewable: _b.bool
     renew_time: _timestamp.Timestamp
+    display_name: _b.str
     create_time: _timestamp.Timestamp
     creator: _b.str
     def __init__(_self, *,
@@ -474,6 +475,7 @@ class Token(_Message):
         fixed_expiry: _b.bool | None = ...,
         renewable: _b.bool | None = ...,
         renew_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        display_name: _b.str | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
     ) -> None: ...
@@ -607,6 +609,124 @@ class SignInRequest(_Message):
 class SignOutRequest(_Message):
     def __init__(_self
     ) -> None: ...
+class Issuer(_Message):
+    name: _b.str
+    id: _b.str
+    version: _b.int
+    url: _b.str
+    client_id: _b.str
+    client_secret_name: _b.str
+    audience: _b.str
+    bound_claims: _t.MutableMapping[_b.str, _b.str]
+    groups_claim: _b.str
+    scopes: _containers.RepeatedScalarFieldContainer[_b.str]
+    sign_in_lifetime: _duration.Duration
+    trusted_certificates: _b.str
+    proxy: _b.str
+    description: _b.str
+    create_time: _timestamp.Timestamp
+    update_time: _timestamp.Timestamp
+    labels: _t.MutableMapping[_b.str, _b.str]
+    creator: _b.str
+    def __init__(_self, *,
+        name: _b.str | None = ...,
+        id: _b.str | None = ...,
+        version: _b.int | None = ...,
+        url: _b.str | None = ...,
+        client_id: _b.str | None = ...,
+        client_secret_name: _b.str | None = ...,
+        audience: _b.str | None = ...,
+        bound_claims: _t.Mapping[_b.str, _b.str] | None = ...,
+        groups_claim: _b.str | None = ...,
+        scopes: _t.Iterable[_b.str] | None = ...,
+        sign_in_lifetime: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        trusted_certificates: _b.str | None = ...,
+        proxy: _b.str | None = ...,
+        description: _b.str | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        creator: _b.str | None = ...,
+    ) -> None: ...
+class CreateIssuerRequest(_Message):
+    issuer: _api.Issuer
+    validate_only: _b.bool
+    def __init__(_self, *,
+        issuer: _api.Issuer | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class GetIssuerRequest(_Message):
+    issuer: _b.str
+    def __init__(_self, *,
+        issuer: _b.str | None = ...,
+    ) -> None: ...
+class ListIssuersRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    order_by: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        order_by: _b.str | None = ...,
+    ) -> None: ...
+class ListIssuersResponse(_Message):
+    issuers: _containers.RepeatedCompositeFieldContainer[_api.Issuer]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        issuers: _t.Iterable[_api.Issuer | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class UpdateIssuerRequest(_Message):
+    issuer: _api.Issuer
+    update_mask: _field_mask.FieldMask
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        issuer: _api.Issuer | _b.dict[_b.str, _t.Any] | None = ...,
+        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class DeleteIssuerRequest(_Message):
+    issuer: _b.str
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        issuer: _b.str | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class GetSignInOptionsRequest(_Message):
+    issuer: _b.str
+    def __init__(_self, *,
+        issuer: _b.str | None = ...,
+    ) -> None: ...
+class SignInOptions(_Message):
+    issuers: _containers.RepeatedScalarFieldContainer[_b.str]
+    authorization_url: _b.str
+    def __init__(_self, *,
+        issuers: _t.Iterable[_b.str] | None = ...,
+        authorization_url: _b.str | None = ...,
+    ) -> None: ...
+class ExchangeTokenRequest(_Message):
+    secret_hash: _b.bytes
+    issuer: _b.str
+    jwt: _b.str
+    code: _b.str
+    code_verifier: _b.str
+    redirect_uri: _b.str
+    nonce: _b.str
+    def __init__(_self, *,
+        secret_hash: _b.bytes | None = ...,
+        issuer: _b.str | None = ...,
+        jwt: _b.str | None = ...,
+        code: _b.str | None = ...,
+        code_verifier: _b.str | None = ...,
+        redirect_uri: _b.str | None = ...,
+        nonce: _b.str | None = ...,
+    ) -> None: ...
 class WhoAmIRequest(_Message):
     def __init__(_self
     ) -> None: ...
@@ -617,6 +737,7 @@ class WhoAmIResponse(_Message):
     bindings: _containers.RepeatedCompositeFieldContainer[_api.Binding]
     expire_time: _timestamp.Timestamp
     access_enabled: _b.bool
+    display_name: _b.str
     def __init__(_self, *,
         principal: _b.str | None = ...,
         means: _b.str | None = ...,
@@ -624,6 +745,7 @@ class WhoAmIResponse(_Message):
         bindings: _t.Iterable[_api.Binding | _b.dict[_b.str, _t.Any]] | None = ...,
         expire_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         access_enabled: _b.bool | None = ...,
+        display_name: _b.str | None = ...,
     ) -> None: ...
 class EnableAccessRequest(_Message):
     principal: _b.str
@@ -713,6 +835,7 @@ class AuditEvent(_Message):
     peer: _b.str
     note: _b.str
     count: _b.int
+    display_name: _b.str
     def __init__(_self, *,
         id: _b.str | None = ...,
         time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -724,6 +847,7 @@ class AuditEvent(_Message):
         peer: _b.str | None = ...,
         note: _b.str | None = ...,
         count: _b.int | None = ...,
+        display_name: _b.str | None = ...,
     ) -> None: ...
 class ListAuditEventsRequest(_Message):
     page_size: _b.int
@@ -5968,6 +6092,13 @@ class AccessService:
     DisableAccess: _Method[DisableAccessRequest, AccessStatus]
     CheckAccess: _Method[CheckAccessRequest, CheckAccessResponse]
     GetAccessReport: _Method[GetAccessReportRequest, AccessReport]
+    CreateIssuer: _Method[CreateIssuerRequest, Issuer]
+    GetIssuer: _Method[GetIssuerRequest, Issuer]
+    ListIssuers: _Method[ListIssuersRequest, ListIssuersResponse]
+    UpdateIssuer: _Method[UpdateIssuerRequest, Issuer]
+    DeleteIssuer: _Method[DeleteIssuerRequest, _empty.Empty]
+    GetSignInOptions: _Method[GetSignInOptionsRequest, SignInOptions]
+    ExchangeToken: _Method[ExchangeTokenRequest, Token]
 
 class OperationService:
     GetOperation: _Method[GetOperationRequest, Operation]

@@ -109,6 +109,78 @@ void   carillon__v1__sign_out_request__init
   static const Carillon__V1__SignOutRequest init_value = CARILLON__V1__SIGN_OUT_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__issuer__bound_claims_entry__init
+                     (Carillon__V1__Issuer__BoundClaimsEntry         *message)
+{
+  static const Carillon__V1__Issuer__BoundClaimsEntry init_value = CARILLON__V1__ISSUER__BOUND_CLAIMS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__issuer__labels_entry__init
+                     (Carillon__V1__Issuer__LabelsEntry         *message)
+{
+  static const Carillon__V1__Issuer__LabelsEntry init_value = CARILLON__V1__ISSUER__LABELS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__issuer__init
+                     (Carillon__V1__Issuer         *message)
+{
+  static const Carillon__V1__Issuer init_value = CARILLON__V1__ISSUER__INIT;
+  *message = init_value;
+}
+void   carillon__v1__create_issuer_request__init
+                     (Carillon__V1__CreateIssuerRequest         *message)
+{
+  static const Carillon__V1__CreateIssuerRequest init_value = CARILLON__V1__CREATE_ISSUER_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_issuer_request__init
+                     (Carillon__V1__GetIssuerRequest         *message)
+{
+  static const Carillon__V1__GetIssuerRequest init_value = CARILLON__V1__GET_ISSUER_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_issuers_request__init
+                     (Carillon__V1__ListIssuersRequest         *message)
+{
+  static const Carillon__V1__ListIssuersRequest init_value = CARILLON__V1__LIST_ISSUERS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_issuers_response__init
+                     (Carillon__V1__ListIssuersResponse         *message)
+{
+  static const Carillon__V1__ListIssuersResponse init_value = CARILLON__V1__LIST_ISSUERS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__update_issuer_request__init
+                     (Carillon__V1__UpdateIssuerRequest         *message)
+{
+  static const Carillon__V1__UpdateIssuerRequest init_value = CARILLON__V1__UPDATE_ISSUER_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__delete_issuer_request__init
+                     (Carillon__V1__DeleteIssuerRequest         *message)
+{
+  static const Carillon__V1__DeleteIssuerRequest init_value = CARILLON__V1__DELETE_ISSUER_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_sign_in_options_request__init
+                     (Carillon__V1__GetSignInOptionsRequest         *message)
+{
+  static const Carillon__V1__GetSignInOptionsRequest init_value = CARILLON__V1__GET_SIGN_IN_OPTIONS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__sign_in_options__init
+                     (Carillon__V1__SignInOptions         *message)
+{
+  static const Carillon__V1__SignInOptions init_value = CARILLON__V1__SIGN_IN_OPTIONS__INIT;
+  *message = init_value;
+}
+void   carillon__v1__exchange_token_request__init
+                     (Carillon__V1__ExchangeTokenRequest         *message)
+{
+  static const Carillon__V1__ExchangeTokenRequest init_value = CARILLON__V1__EXCHANGE_TOKEN_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__who_am_irequest__init
                      (Carillon__V1__WhoAmIRequest         *message)
 {
@@ -244,7 +316,7 @@ const ProtobufCMessageDescriptor carillon__v1__token__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__token__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[18] =
+static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19] =
 {
   {
     "name",
@@ -415,6 +487,18 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[18]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "display_name",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, display_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -464,12 +548,13 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[18]
   },
 };
 static const unsigned carillon__v1__token__field_indices_by_name[] = {
-  14,   /* field[14] = create_time */
-  17,   /* field[17] = creator */
+  15,   /* field[15] = create_time */
+  18,   /* field[18] = creator */
+  14,   /* field[14] = display_name */
   5,   /* field[5] = expire_time */
   11,   /* field[11] = fixed_expiry */
   1,   /* field[1] = id */
-  16,   /* field[16] = labels */
+  17,   /* field[17] = labels */
   0,   /* field[0] = name */
   10,   /* field[10] = parent */
   9,   /* field[9] = previous_expire_time */
@@ -479,15 +564,14 @@ static const unsigned carillon__v1__token__field_indices_by_name[] = {
   7,   /* field[7] = revoked */
   4,   /* field[4] = role */
   8,   /* field[8] = subject */
-  15,   /* field[15] = update_time */
+  16,   /* field[16] = update_time */
   6,   /* field[6] = use_time */
   2,   /* field[2] = version */
 };
-static const ProtobufCIntRange carillon__v1__token__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__token__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 16, 14 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
 {
@@ -497,10 +581,10 @@ const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
   "Carillon__V1__Token",
   "carillon.v1",
   sizeof(Carillon__V1__Token),
-  18,
+  19,
   carillon__v1__token__field_descriptors,
   carillon__v1__token__field_indices_by_name,
-  2,  carillon__v1__token__number_ranges,
+  1,  carillon__v1__token__number_ranges,
   (ProtobufCMessageInit) carillon__v1__token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1523,6 +1607,931 @@ const ProtobufCMessageDescriptor carillon__v1__sign_out_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__sign_out_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor carillon__v1__issuer__bound_claims_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer__BoundClaimsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer__BoundClaimsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__issuer__bound_claims_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__issuer__bound_claims_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__issuer__bound_claims_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Issuer.BoundClaimsEntry",
+  "BoundClaimsEntry",
+  "Carillon__V1__Issuer__BoundClaimsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Issuer__BoundClaimsEntry),
+  2,
+  carillon__v1__issuer__bound_claims_entry__field_descriptors,
+  carillon__v1__issuer__bound_claims_entry__field_indices_by_name,
+  1,  carillon__v1__issuer__bound_claims_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__issuer__bound_claims_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__issuer__labels_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer__LabelsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer__LabelsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__issuer__labels_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__issuer__labels_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__issuer__labels_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Issuer.LabelsEntry",
+  "LabelsEntry",
+  "Carillon__V1__Issuer__LabelsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Issuer__LabelsEntry),
+  2,
+  carillon__v1__issuer__labels_entry__field_descriptors,
+  carillon__v1__issuer__labels_entry__field_indices_by_name,
+  1,  carillon__v1__issuer__labels_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__issuer__labels_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__issuer__field_descriptors[18] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "url",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "client_id",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, client_id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "client_secret_name",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, client_secret_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "audience",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, audience),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bound_claims",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Issuer, n_bound_claims),
+    offsetof(Carillon__V1__Issuer, bound_claims),
+    &carillon__v1__issuer__bound_claims_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "groups_claim",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, groups_claim),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "scopes",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Issuer, n_scopes),
+    offsetof(Carillon__V1__Issuer, scopes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sign_in_lifetime",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, sign_in_lifetime),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "trusted_certificates",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, trusted_certificates),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "proxy",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, proxy),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "description",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, description),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "create_time",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, create_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "update_time",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, update_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "labels",
+    18,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Issuer, n_labels),
+    offsetof(Carillon__V1__Issuer, labels),
+    &carillon__v1__issuer__labels_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "creator",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Issuer, creator),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__issuer__field_indices_by_name[] = {
+  6,   /* field[6] = audience */
+  7,   /* field[7] = bound_claims */
+  4,   /* field[4] = client_id */
+  5,   /* field[5] = client_secret_name */
+  14,   /* field[14] = create_time */
+  17,   /* field[17] = creator */
+  13,   /* field[13] = description */
+  8,   /* field[8] = groups_claim */
+  1,   /* field[1] = id */
+  16,   /* field[16] = labels */
+  0,   /* field[0] = name */
+  12,   /* field[12] = proxy */
+  9,   /* field[9] = scopes */
+  10,   /* field[10] = sign_in_lifetime */
+  11,   /* field[11] = trusted_certificates */
+  15,   /* field[15] = update_time */
+  3,   /* field[3] = url */
+  2,   /* field[2] = version */
+};
+static const ProtobufCIntRange carillon__v1__issuer__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 16, 14 },
+  { 0, 18 }
+};
+const ProtobufCMessageDescriptor carillon__v1__issuer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Issuer",
+  "Issuer",
+  "Carillon__V1__Issuer",
+  "carillon.v1",
+  sizeof(Carillon__V1__Issuer),
+  18,
+  carillon__v1__issuer__field_descriptors,
+  carillon__v1__issuer__field_indices_by_name,
+  2,  carillon__v1__issuer__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__issuer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__create_issuer_request__field_descriptors[2] =
+{
+  {
+    "issuer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateIssuerRequest, issuer),
+    &carillon__v1__issuer__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateIssuerRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__create_issuer_request__field_indices_by_name[] = {
+  0,   /* field[0] = issuer */
+  1,   /* field[1] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__create_issuer_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__create_issuer_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CreateIssuerRequest",
+  "CreateIssuerRequest",
+  "Carillon__V1__CreateIssuerRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CreateIssuerRequest),
+  2,
+  carillon__v1__create_issuer_request__field_descriptors,
+  carillon__v1__create_issuer_request__field_indices_by_name,
+  1,  carillon__v1__create_issuer_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__create_issuer_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_issuer_request__field_descriptors[1] =
+{
+  {
+    "issuer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetIssuerRequest, issuer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_issuer_request__field_indices_by_name[] = {
+  0,   /* field[0] = issuer */
+};
+static const ProtobufCIntRange carillon__v1__get_issuer_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_issuer_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetIssuerRequest",
+  "GetIssuerRequest",
+  "Carillon__V1__GetIssuerRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetIssuerRequest),
+  1,
+  carillon__v1__get_issuer_request__field_descriptors,
+  carillon__v1__get_issuer_request__field_indices_by_name,
+  1,  carillon__v1__get_issuer_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_issuer_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_issuers_request__field_descriptors[4] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIssuersRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIssuersRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "filter",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIssuersRequest, filter),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "order_by",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIssuersRequest, order_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_issuers_request__field_indices_by_name[] = {
+  2,   /* field[2] = filter */
+  3,   /* field[3] = order_by */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_issuers_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_issuers_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListIssuersRequest",
+  "ListIssuersRequest",
+  "Carillon__V1__ListIssuersRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListIssuersRequest),
+  4,
+  carillon__v1__list_issuers_request__field_descriptors,
+  carillon__v1__list_issuers_request__field_indices_by_name,
+  1,  carillon__v1__list_issuers_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_issuers_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_issuers_response__field_descriptors[2] =
+{
+  {
+    "issuers",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListIssuersResponse, n_issuers),
+    offsetof(Carillon__V1__ListIssuersResponse, issuers),
+    &carillon__v1__issuer__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIssuersResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_issuers_response__field_indices_by_name[] = {
+  0,   /* field[0] = issuers */
+  1,   /* field[1] = next_page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_issuers_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_issuers_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListIssuersResponse",
+  "ListIssuersResponse",
+  "Carillon__V1__ListIssuersResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListIssuersResponse),
+  2,
+  carillon__v1__list_issuers_response__field_descriptors,
+  carillon__v1__list_issuers_response__field_indices_by_name,
+  1,  carillon__v1__list_issuers_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_issuers_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__update_issuer_request__field_descriptors[4] =
+{
+  {
+    "issuer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateIssuerRequest, issuer),
+    &carillon__v1__issuer__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "update_mask",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateIssuerRequest, update_mask),
+    &google__protobuf__field_mask__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected_version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateIssuerRequest, expected_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateIssuerRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__update_issuer_request__field_indices_by_name[] = {
+  2,   /* field[2] = expected_version */
+  0,   /* field[0] = issuer */
+  1,   /* field[1] = update_mask */
+  3,   /* field[3] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__update_issuer_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__update_issuer_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.UpdateIssuerRequest",
+  "UpdateIssuerRequest",
+  "Carillon__V1__UpdateIssuerRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__UpdateIssuerRequest),
+  4,
+  carillon__v1__update_issuer_request__field_descriptors,
+  carillon__v1__update_issuer_request__field_indices_by_name,
+  1,  carillon__v1__update_issuer_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__update_issuer_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__delete_issuer_request__field_descriptors[3] =
+{
+  {
+    "issuer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteIssuerRequest, issuer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected_version",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteIssuerRequest, expected_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteIssuerRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__delete_issuer_request__field_indices_by_name[] = {
+  1,   /* field[1] = expected_version */
+  0,   /* field[0] = issuer */
+  2,   /* field[2] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__delete_issuer_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__delete_issuer_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DeleteIssuerRequest",
+  "DeleteIssuerRequest",
+  "Carillon__V1__DeleteIssuerRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__DeleteIssuerRequest),
+  3,
+  carillon__v1__delete_issuer_request__field_descriptors,
+  carillon__v1__delete_issuer_request__field_indices_by_name,
+  1,  carillon__v1__delete_issuer_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__delete_issuer_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_sign_in_options_request__field_descriptors[1] =
+{
+  {
+    "issuer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetSignInOptionsRequest, issuer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_sign_in_options_request__field_indices_by_name[] = {
+  0,   /* field[0] = issuer */
+};
+static const ProtobufCIntRange carillon__v1__get_sign_in_options_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_sign_in_options_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetSignInOptionsRequest",
+  "GetSignInOptionsRequest",
+  "Carillon__V1__GetSignInOptionsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetSignInOptionsRequest),
+  1,
+  carillon__v1__get_sign_in_options_request__field_descriptors,
+  carillon__v1__get_sign_in_options_request__field_indices_by_name,
+  1,  carillon__v1__get_sign_in_options_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_sign_in_options_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__sign_in_options__field_descriptors[2] =
+{
+  {
+    "issuers",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__SignInOptions, n_issuers),
+    offsetof(Carillon__V1__SignInOptions, issuers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "authorization_url",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SignInOptions, authorization_url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__sign_in_options__field_indices_by_name[] = {
+  1,   /* field[1] = authorization_url */
+  0,   /* field[0] = issuers */
+};
+static const ProtobufCIntRange carillon__v1__sign_in_options__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__sign_in_options__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SignInOptions",
+  "SignInOptions",
+  "Carillon__V1__SignInOptions",
+  "carillon.v1",
+  sizeof(Carillon__V1__SignInOptions),
+  2,
+  carillon__v1__sign_in_options__field_descriptors,
+  carillon__v1__sign_in_options__field_indices_by_name,
+  1,  carillon__v1__sign_in_options__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__sign_in_options__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__exchange_token_request__field_descriptors[7] =
+{
+  {
+    "secret_hash",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, secret_hash),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "issuer",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, issuer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "jwt",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, jwt),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "code",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, code),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "code_verifier",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, code_verifier),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "redirect_uri",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, redirect_uri),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nonce",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ExchangeTokenRequest, nonce),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__exchange_token_request__field_indices_by_name[] = {
+  3,   /* field[3] = code */
+  4,   /* field[4] = code_verifier */
+  1,   /* field[1] = issuer */
+  2,   /* field[2] = jwt */
+  6,   /* field[6] = nonce */
+  5,   /* field[5] = redirect_uri */
+  0,   /* field[0] = secret_hash */
+};
+static const ProtobufCIntRange carillon__v1__exchange_token_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__exchange_token_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ExchangeTokenRequest",
+  "ExchangeTokenRequest",
+  "Carillon__V1__ExchangeTokenRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ExchangeTokenRequest),
+  7,
+  carillon__v1__exchange_token_request__field_descriptors,
+  carillon__v1__exchange_token_request__field_indices_by_name,
+  1,  carillon__v1__exchange_token_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__exchange_token_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 #define carillon__v1__who_am_irequest__field_descriptors NULL
 #define carillon__v1__who_am_irequest__field_indices_by_name NULL
 #define carillon__v1__who_am_irequest__number_ranges NULL
@@ -1541,7 +2550,7 @@ const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor =
   (ProtobufCMessageInit) carillon__v1__who_am_irequest__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_descriptors[7] =
 {
   {
     "principal",
@@ -1615,10 +2624,23 @@ static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "display_name",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__WhoAmIResponse, display_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__who_am_iresponse__field_indices_by_name[] = {
   5,   /* field[5] = access_enabled */
   3,   /* field[3] = bindings */
+  6,   /* field[6] = display_name */
   4,   /* field[4] = expire_time */
   1,   /* field[1] = means */
   0,   /* field[0] = principal */
@@ -1627,7 +2649,7 @@ static const unsigned carillon__v1__who_am_iresponse__field_indices_by_name[] = 
 static const ProtobufCIntRange carillon__v1__who_am_iresponse__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor =
 {
@@ -1637,7 +2659,7 @@ const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor =
   "Carillon__V1__WhoAmIResponse",
   "carillon.v1",
   sizeof(Carillon__V1__WhoAmIResponse),
-  6,
+  7,
   carillon__v1__who_am_iresponse__field_descriptors,
   carillon__v1__who_am_iresponse__field_indices_by_name,
   1,  carillon__v1__who_am_iresponse__number_ranges,
@@ -2180,7 +3202,7 @@ const ProtobufCMessageDescriptor carillon__v1__access_report__descriptor =
   (ProtobufCMessageInit) carillon__v1__access_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descriptors[10] =
+static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descriptors[11] =
 {
   {
     "id",
@@ -2302,10 +3324,23 @@ static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "display_name",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AuditEvent, display_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__audit_event__field_indices_by_name[] = {
   5,   /* field[5] = code */
   9,   /* field[9] = count */
+  10,   /* field[10] = display_name */
   0,   /* field[0] = id */
   3,   /* field[3] = method */
   8,   /* field[8] = note */
@@ -2318,7 +3353,7 @@ static const unsigned carillon__v1__audit_event__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__audit_event__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor =
 {
@@ -2328,7 +3363,7 @@ const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor =
   "Carillon__V1__AuditEvent",
   "carillon.v1",
   sizeof(Carillon__V1__AuditEvent),
-  10,
+  11,
   carillon__v1__audit_event__field_descriptors,
   carillon__v1__audit_event__field_indices_by_name,
   1,  carillon__v1__audit_event__number_ranges,

@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "carillon/v1/types.pb-c.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/empty.pb-c.h"
+#include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Token Carillon__V1__Token;
@@ -37,6 +38,18 @@ typedef struct Carillon__V1__ListBindingsResponse Carillon__V1__ListBindingsResp
 typedef struct Carillon__V1__DeleteBindingRequest Carillon__V1__DeleteBindingRequest;
 typedef struct Carillon__V1__SignInRequest Carillon__V1__SignInRequest;
 typedef struct Carillon__V1__SignOutRequest Carillon__V1__SignOutRequest;
+typedef struct Carillon__V1__Issuer Carillon__V1__Issuer;
+typedef struct Carillon__V1__Issuer__BoundClaimsEntry Carillon__V1__Issuer__BoundClaimsEntry;
+typedef struct Carillon__V1__Issuer__LabelsEntry Carillon__V1__Issuer__LabelsEntry;
+typedef struct Carillon__V1__CreateIssuerRequest Carillon__V1__CreateIssuerRequest;
+typedef struct Carillon__V1__GetIssuerRequest Carillon__V1__GetIssuerRequest;
+typedef struct Carillon__V1__ListIssuersRequest Carillon__V1__ListIssuersRequest;
+typedef struct Carillon__V1__ListIssuersResponse Carillon__V1__ListIssuersResponse;
+typedef struct Carillon__V1__UpdateIssuerRequest Carillon__V1__UpdateIssuerRequest;
+typedef struct Carillon__V1__DeleteIssuerRequest Carillon__V1__DeleteIssuerRequest;
+typedef struct Carillon__V1__GetSignInOptionsRequest Carillon__V1__GetSignInOptionsRequest;
+typedef struct Carillon__V1__SignInOptions Carillon__V1__SignInOptions;
+typedef struct Carillon__V1__ExchangeTokenRequest Carillon__V1__ExchangeTokenRequest;
 typedef struct Carillon__V1__WhoAmIRequest Carillon__V1__WhoAmIRequest;
 typedef struct Carillon__V1__WhoAmIResponse Carillon__V1__WhoAmIResponse;
 typedef struct Carillon__V1__EnableAccessRequest Carillon__V1__EnableAccessRequest;
@@ -86,6 +99,7 @@ struct  Carillon__V1__Token
   protobuf_c_boolean fixed_expiry;
   protobuf_c_boolean renewable;
   Google__Protobuf__Timestamp *renew_time;
+  ProtobufCBinaryData display_name;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -94,7 +108,7 @@ struct  Carillon__V1__Token
 };
 #define CARILLON__V1__TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateTokenRequest
@@ -288,6 +302,167 @@ struct  Carillon__V1__SignOutRequest
      }
 
 
+struct  Carillon__V1__Issuer__BoundClaimsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__ISSUER__BOUND_CLAIMS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__issuer__bound_claims_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Issuer__LabelsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__ISSUER__LABELS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__issuer__labels_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Issuer
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData id;
+  uint64_t version;
+  ProtobufCBinaryData url;
+  ProtobufCBinaryData client_id;
+  ProtobufCBinaryData client_secret_name;
+  ProtobufCBinaryData audience;
+  size_t n_bound_claims;
+  Carillon__V1__Issuer__BoundClaimsEntry **bound_claims;
+  ProtobufCBinaryData groups_claim;
+  size_t n_scopes;
+  ProtobufCBinaryData *scopes;
+  Google__Protobuf__Duration *sign_in_lifetime;
+  ProtobufCBinaryData trusted_certificates;
+  ProtobufCBinaryData proxy;
+  ProtobufCBinaryData description;
+  Google__Protobuf__Timestamp *create_time;
+  Google__Protobuf__Timestamp *update_time;
+  size_t n_labels;
+  Carillon__V1__Issuer__LabelsEntry **labels;
+  ProtobufCBinaryData creator;
+};
+#define CARILLON__V1__ISSUER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__issuer__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__CreateIssuerRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__Issuer *issuer;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__CREATE_ISSUER_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_issuer_request__descriptor) \
+    , NULL, 0 }
+
+
+struct  Carillon__V1__GetIssuerRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData issuer;
+};
+#define CARILLON__V1__GET_ISSUER_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_issuer_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__ListIssuersRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData filter;
+  ProtobufCBinaryData order_by;
+};
+#define CARILLON__V1__LIST_ISSUERS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_issuers_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListIssuersResponse
+{
+  ProtobufCMessage base;
+  size_t n_issuers;
+  Carillon__V1__Issuer **issuers;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_ISSUERS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_issuers_response__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__UpdateIssuerRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__Issuer *issuer;
+  Google__Protobuf__FieldMask *update_mask;
+  uint64_t expected_version;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__UPDATE_ISSUER_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__update_issuer_request__descriptor) \
+    , NULL, NULL, 0, 0 }
+
+
+struct  Carillon__V1__DeleteIssuerRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData issuer;
+  uint64_t expected_version;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__DELETE_ISSUER_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_issuer_request__descriptor) \
+    , {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__GetSignInOptionsRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData issuer;
+};
+#define CARILLON__V1__GET_SIGN_IN_OPTIONS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_sign_in_options_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__SignInOptions
+{
+  ProtobufCMessage base;
+  size_t n_issuers;
+  ProtobufCBinaryData *issuers;
+  ProtobufCBinaryData authorization_url;
+};
+#define CARILLON__V1__SIGN_IN_OPTIONS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__sign_in_options__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__ExchangeTokenRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData secret_hash;
+  ProtobufCBinaryData issuer;
+  ProtobufCBinaryData jwt;
+  ProtobufCBinaryData code;
+  ProtobufCBinaryData code_verifier;
+  ProtobufCBinaryData redirect_uri;
+  ProtobufCBinaryData nonce;
+};
+#define CARILLON__V1__EXCHANGE_TOKEN_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__exchange_token_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__V1__WhoAmIRequest
 {
   ProtobufCMessage base;
@@ -307,10 +482,11 @@ struct  Carillon__V1__WhoAmIResponse
   Carillon__V1__Binding **bindings;
   Google__Protobuf__Timestamp *expire_time;
   protobuf_c_boolean access_enabled;
+  ProtobufCBinaryData display_name;
 };
 #define CARILLON__V1__WHO_AM_IRESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__who_am_iresponse__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, NULL, 0 }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, NULL, 0, {0,NULL} }
 
 
 struct  Carillon__V1__EnableAccessRequest
@@ -437,10 +613,11 @@ struct  Carillon__V1__AuditEvent
   ProtobufCBinaryData peer;
   ProtobufCBinaryData note;
   uint64_t count;
+  ProtobufCBinaryData display_name;
 };
 #define CARILLON__V1__AUDIT_EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__audit_event__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL} }
 
 
 struct  Carillon__V1__ListAuditEventsRequest
@@ -520,6 +697,42 @@ void   carillon__v1__sign_in_request__init
 /* Carillon__V1__SignOutRequest methods */
 void   carillon__v1__sign_out_request__init
                      (Carillon__V1__SignOutRequest         *message);
+/* Carillon__V1__Issuer__BoundClaimsEntry methods */
+void   carillon__v1__issuer__bound_claims_entry__init
+                     (Carillon__V1__Issuer__BoundClaimsEntry         *message);
+/* Carillon__V1__Issuer__LabelsEntry methods */
+void   carillon__v1__issuer__labels_entry__init
+                     (Carillon__V1__Issuer__LabelsEntry         *message);
+/* Carillon__V1__Issuer methods */
+void   carillon__v1__issuer__init
+                     (Carillon__V1__Issuer         *message);
+/* Carillon__V1__CreateIssuerRequest methods */
+void   carillon__v1__create_issuer_request__init
+                     (Carillon__V1__CreateIssuerRequest         *message);
+/* Carillon__V1__GetIssuerRequest methods */
+void   carillon__v1__get_issuer_request__init
+                     (Carillon__V1__GetIssuerRequest         *message);
+/* Carillon__V1__ListIssuersRequest methods */
+void   carillon__v1__list_issuers_request__init
+                     (Carillon__V1__ListIssuersRequest         *message);
+/* Carillon__V1__ListIssuersResponse methods */
+void   carillon__v1__list_issuers_response__init
+                     (Carillon__V1__ListIssuersResponse         *message);
+/* Carillon__V1__UpdateIssuerRequest methods */
+void   carillon__v1__update_issuer_request__init
+                     (Carillon__V1__UpdateIssuerRequest         *message);
+/* Carillon__V1__DeleteIssuerRequest methods */
+void   carillon__v1__delete_issuer_request__init
+                     (Carillon__V1__DeleteIssuerRequest         *message);
+/* Carillon__V1__GetSignInOptionsRequest methods */
+void   carillon__v1__get_sign_in_options_request__init
+                     (Carillon__V1__GetSignInOptionsRequest         *message);
+/* Carillon__V1__SignInOptions methods */
+void   carillon__v1__sign_in_options__init
+                     (Carillon__V1__SignInOptions         *message);
+/* Carillon__V1__ExchangeTokenRequest methods */
+void   carillon__v1__exchange_token_request__init
+                     (Carillon__V1__ExchangeTokenRequest         *message);
 /* Carillon__V1__WhoAmIRequest methods */
 void   carillon__v1__who_am_irequest__init
                      (Carillon__V1__WhoAmIRequest         *message);
@@ -615,6 +828,42 @@ typedef void (*Carillon__V1__SignInRequest_Closure)
 typedef void (*Carillon__V1__SignOutRequest_Closure)
                  (const Carillon__V1__SignOutRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Issuer__BoundClaimsEntry_Closure)
+                 (const Carillon__V1__Issuer__BoundClaimsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Issuer__LabelsEntry_Closure)
+                 (const Carillon__V1__Issuer__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Issuer_Closure)
+                 (const Carillon__V1__Issuer *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CreateIssuerRequest_Closure)
+                 (const Carillon__V1__CreateIssuerRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetIssuerRequest_Closure)
+                 (const Carillon__V1__GetIssuerRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListIssuersRequest_Closure)
+                 (const Carillon__V1__ListIssuersRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListIssuersResponse_Closure)
+                 (const Carillon__V1__ListIssuersResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__UpdateIssuerRequest_Closure)
+                 (const Carillon__V1__UpdateIssuerRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DeleteIssuerRequest_Closure)
+                 (const Carillon__V1__DeleteIssuerRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetSignInOptionsRequest_Closure)
+                 (const Carillon__V1__GetSignInOptionsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SignInOptions_Closure)
+                 (const Carillon__V1__SignInOptions *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ExchangeTokenRequest_Closure)
+                 (const Carillon__V1__ExchangeTokenRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__WhoAmIRequest_Closure)
                  (const Carillon__V1__WhoAmIRequest *message,
                   void *closure_data);
@@ -680,6 +929,18 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_response__de
 extern const ProtobufCMessageDescriptor carillon__v1__delete_binding_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__sign_in_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__sign_out_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__issuer__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__issuer__bound_claims_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__issuer__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__create_issuer_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_issuer_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_issuers_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_issuers_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__update_issuer_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__delete_issuer_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_sign_in_options_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__sign_in_options__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__exchange_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__enable_access_request__descriptor;
