@@ -6,6 +6,8 @@ internal import Units
 struct LocalLease {
   private var definition: JobDefinition
   private let definitions: [JobDefinition]
+  /// The job that the user named. It differs from `definition` for a step that runs another job.
+  private let named: JobDefinition
   /// The step to run, and the item that it runs for.
   private var step: FlowStep?
   private var item: Bytes = []
@@ -36,7 +38,7 @@ struct LocalLease {
           ? "the manifest defines no jobs" : "available jobs: \(names.joined(separator: ", "))",
         status: job == nil ? .usage : .missing)
     }
-    (definition, definitions) = (found, check.definitions)
+    (definition, named, definitions) = (found, found, check.definitions)
     pattern = module.listeners.first { $0.job == found.name }?.event
   }
 
@@ -74,13 +76,24 @@ struct LocalLease {
     definition = other
   }
 
+  /// Returns the payload with the values of `KEY=VALUE` arguments, and with the defaults.
+  func payload(_ base: Bytes, adding words: [String]) throws -> Bytes {
+    let given = try ParameterFlags.payload(base, adding: words, job: named.name, named.parameters)
+    return named.parameters?.addingDefaults(to: given) ?? given
+  }
+
   /// - Parameter event: For a listener, the name of the event that carries `payload`.
   func lease(payload: Bytes, config: Bytes?, event: String?, due: Instant, now: Instant) -> Lease {
     var lease = leaseOfJob(payload: payload, config: config, event: event, due: due, now: now)
     guard let step else { return lease }
     if !step.runsJob { definition.describeProcess(ofStep: step.name, in: &lease) }
     (lease.step, lease.item) = (step.name, item)
-    if !step.payload.isEmpty { lease.payload = step.payload }
+    if !step.payload.isEmpty {
+      let own = step.runsJob ? nil : named.parameters
+      lease.payload = own?.payload(ofStep: step.payload, inRun: lease.payload) ?? step.payload
+    } else if step.runsJob, item.isEmpty, let flow = named.parameters {
+      lease.launch?.flowParameterSchemas = [String(decoding: flow.source, as: UTF8.self)]
+    }
     if step.runsJob, !item.isEmpty { lease.payload = item }
     if let timeout = step.timeout { (lease.timeout, lease.deadlineTime) = (timeout, now + timeout) }
     if let retries = step.retries { lease.maxAttempts = retries + 1 }

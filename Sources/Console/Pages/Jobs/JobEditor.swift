@@ -71,6 +71,7 @@ enum JobEditor {
       form.about =
         "Your changes remain in effect until a deployment of \(job.module) changes the same field."
     }
+    if let warning = job.overwriteWarning { form.about = warning }
     form.version = job.version
     form.command = command(CLICommand("job update", job.name), JobDraft.jobValues(form.values))
       .after(NewSecret(form.values)?.command)

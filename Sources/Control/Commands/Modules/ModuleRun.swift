@@ -19,7 +19,7 @@ struct ModuleRun: AsyncParsableCommand {
         clusterctl module run ./fleet restart --step check --host web1
       """)
 
-  @Argument(help: "The directory that contains module.json.", completion: .directory)
+  @Argument(help: "The directory that contains module.yaml or module.json.", completion: .directory)
   var directory: String
   @Argument(help: "The job or listener to run. Can be omitted if the manifest has only one job.")
   var job: String?
@@ -76,7 +76,7 @@ struct ModuleRun: AsyncParsableCommand {
 
   func run() async throws {
     let manifest = try ModuleManifest(in: directory)
-    var local = try LocalLease(job: job, of: manifest, in: directory)
+    var local = try LocalLease(job: job, of: manifest)
     try local.select(step: step, item: ModuleRun.json(item, "--item"))
     guard event == nil || local.pattern != nil else {
       throw Problem("--event applies only to listeners, not to jobs", status: .usage)
