@@ -164,7 +164,7 @@ let package = Package(
     module("TraceExport", ["CCurl", "Curl", "Telemetry", "Units", logging] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
     // In this layer, so that the replicated state cannot depend on the version of libyaml.
-    module("YAML", ["CYaml", "Messages", "Units"]),
+    module("YAML", ["CYaml", "StateMachine", "Messages", "Units"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
     module("Notices", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module(
@@ -367,7 +367,10 @@ let package = Package(
     tests("NoticesTests", ["Notices", "Messages", "Units"]),
     tests(
       "OpenIDTests",
-      ["OpenID", "Messages", "Units", .product(name: "CryptoExtras", package: "swift-crypto")]
+      [
+        "OpenID", "Curl", "Messages", "Units",
+        .product(name: "CryptoExtras", package: "swift-crypto"),
+      ]
         + signing),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("YAMLTests", ["TestKit", "YAML", "StateMachine", "Messages", "Units"]),

@@ -207,7 +207,7 @@ import Units
     for _ in 0..<5_000 {
       let (pattern, name) = (text(["a", "b", "*"]), text(["a", "b"]))
       #expect(
-        AccessGrant.matches(pattern, name) == matches(pattern[...], name[...]), "\(pattern) \(name)"
+        Glob.matches(pattern, name) == matches(pattern[...], name[...]), "\(pattern) \(name)"
       )
     }
   }

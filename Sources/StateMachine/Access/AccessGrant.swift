@@ -1,4 +1,5 @@
 public import Messages
+import Units
 
 /// The attributes of a record that bindings match against. An attribute that the record lacks is
 /// empty.
@@ -27,28 +28,7 @@ public struct AccessGrant: Hashable, Sendable {
       queues.isEmpty || queues.contains(target.queue)
     else { return false }
     return names.isEmpty
-      || !target.name.isEmpty && names.contains { AccessGrant.matches($0, target.name) }
-  }
-
-  /// Backtracks only to the last `*`, so no pattern takes exponential time.
-  static func matches(_ pattern: String, _ name: String) -> Bool {
-    let star = UInt8(ascii: "*")
-    var (pattern, name) = (pattern.utf8[...], name.utf8[...])
-    var retry: (pattern: Substring.UTF8View, name: Substring.UTF8View)?
-    while let byte = name.first {
-      if pattern.first == star {
-        pattern = pattern.dropFirst()
-        retry = (pattern, name)
-      } else if pattern.first == byte {
-        (pattern, name) = (pattern.dropFirst(), name.dropFirst())
-      } else if let last = retry {
-        (pattern, name) = (last.pattern, last.name.dropFirst())
-        retry = (pattern, name)
-      } else {
-        return false
-      }
-    }
-    return pattern.allSatisfy { $0 == star }
+      || !target.name.isEmpty && names.contains { Glob.matches($0, target.name) }
   }
 }
 

@@ -54,12 +54,20 @@ enum AccessValidation {
   }
 
   static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
-    try check(principal: message.principal, "binding.principal")
+    var holder = message.principal
+    if version >= .v10, holder.utf8.contains(UInt8(ascii: ":")) {
+      guard let external = ExternalPrincipal(holder) else {
+        throw .badName("binding.principal", kind: .externalPrincipal, name: holder)
+      }
+      holder = plainName(of: external)
+    } else {
+      try check(principal: holder, "binding.principal")
+    }
     let isSupported = version >= .v10 || ![.runner, .backup].contains(message.role)
     guard Access.Role.grantable.contains(message.role), isSupported else {
       throw .unknownValue("binding.role", value: message.role.rawValue)
     }
-    let name = message.name.isEmpty ? "\(message.principal)-\(message.role.name)" : message.name
+    let name = message.name.isEmpty ? "\(holder)-\(message.role.name)" : message.name
     if let refusal = Names.refuse(name, "binding.name") { throw refusal }
     for (field, list) in [
       ("binding.modules", message.modules), ("binding.queues", message.queues),
@@ -86,6 +94,18 @@ enum AccessValidation {
       names: message.names)
     return BindingRecord(
       principal: message.principal, grant: grant, quota: try quota(message.quota ?? .init()))
+  }
+
+  /// Returns a valid name such as `group.company.dba`. If characters have to be replaced or cut off, a
+  /// hash keeps the names of different principals apart.
+  private static func plainName(of principal: ExternalPrincipal) -> String {
+    let whole = Bytes("\(principal.kind.rawValue).\(principal.issuer).\(principal.name)".utf8)
+    let plain = whole.prefix(maxPrincipal - 9).map { byte -> UInt8 in
+      if (0x41...0x5A).contains(byte) { return byte | 0x20 }
+      return Names.isLetterOrDigit(byte) || "._".utf8.contains(byte) ? byte : UInt8(ascii: "-")
+    }
+    let suffix = plain == whole ? "" : "-\(ContentHash(of: whole).description.prefix(8))"
+    return String(decoding: plain, as: UTF8.self) + suffix
   }
 
   private static func isPattern(_ text: String) -> Bool {

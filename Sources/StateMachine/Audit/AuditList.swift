@@ -18,7 +18,8 @@ struct AuditList: Sendable {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
-        "principal", "method", "subject", "peer", .init("code", .number), .init("time", .time),
+        "principal", "method", "subject", "peer", "display_name", .init("code", .number),
+        .init("time", .time),
       ], path: "audit")
     let bounds = page.filter.requiredTerms.filter {
       !$0.isNegated && ($0.op == .greater || $0.op == .greaterOrEqual)
@@ -67,6 +68,7 @@ struct AuditList: Sendable {
     page.filter.matches(work: &work) { field in
       switch field {
       case "principal": .text(record.principal)
+      case "display_name": .text(record.displayName)
       case "method": .text(record.method)
       case "subject": .text(record.subject)
       case "peer": .text(record.origin)

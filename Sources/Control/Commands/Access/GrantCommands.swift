@@ -16,7 +16,7 @@ struct AccessGrant: ClusterCommand {
       same role again replaces the earlier grant; to keep both, give the new grant its own name \
       with --binding.
 
-      A runner may run its jobs, and see and cancel its own runs.
+      A runner may run its jobs, and see and cancel its own runs. The role backup may only take backups.
 
       For single sign-on, grant the role to group:ISSUER/GROUP or user:ISSUER/SUBJECT. No token is \
       created for them.
@@ -32,8 +32,8 @@ struct AccessGrant: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the person or program, or a group or user of an issuer.") var who:
     String
-  @Argument(help: "The role: viewer, runner, operator, publisher, worker or admin.") var role:
-    String
+  @Argument(help: "The role: viewer, runner, operator, publisher, worker, backup or admin.")
+  var role: String
   @Option(help: "Limit the role to this module. Can be repeated.") var module: [String] = []
   @Option(help: "Limit the role to this queue. Can be repeated.") var queue: [String] = []
   @Option(
@@ -125,7 +125,8 @@ struct AccessGrant: ClusterCommand {
   private func wantedBinding() throws(Problem) -> Binding {
     guard let role = Access.Role.grantable.first(where: { $0.name == role.lowercased() }) else {
       throw Problem(
-        "unknown role '\(role)'", hint: "use viewer, runner, operator, publisher, worker or admin",
+        "unknown role '\(role)'",
+        hint: "use viewer, runner, operator, publisher, worker, backup or admin",
         status: .usage
       )
     }

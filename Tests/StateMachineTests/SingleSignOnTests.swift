@@ -1,0 +1,162 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+private let user = "user:company/u1"
+private let company = Issuer(name: "company", url: "https://id.invalid", clientId: "carillon")
+
+extension SingleNode {
+  /// The groups `ops` and `root` have the roles operator and admin.
+  fileprivate static func withIssuer() -> SingleNode {
+    var node = SingleNode.withTwoTeams()
+    node.send(.createIssuer, CreateIssuerRequest(issuer: company))
+    node.bind("group:company/ops", .operator)
+    node.bind("group:company/root", .admin)
+    return node
+  }
+
+  @discardableResult
+  fileprivate mutating func bind(_ principal: String, _ role: Access.Role) -> CommandOutcome {
+    send(.createBinding, CreateBindingRequest(binding: Binding(principal: principal, role: role)))
+  }
+
+  fileprivate func exchange(_ secret: String, _ groups: [String], as who: String = user) -> Command
+  {
+    let issuer = machine.access.trustedIssuers[0]
+    let command = ExchangeTokenCommand(
+      issuer: issuer.id, issuerVersion: issuer.version, displayName: "u1@example.org",
+      groups: groups.map { "group:company/\($0)" }, secretHash: Self.hash(secret))
+    return Command(CommandHeader(.exchangeToken, principal: who), body: command.encoded())
+  }
+
+  @discardableResult
+  fileprivate mutating func enter(_ secret: String, _ groups: String..., as who: String = user)
+    -> CommandOutcome
+  {
+    apply([exchange(secret, groups, as: who)])[0]
+  }
+
+  fileprivate func expiry(_ secret: String) -> Instant? {
+    machine.access.holder(of: .token(ContentHash(of: Bytes(secret.utf8))))?.end
+  }
+
+  fileprivate var roles: [Access.Role] { machine.access.rights(of: user).grants.map(\.role) }
+}
+
+@Suite struct SingleSignOnTests {
+  @Test func userHasOwnAndGroupRolesAlsoAfterARestart() throws {
+    var node = SingleNode.withIssuer()
+    node.bind(user, .publisher)
+    let first = node.enter("a", "ops", "unbound", "ops")
+    #expect(node.expiry("a") == node.clock + .hours(12))
+    #expect(node.audited.map(\.displayName) == ["u1@example.org"])
+    #expect(node.enter("a", "ops") == first)
+    #expect(node.roles == [.publisher, .operator])
+    let reloaded = try node.reloaded()
+    #expect(reloaded.memoryLines == node.machine.memoryLines)
+    #expect(reloaded.access.rights(of: user) == node.machine.access.rights(of: user))
+  }
+
+  @Test func changeAppliesToExistingSignInsAndToThoseInProgress() {
+    func update(_ path: String) -> Command {
+      let issuer = Issuer(name: "company", clientId: "other", description: "new")
+      return Command(
+        .updateIssuer, UpdateIssuerRequest(issuer: issuer, updateMask: [path]), by: "ann")
+    }
+    let unbind = DeleteBindingRequest(binding: "group.company.ops-operator")
+    let cases: [(Command, isSignedIn: Bool, roles: [Access.Role], bindings: Int)] = [
+      (update("description"), true, [.operator], 3), (update("client_id"), false, [], 3),
+      (Command(.deleteBinding, unbind, by: "ann"), true, [], 2),
+      (Command(.deleteIssuer, DeleteIssuerRequest(issuer: "company"), by: "ann"), false, [], 1),
+    ]
+    for (change, isSignedIn, roles, bindings) in cases {
+      var node = SingleNode.withIssuer()
+      node.enter("a", "ops")
+      let outcomes = node.apply([change, node.exchange("b", ["ops"])])
+      #expect(outcomes[1] == .refused(.signIn(.issuerChanged)))
+      #expect((node.expiry("a") != nil) == isSignedIn)
+      #expect(node.roles == roles)
+      #expect(node.machine.access.bindings.count == bindings)
+    }
+  }
+
+  @Test func signInNeverGainsTheGroupsOfALaterOne() {
+    var node = SingleNode.withIssuer()
+    for number in 0..<40 { node.enter("\(number)", "ops") }
+    #expect(node.machine.access.signIns == StateMachine.maxSignInsOfOne)
+    node.enter("b", "root")
+    #expect(node.machine.access.signIns == 1)
+    #expect(node.roles == [.admin])
+  }
+
+  @Test func adminOfAnIssuerCreatesNoTokenAndIsNotTheLastAdmin() {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "root")
+    let hash = SingleNode.hash("new")
+    let outcomes = node.apply([
+      Command(
+        .createToken, CreateTokenRequest(token: Token(principal: "x"), secretHash: hash), by: user),
+      Command(.rotateToken, RotateTokenRequest(token: "ann", secretHash: hash), by: user),
+      Command(.enableAccess, EnableAccessRequest(secretHash: hash), by: user),
+      Command(.revokeToken, RevokeTokenRequest(principal: "ann"), by: user),
+    ])
+    let lasting = CommandOutcome.refused(.signIn(.lastingToken))
+    #expect(outcomes == [lasting, lasting, lasting, .refused(.lastAdmin)])
+    #expect(node.grant(user, .viewer).reason == .nameInvalid)
+
+    node.tick(after: .hours(11))
+    let again = SignInCommand(
+      SignInRequest(secretHash: hash), by: .token(ContentHash(of: Bytes("a".utf8))))
+    node.apply([Command(CommandHeader(.signIn, principal: user), body: again.encoded())])
+    #expect(node.expiry("new") == node.expiry("a"))
+    node.send(.deleteIssuer, DeleteIssuerRequest(issuer: "company"), principal: user)
+    #expect(node.machine.access.signIns == 0)
+    #expect(node.audited.map(\.displayName) == ["u1@example.org"])
+  }
+
+  @Test(arguments: [false, true])
+  func rightsOutlastTheSignInUntilTheUserIsRevokedOrForgotten(isRevoked: Bool) {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "ops")
+    node.tick(after: .hours(13))
+    node.enter("b", "ops", as: "user:company/u2")
+    #expect(node.expiry("a") == nil)
+    #expect(node.roles == [.operator])
+    if isRevoked {
+      node.send(.revokeToken, RevokeTokenRequest(principal: user))
+    } else {
+      node.tick(after: .hours(24 * 30))
+      node.enter("c", "ops", as: "user:company/u2")
+    }
+    #expect(node.roles.isEmpty)
+  }
+
+  @Test func bindingsNameGroupsExactly() {
+    var node = SingleNode.withIssuer()
+    let cases: [(String, Reason?)] = [
+      ("group:company/K", nil), ("group:company/k", nil), ("group:company//IT/Büro 1", nil),
+      ("user:company/repo:ops/jobs:ref:main", nil), ("group:other/a", .notFound),
+      ("group:company/", .nameInvalid), ("group:dba", .nameInvalid),
+      ("node:company/a", .nameInvalid),
+      ("group:company/a\nb", .nameInvalid),
+    ]
+    for (principal, reason) in cases {
+      #expect(node.bind(principal, .viewer).reason == reason, "\(principal)")
+    }
+    // The Kelvin sign equals K as a Swift string.
+    #expect(node.enter("a", "\u{212A}", "OPS") == .refused(.signIn(.issuerChanged)))
+  }
+
+  @Test func issuerForProgramsNeedsABoundClaim() {
+    var node = SingleNode.withIssuer()
+    for (audience, value, isAccepted) in [
+      ("", "a", false), ("a", "*", false), ("a", "ops/*", true),
+    ] {
+      let issuer = Issuer(
+        name: "ci", url: company.url, audience: audience, boundClaims: [Label("repo", value)])
+      #expect(node.send(.createIssuer, CreateIssuerRequest(issuer: issuer)).isSuccess == isAccepted)
+    }
+  }
+}
