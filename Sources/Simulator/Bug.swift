@@ -197,6 +197,9 @@ package struct Bug: Sendable {
     state(
       "takes-no-units", .takesNoUnits,
       "A running execution does not count against its pools or its concurrency key"),
+    state(
+      "counts-releases", .countsReleases,
+      "A delivery that was handed back counts toward the event's limit"),
     state("closes-late", .closesLate, "A queue stays open for the first half second of its window"),
     state("ignores-skips", .ignoresSkips, "Runs that are skipped for overlap leave a job healthy"),
     state(
@@ -205,6 +208,9 @@ package struct Bug: Sendable {
     flows(
       "uses-newest-definitions", .usesNewestDefinitions,
       "The steps and hosts of a fixed run use the newest versions of their jobs"),
+    flows(
+      "retries-together", .retriesTogether,
+      "Executions that were lost twice are retried on the same worker"),
     flows("purges-begun-runs", .purgesBegunRuns, "A purge also cancels the runs that have begun"),
     flows(
       "releases-keys-early", .releasesKeysEarly,

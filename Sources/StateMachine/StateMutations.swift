@@ -1,9 +1,9 @@
 /// Deliberate bugs in the state machine, each behind a switch. Only the simulator's tests switch
 /// them on, to show that the simulator detects every one.
 package struct StateMutations: OptionSet, Sendable {
-  package let rawValue: UInt32
+  package let rawValue: UInt64
 
-  package init(rawValue: UInt32) { self.rawValue = rawValue }
+  package init(rawValue: UInt64) { self.rawValue = rawValue }
 
   /// A report that ends a lease is accepted regardless of its fencing token.
   package static let takesOldTokens = StateMutations(rawValue: 1 << 0)
@@ -70,4 +70,8 @@ package struct StateMutations: OptionSet, Sendable {
   package static let ignoresSkips = StateMutations(rawValue: 1 << 30)
   /// A recipient that is added while a job has a problem is not notified of that problem.
   package static let notifiesOnce = StateMutations(rawValue: 1 << 31)
+  /// Executions that were lost repeatedly are granted to the same worker.
+  package static let retriesTogether = StateMutations(rawValue: 1 << 32)
+  /// A delivery that was handed back counts toward the event's limit.
+  package static let countsReleases = StateMutations(rawValue: 1 << 33)
 }

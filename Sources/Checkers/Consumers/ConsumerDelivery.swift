@@ -103,11 +103,33 @@ struct ConsumerCheck {
         if before.isReplayed { faults.append("event \(offset) arrived unmarked after its replay") }
       } else if history.confirmed(.acknowledge, .final, to: before) != nil {
         faults.append("event \(offset) was delivered again after it was settled")
-      } else if delivery.count <= before.count {
+      } else if isReleaseCounted(before, next: delivery) {
+        faults.append("delivery \(before.count) of event \(offset) was handed back, but counted")
+      } else if delivery.count < before.count
+        || delivery.count == before.count && history.sent(.release, to: before) == nil
+      {
         faults.append(
           "delivery \(delivery.count) of event \(offset) follows delivery \(before.count)")
       }
     }
+  }
+
+  /// Deliveries between the two may have reached no client. Those count, but each of them takes a
+  /// whole timeout.
+  private func isReleaseCounted(
+    _ before: ConsumerObservation.Delivery, next: ConsumerObservation.Delivery
+  ) -> Bool {
+    guard next.count > before.count, history.confirmed(.release, to: before) != nil else {
+      return false
+    }
+    let unseen =
+      (next.deadline - before.deadline).microseconds / max(definition.timeout.microseconds, 1)
+    return next.count - before.count > unseen
+  }
+
+  private func earliestTimeout(of delivery: ConsumerObservation.Delivery) -> Instant {
+    history.confirmed(.extend, to: delivery) == nil
+      ? delivery.deadline : delivery.deadline + definition.timeout
   }
 
   fileprivate mutating func checkOrder() {
@@ -117,8 +139,8 @@ struct ConsumerCheck {
       let (delivery, offset) = (receipt.delivery, receipt.delivery.offset)
       let lane = lane(of: offset)
       if let before = previous.updateValue(delivery, forKey: lane),
-        delivery.deadline - definition.timeout < before.deadline,
-        history.sent(.acknowledge, .reject, .final, to: before) ?? .max > receipt.received
+        delivery.deadline - definition.timeout < earliestTimeout(of: before),
+        history.sent(.acknowledge, .reject, .final, .release, to: before) ?? .max > receipt.received
       {
         faults.append("event \(offset) was delivered while event \(before.offset) was in flight")
       }

@@ -32,6 +32,10 @@ public enum ConsumerObservation: Hashable, Sendable {
     case acknowledge, reject
     /// A rejection that turns the event into a dead letter immediately.
     case final
+    /// Hands the delivery back without counting it.
+    case release
+    /// Extends the delivery by twice the consumer's timeout.
+    case extend
   }
 
   public struct Definition: Hashable, Sendable {

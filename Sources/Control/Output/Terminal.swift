@@ -41,8 +41,28 @@ enum Terminal {
 
   /// Writes data to standard output unchanged, and throws unless all of it is written.
   static func printData(_ bytes: [UInt8]) throws(Problem) {
-    guard let error = write(bytes, to: 1) else { return }
-    throw Problem(
+    if let error = write(bytes, to: 1) { throw outputProblem(error) }
+  }
+
+  /// Prints and removes as much of `rest` as a pipe takes without blocking, after waiting briefly for
+  /// space. Returns the error number if the write fails.
+  static func printSome(of rest: inout ArraySlice<UInt8>) -> Int32? {
+    var output = pollfd(fd: 1, events: Int16(POLLOUT), revents: 0)
+    // The pointers are only used during the calls.
+    guard unsafe poll(&output, 1, 25) > 0 else { return nil }
+    // A file gets a single write, so that the lines of several processes do not mix.
+    let limit = lseek(1, 0, SEEK_CUR) < 0 ? rest.prefix(Int(PIPE_BUF)) : rest
+    let part = limit.lastIndex(of: 0x0A).map { limit[...$0] } ?? limit
+    let count = unsafe part.withUnsafeBytes { unsafe Glibc.write(1, $0.baseAddress, $0.count) }
+    if count < 0 { return errno == EINTR || errno == EAGAIN ? nil : errno }
+    rest = rest.dropFirst(count)
+    return nil
+  }
+
+  /// Returns the error for a failed write to standard output, or exits if the pipe was closed.
+  static func outputProblem(_ error: Int32) -> Problem {
+    if error == EPIPE { exit(128 + SIGPIPE) }
+    return Problem(
       "cannot write to standard output: \(unsafe String(cString: strerror(error)))",
       status: .disk)
   }

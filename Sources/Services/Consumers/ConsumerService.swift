@@ -25,6 +25,8 @@ struct ConsumerService {
     context.registerWrite(&router, Method.resumeConsumer, .resumeConsumer)
     context.registerWrite(&router, Method.acknowledge, .acknowledge)
     context.registerWrite(&router, Method.reject, .reject)
+    context.registerWrite(&router, Method.releaseDeliveries, .releaseDeliveries)
+    context.registerWrite(&router, Method.extendDeliveries, .extendDeliveries)
     serve(&router, Method.createConsumer, .write, create)
     serve(&router, Method.seekConsumer, .write, seek)
 

@@ -35,8 +35,12 @@ extension Simulation {
       case .deliver(let plan): work(on: plan.response(to: bytes), member)
       case .reply(let reply, let marks):
         let unknown =
-          try reply == .acknowledge
-          ? AcknowledgeResponse(decoding: bytes).unknown : RejectResponse(decoding: bytes).unknown
+          switch reply {
+          case .acknowledge: try AcknowledgeResponse(decoding: bytes).unknown
+          case .reject, .final: try RejectResponse(decoding: bytes).unknown
+          case .release: try ReleaseDeliveriesResponse(decoding: bytes).unknown
+          case .extend: try ExtendDeliveriesResponse(decoding: bytes).unknown
+          }
         for mark in marks where !unknown.contains(mark) {
           record(.confirmed(reply, offset: mark.offset, token: mark.token), by: member)
         }
@@ -131,6 +135,11 @@ extension Simulation {
       case 4..<8: schedule(.reply(member, .acknowledge, [mark]), in: 200...700)
       case 8..<18: schedule(.reply(member, .reject, [mark]), in: 1...20)
       case 18..<20: schedule(.reply(member, .final, [mark]), in: 1...20)
+      case 20..<25 where oracle.version >= .v10:
+        schedule(.reply(member, .release, [mark]), in: 1...20)
+      case 25..<27 where oracle.version >= .v10:
+        schedule(.reply(member, .extend, [mark]), in: 1...300)
+        schedule(.reply(member, .acknowledge, [mark]), in: 200...700)
       default: done.append(mark)
       }
     }
@@ -146,11 +155,20 @@ extension Simulation {
       record(.replying(reply, offset: mark.offset, token: mark.token), by: member)
     }
     let name = group(of: member).name
-    let body =
-      reply == .acknowledge
-      ? AcknowledgeRequest(consumer: name, marks: marks).encoded()
-      : RejectRequest(consumer: name, marks: marks, final: reply == .final).encoded()
-    let header = CommandHeader(reply == .acknowledge ? .acknowledge : .reject, principal: "test")
-    ask(.command(Command(header, body: body)), .reply(reply, marks), by: member)
+    func submit(_ kind: CommandKind, _ request: some WireMessage) {
+      let command = Command(CommandHeader(kind, principal: "test"), body: request.encoded())
+      ask(.command(command), .reply(reply, marks), by: member)
+    }
+    switch reply {
+    case .acknowledge: submit(.acknowledge, AcknowledgeRequest(consumer: name, marks: marks))
+    case .reject, .final:
+      submit(.reject, RejectRequest(consumer: name, marks: marks, final: reply == .final))
+    case .release:
+      submit(.releaseDeliveries, ReleaseDeliveriesRequest(consumer: name, marks: marks))
+    case .extend:
+      submit(
+        .extendDeliveries,
+        ExtendDeliveriesRequest(consumer: name, marks: marks, duration: ConsumerGroups.timeout * 2))
+    }
   }
 }

@@ -36,6 +36,7 @@ struct RunOracle {
   private var duringEntry: [Definitions] = []
   /// Maps an ended run to the principals who have requeued it in the current entry.
   private var requeuers: [RecordID: [String]] = [:]
+  private var suspects = SuspectOracle()
 
   mutating func fail(_ what: String) { if violation == nil { violation = what } }
 
@@ -49,6 +50,7 @@ struct RunOracle {
       { fix(id) }
     }
     let (commands, output) = follower.apply(entry)
+    if let violation = suspects.check(output, follower.machine) { fail(violation) }
     (duringEntry, requeuers) = ([current], [:])
     for command in commands { note(command) }
     var hasFlowChanged = false

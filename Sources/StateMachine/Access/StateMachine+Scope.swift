@@ -130,6 +130,9 @@ extension StateMachine {
     case .seekConsumer: return scope(consumer: try read(SeekConsumerRequest.self).consumer)
     case .acknowledge: return scope(receiving: try read(AcknowledgeRequest.self).consumer)
     case .reject: return scope(receiving: try read(RejectRequest.self).consumer)
+    case .releaseDeliveries:
+      return scope(receiving: try read(ReleaseDeliveriesRequest.self).consumer)
+    case .extendDeliveries: return scope(receiving: try read(ExtendDeliveriesRequest.self).consumer)
 
     case .updateNoticeSettings:
       return .cluster(try read(UpdateNoticeSettingsRequest.self).updateMask.joined(separator: ", "))

@@ -90,6 +90,7 @@ enum Admission {
     guard machine.executions[slot].phase == .waiting, machine.executions[slot].isReady,
       machine.sessions[index].room > 0, waitReason(of: slot, in: machine) == nil
     else { return false }
+    if meetsSuspect(slot, at: index, in: machine) { return false }
     if machine.hasGates(slot), machine.firstClosed(of: machine.allGates(of: slot)) != nil {
       return false
     }
@@ -123,6 +124,13 @@ enum Admission {
   }
 
   // MARK: Workers
+
+  /// Whether the execution is a suspect, and the worker is already running another.
+  @inline(__always)
+  private static func meetsSuspect(_ slot: Int32, at index: Int, in machine: StateMachine) -> Bool {
+    machine.executions[slot].isSuspect
+      && machine.sessions.suspects.occupy(machine.sessions[index].id)
+  }
 
   static func kind(of slot: Int32, in machine: StateMachine) -> ReadyIndex.KindName {
     machine.jobs.kindName(
@@ -190,7 +198,7 @@ enum Admission {
         workers.forbidden.append(session)
       } else if session.isDraining {
         workers.draining.append(session)
-      } else if session.room > 0 {
+      } else if session.room > 0, !meetsSuspect(slot, at: index, in: machine) {
         workers.free.append(session)
       } else {
         workers.busy.append(session)

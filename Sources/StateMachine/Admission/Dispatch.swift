@@ -61,6 +61,8 @@ private struct Dispatch {
   /// The number of executions in `pairs`, by the slot of the job or queue.
   private var plannedByJob: [Int32: Int] = [:]
   private var plannedByQueue: [Int32: Int] = [:]
+  /// The indexes of the sessions that get a suspect in `pairs`.
+  private var plannedSuspects: Set<Int> = []
   private var matches: [Match] = []
   private var gates = GatePlan()
 
@@ -101,7 +103,7 @@ private struct Dispatch {
     var kind: Int32
     /// Indexes into `Dispatch.sessionGroups`.
     var sessionGroups: [Int]
-    /// Whether the kind has requirements. If so, its sessions come from the placement cache instead
+    /// Whether the kind is demanding. If so, its sessions come from the placement cache instead
     /// of the groups.
     var isDemanding = false
     /// The index in `sessionGroups` of the next group to use.
@@ -311,6 +313,7 @@ private struct Dispatch {
     }
     if machine.hasGates(slot), !gates.pass(slot, machine) { return .groupIsDone }
     plannedBySession[index, default: 0] += 1
+    if machine.executions[slot].isSuspect { plannedSuspects.insert(index) }
     plannedByJob[job, default: 0] += 1
     plannedByQueue[queue, default: 0] += 1
     pairs.append(
@@ -324,10 +327,14 @@ private struct Dispatch {
     if matches[match].isDemanding {
       let kind = matches[match].kind
       let (members, groups, planned) = (free.members, free.groups, plannedBySession)
+      let (isSuspect, taken) = (machine.jobs.ready[kind: kind].name.isSuspect, plannedSuspects)
       return free.placements.next(for: kind) { index in
         let member = members[index]
         guard member.room > 0, member.room > planned[index, default: 0], let group = member.group
         else { return false }
+        if isSuspect, taken.contains(index) || machine.sessions.suspects.occupy(member.id) {
+          return false
+        }
         guard let rights = groups[group].profile.rights else { return true }
         let name = machine.jobs.ready[kind: kind].name
         return rights.serves(

@@ -13,6 +13,10 @@ struct ReadyIndex: Sendable {
     var handler: String
     var runtime: HandlerRuntime?
     var requirements: Requirements?
+    var isSuspect = false
+
+    /// Whether sessions must be considered one by one, instead of in groups.
+    var isDemanding: Bool { requirements != nil || isSuspect }
   }
 
   /// The values that all groups of a job share.
@@ -93,7 +97,7 @@ struct ReadyIndex: Sendable {
   private var byQueue: [QueueKinds] = []
   /// The queues with executions that may start, in no particular order.
   private(set) var queues: [Int32] = []
-  /// The kinds with requirements that have executions that may start, in no particular order. They
+  /// The demanding kinds that have executions that may start, in no particular order. They
   /// are not listed under their queues.
   private(set) var demanding: [Int32] = []
   private var lastSerial: UInt64 = 0
@@ -282,7 +286,7 @@ struct ReadyIndex: Sendable {
   }
 
   private mutating func addToQueue(_ kind: Int) {
-    guard kinds[kind].name.requirements == nil else {
+    guard !kinds[kind].name.isDemanding else {
       kinds[kind].position = demanding.count
       return demanding.append(Int32(kind))
     }
@@ -296,7 +300,7 @@ struct ReadyIndex: Sendable {
   }
 
   private mutating func removeFromQueue(_ kind: Int) {
-    guard kinds[kind].name.requirements == nil else {
+    guard !kinds[kind].name.isDemanding else {
       demanding.swapAt(kinds[kind].position, demanding.count - 1)
       kinds[Int(demanding[kinds[kind].position])].position = kinds[kind].position
       demanding.removeLast()

@@ -58,6 +58,12 @@ extension Rendering {
         on: [queue.name], subject: .queue)
     case .noWorker:
       return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers))
+    case .workersBusy where live.isSuspect && workers.busy.contains(where: { $0.room > 0 }):
+      return Waiting(
+        reason: .noCapacity,
+        detail:
+          "this execution was lost with its worker, and is waiting for another lost execution: "
+          + "a worker retries them one at a time, in case one of them caused a crash")
     case .workersBusy, .gate, nil:
       let behind = machine.jobs.readyBefore(live, at: slot)
       if behind > 0 {

@@ -61,20 +61,23 @@ public struct DeliveryPlan: Sendable {
   /// The body of `CommandKind.deliver`.
   public let command: Bytes
   private let events: [EventRecord]
+  private let timeout: TimeSpan
 
   public static let maxCount = 1_000
 
-  static func encode(_ command: DeliverCommand, _ events: [EventRecord]) -> Bytes {
+  static func encode(_ command: DeliverCommand, _ events: [EventRecord], timeout: TimeSpan) -> Bytes
+  {
     var record = RecordWriter()
     record.blob(command.encoded())
     record.events(events)
+    record.duration(timeout)
     return record.bytes
   }
 
   /// Returns nil for an empty result, which means that there is nothing to propose.
   public init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
-    (command, events) = (record.blob(), record.events())
+    (command, events, timeout) = (record.blob(), record.events(), record.duration())
     if record.isDamaged { return nil }
   }
 
@@ -104,7 +107,7 @@ public struct DeliveryPlan: Sendable {
       response.deliveries.append(
         Delivery(
           event: event, token: record.number(), count: UInt32(clamping: record.number()),
-          deadlineTime: record.time()))
+          deadlineTime: record.time(), acknowledgeTimeout: timeout))
     }
     return response
   }

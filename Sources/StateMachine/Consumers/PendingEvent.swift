@@ -56,11 +56,17 @@ struct PendingEvent: Hashable, Sendable {
   /// reaches the disk.
   let serial: UInt64
   var phase = Phase.waiting
-  /// The token of the last delivery, or `serial` before the first delivery.
+  /// The token of the last delivery. No client has it before the first delivery or after a release.
   var token: UInt64
   var deliveries: UInt32 = 0
   var due: Instant?
   var execution = RecordID.none
+  /// Whether the event may be crashing its readers, because its deliveries time out.
+  var isSuspect = false
+
+  /// The first delivery whose timeout makes an event a suspect. Earlier timeouts are usually caused
+  /// by an ordinary failure of a reader, which should not slow the consumer down.
+  static let suspectAfter: UInt32 = 3
 
   init(_ event: EventStub, _ origin: Origin, serial: UInt64) {
     self.event = event
@@ -81,6 +87,7 @@ struct PendingEvent: Hashable, Sendable {
     record.number(UInt64(deliveries))
     record.time(due ?? .epoch)
     record.id(execution)
+    if isSuspect { record.flag(true) }
     return record.bytes
   }
 
@@ -94,6 +101,7 @@ struct PendingEvent: Hashable, Sendable {
     let time = record.time()
     due = time == .epoch ? nil : time
     execution = record.id()
+    if !record.isAtEnd { isSuspect = record.flag() }
     if record.isDamaged { return nil }
   }
 }

@@ -37,13 +37,65 @@ extension StateMachine {
       request.reason.isEmpty ? "REJECTED" : request.reason.prefix(bytes: DeadEvent.maxReasonBytes)
     var response = RejectResponse()
     for mark in request.marks {
-      if let item = consumers[index].window[mark.offset], item.token == mark.token {
+      if var item = consumers[index].window[mark.offset], item.token == mark.token {
+        item.isSuspect = false
         fail(item, of: index, reason: reason, delay: delay, isFinal: request.final, &output)
       } else {
         response.unknown.append(mark)
       }
     }
     return answer(output) { response.encoded() }
+  }
+
+  mutating func releaseDeliveries(
+    _ request: ReleaseDeliveriesRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try consumerOfClients(request.consumer)
+    let (logIndex, isCounted) = (entry.index, mutations.contains(.countsReleases))
+    let unknown = try changeInFlight(request.marks, of: index, &output) { item, progress in
+      (item.phase, item.due) = (.waiting, nil)
+      if !isCounted { item.deliveries -= 1 }
+      // A token that no client has makes the released mark invalid.
+      item.token = progress.nextToken(at: logIndex)
+    }
+    return answer(output) { ReleaseDeliveriesResponse(unknown: unknown).encoded() }
+  }
+
+  mutating func extendDeliveries(
+    _ request: ExtendDeliveriesRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try consumerOfClients(request.consumer)
+    let given = try Bounds.check(span: request.duration, "duration", ConsumerDefinition.maxDuration)
+    let duration = given ?? consumers[index].definition.message.acknowledgeTimeout ?? .zero
+    let deadline = time + duration
+    let unknown = try changeInFlight(request.marks, of: index, &output) { item, _ in
+      item.due = max(item.due ?? deadline, deadline)
+    }
+    return answer(output) {
+      ExtendDeliveriesResponse(unknown: unknown, deadlineTime: deadline).encoded()
+    }
+  }
+
+  /// Changes the marked deliveries that are still in flight, and returns the other marks.
+  private mutating func changeInFlight(
+    _ marks: [DeliveryMark], of index: Int, _ output: inout ApplyOutput,
+    _ change: (inout PendingEvent, inout ConsumerProgress) -> Void
+  ) throws(Refusal) -> [DeliveryMark] {
+    try check(marks, of: index)
+    var unknown: [DeliveryMark] = []
+    consumers.change(index) { consumer in
+      for mark in marks {
+        if var item = consumer.window[mark.offset], item.token == mark.token,
+          item.phase == .inFlight
+        {
+          change(&item, &consumer.progress)
+          consumer.put(item, &output)
+        } else {
+          unknown.append(mark)
+        }
+      }
+    }
+    return unknown
   }
 
   func consumerOfClients(_ text: String) throws(Refusal) -> Int {
@@ -117,6 +169,9 @@ extension StateMachine {
         continue
       }
       if item.phase == .inFlight {
+        let isNextLast = item.deliveries &+ 1 >= consumers[index].definition.message.maxDeliveries
+        item.isSuspect =
+          version >= .v10 && (isNextLast || item.deliveries >= PendingEvent.suspectAfter)
         fail(item, of: index, reason: "NOT_ACKNOWLEDGED", delay: .zero, isFinal: false, &output)
       } else {
         (item.phase, item.due) = (.waiting, nil)

@@ -33,6 +33,7 @@ extension StateMachine {
       ready.append(offset)
       bytes -= consumers[index].window[offset]?.event.size ?? 0
     }
+    let timeout = consumers[index].definition.message.acknowledgeTimeout ?? .zero
     let start = consumers[index].progress.next
     let ahead = readAhead(index, lacking: empty.count - ready.count)
     let scan = EventScan(
@@ -53,7 +54,7 @@ extension StateMachine {
           return .answer(command.encoded())
         }
         command.offered = events.map(\.offset)
-        return .answer(DeliveryPlan.encode(command, events))
+        return .answer(DeliveryPlan.encode(command, events, timeout: timeout))
       }
     }
   }

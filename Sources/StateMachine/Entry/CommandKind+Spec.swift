@@ -76,6 +76,10 @@ extension CommandKind {
     case .seekConsumer: Spec("SeekConsumer", .operator, Consumer.rules, [])
     case .acknowledge: Spec("Acknowledge", .operator, AcknowledgeResponse.rules, .floods)
     case .reject: Spec("Reject", .operator, RejectResponse.rules, .floods)
+    case .releaseDeliveries:
+      Spec("ReleaseDeliveries", .operator, ReleaseDeliveriesResponse.rules, .floods)
+    case .extendDeliveries:
+      Spec("ExtendDeliveries", .operator, ExtendDeliveriesResponse.rules, .floods)
 
     case .createSecret:
       Spec("CreateSecret", .admin, Secret.rules, [.grows, .clusterWide, .changesAccess])

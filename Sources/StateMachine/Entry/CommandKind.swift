@@ -155,6 +155,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case seekConsumer = 235
   case acknowledge = 236
   case reject = 237
+  case releaseDeliveries = 380
+  case extendDeliveries = 381
   /// `DeliverCommand`, proposed by the leader.
   case deliver = 238
   /// `BacklogCommand`, proposed by the leader.

@@ -104,6 +104,8 @@ extension StateMachine {
     case .seekConsumer: try seekConsumer(command.request(), command, &output)
     case .acknowledge: try acknowledge(command.request(), &output)
     case .reject: try reject(command.request(), &output)
+    case .releaseDeliveries: try releaseDeliveries(command.request(), &output)
+    case .extendDeliveries: try extendDeliveries(command.request(), &output)
     case .deliver: deliver(try command.decode(DeliverCommand.init), &output)
     case .countBacklog: countBacklog(try command.decode(BacklogCommand.init), &output)
 

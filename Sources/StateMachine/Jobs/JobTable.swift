@@ -42,7 +42,7 @@ struct JobVersion: Sendable {
   fileprivate(set) var ready: ReadyQueue?
   /// The version's groups in `JobTable.ready`, one for each queue in which it has ready executions.
   fileprivate(set) var groups: [Int32] = []
-  /// The groups for executions that have their own placement, pool claims or keys.
+  /// The groups for suspects, and for executions that have their own placement, pool claims or keys.
   fileprivate(set) var placedGroups: [Destination: Int32] = [:]
   /// The number of live executions and fixed flows that use this version.
   var live = 0
@@ -73,12 +73,13 @@ struct JobVersion: Sendable {
     var rule: PlacementRule?
     var claims: [PoolClaim]
     var hasKeys: Bool
+    var isSuspect: Bool
 
     /// Returns nil for an execution that belongs in one of the job's common groups.
     @inline(__always)
     init?(_ live: LiveExecution) {
       guard live.hasOwnGroup else { return nil }
-      (queue, rule) = (live.queue, live.placement)
+      (queue, rule, isSuspect) = (live.queue, live.placement, live.isSuspect)
       (claims, hasKeys) = (live.options.limits?.pools ?? [], live.hasKeys)
     }
   }
@@ -307,7 +308,8 @@ struct JobTable: Sendable {
   {
     let job = versions[Int(version)].job
     let group = ready.addGroup(
-      kindName(version, queue, own?.rule), job: jobs[Int(job)].id,
+      kindName(version, queue, own?.rule, isSuspect: own?.isSuspect == true),
+      job: jobs[Int(job)].id,
       own == nil ? status(job) : statusApart(job))
     if let own {
       versions[Int(version)].placedGroups[own] = group
@@ -374,12 +376,14 @@ struct JobTable: Sendable {
     return versions[Int(version)].groups.first { ready[group: $0].queue == queue }
   }
 
-  func kindName(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> ReadyIndex.KindName {
+  func kindName(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?, isSuspect: Bool = false)
+    -> ReadyIndex.KindName
+  {
     let starting = Int(startingVersion(of: version, rule))
     return ReadyIndex.KindName(
       queue: queue, module: versions[starting].definition.module,
       handler: versions[starting].definition.handler, runtime: versions[starting].runtime,
-      requirements: versions[starting].requirements(with: rule))
+      requirements: versions[starting].requirements(with: rule), isSuspect: isSuspect)
   }
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {
@@ -410,7 +414,9 @@ struct JobTable: Sendable {
       for (to, group) in versions[Int(version)].placedGroups.sorted(by: { $0.value < $1.value }) {
         ready.update(
           group, .init(waitReason: status.waitReason, started: ready[group: group].started))
-        if isRenamed { ready.move(group, to: kindName(version, to.queue, to.rule)) }
+        if isRenamed {
+          ready.move(group, to: kindName(version, to.queue, to.rule, isSuspect: to.isSuspect))
+        }
       }
     }
   }

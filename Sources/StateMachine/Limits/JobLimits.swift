@@ -47,7 +47,8 @@ extension LiveExecution {
   /// Whether the execution waits in a separate group rather than in one of its job's common groups.
   @inline(__always)
   var hasOwnGroup: Bool {
-    placement != nil || hasKeys || !options.isEmpty && options.limits?.pools.isEmpty == false
+    placement != nil || hasKeys || isSuspect
+      || !options.isEmpty && options.limits?.pools.isEmpty == false
   }
 }
 

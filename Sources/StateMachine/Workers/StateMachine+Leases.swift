@@ -51,6 +51,7 @@ extension StateMachine {
       releaseVersion(before.version, &output)
     }
     sessions[index].leases.append(before.id)
+    if before.isSuspect { sessions.suspects.add(executions[slot]) }
     queues[before.queue].waiting -= 1
     queues[before.queue].running += 1
     counts.waiting -= 1

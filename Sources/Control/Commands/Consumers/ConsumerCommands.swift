@@ -16,6 +16,7 @@ struct ConsumerCommand: AsyncParsableCommand {
         name: "Receiving events",
         subcommands: [
           ConsumerFollow.self, ConsumerFetch.self, ConsumerAcknowledge.self, ConsumerReject.self,
+          ConsumerRelease.self, ConsumerExtend.self,
         ])
     ], defaultSubcommand: ResourceList<Consumer>.self, aliases: ["consumers"])
 }

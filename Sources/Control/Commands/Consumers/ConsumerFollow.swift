@@ -50,7 +50,7 @@ struct ConsumerFollow: ClusterCommand {
         try await reader.fetch(
           UInt32(min(left, ConsumerFollow.maxBatch)), wait: ConsumerFollow.maxWait)
       }
-      try reader.print(deliveries)
+      try await reader.print(deliveries, until: isOver)
       try await retrying(on: cluster, until: isOver) { try await reader.acknowledge(deliveries) }
       left -= deliveries.count
     }

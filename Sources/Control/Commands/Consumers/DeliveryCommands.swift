@@ -32,7 +32,7 @@ struct ConsumerFetch: ClusterCommand {
     let reader = ConsumerReader(consumer: consumer, cluster: cluster)
     let deliveries = try await reader.fetch(
       count, wait: wait.map { try DurationText.read($0, "--wait") })
-    try reader.print(deliveries)
+    try await reader.print(deliveries)
     if ack { try await reader.acknowledge(deliveries) }
     if deliveries.isEmpty, Terminal.isErrorTerminal,
       let stored = try? await Consumer.get(consumer, on: cluster)
@@ -78,6 +78,67 @@ struct ConsumerAcknowledge: ClusterCommand {
     Printer(format: cluster.output).object(answer, name: consumer) {
       let count = NumberText.count(UInt64(clamping: marks.count - answer.unknown.count), "event")
       return [upTo.map { "acknowledged up to #\($0)" } ?? "\(count) acknowledged"]
+    }
+  }
+}
+
+struct ConsumerRelease: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "release", abstract: "Hand back deliveries that you have not begun to process.",
+    discussion: """
+      The deliveries do not count toward the consumer's limit, and their events can be fetched \
+      again at once.
+
+      Examples:
+        clusterctl consumer release cmdb 40211:17 40212:18
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion)
+  var consumer: String
+  @Argument(help: "The delivery marks (OFFSET:TOKEN) that 'consumer fetch' printed.")
+  var marks: [String]
+
+  func run(on cluster: Cluster) async throws {
+    let answer = try await ConsumerReader(consumer: consumer, cluster: cluster)
+      .release(marks.map(DeliveryMark.init(text:)))
+    DeliveryMark.warn(unknown: answer.unknown, because: "no longer in flight")
+    Printer(format: cluster.output).object(answer, name: consumer) {
+      let count = UInt64(clamping: marks.count - answer.unknown.count)
+      return ["\(NumberText.count(count, "event")) released"]
+    }
+  }
+}
+
+struct ConsumerExtend: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "extend", abstract: "Allow more time to acknowledge deliveries.",
+    discussion: """
+      Examples:
+        clusterctl consumer extend cmdb 40211:17 --for 10m
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion)
+  var consumer: String
+  @Argument(help: "The delivery marks (OFFSET:TOKEN) that 'consumer fetch' printed.")
+  var marks: [String]
+  @Option(
+    name: .customLong("for"),
+    help: .init(
+      "The time from now until the new deadline. Default: the consumer's acknowledgement timeout.",
+      valueName: "duration"))
+  var duration: String?
+
+  func run(on cluster: Cluster) async throws {
+    let answer = try await ConsumerReader(consumer: consumer, cluster: cluster)
+      .extend(
+        marks.map(DeliveryMark.init(text:)), by: duration.map { try DurationText.read($0, "--for") }
+      )
+    DeliveryMark.warn(unknown: answer.unknown, because: "no longer in flight")
+    Printer(format: cluster.output).object(answer, name: consumer) {
+      let count = UInt64(clamping: marks.count - answer.unknown.count)
+      return ["extended the deadline of \(NumberText.count(count, "event"))"]
     }
   }
 }

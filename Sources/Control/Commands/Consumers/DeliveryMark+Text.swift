@@ -20,14 +20,16 @@ extension DeliveryMark {
     self.init(offset: offset, token: token)
   }
 
-  /// Warns about marks whose acknowledgement or rejection came too late.
-  static func warn(unknown marks: [DeliveryMark]) {
+  /// Warns about marks that were sent too late.
+  static func warn(
+    unknown marks: [DeliveryMark],
+    because reason: String = "already acknowledged, rejected or delivered again"
+  ) {
     guard !marks.isEmpty else { return }
     let more = marks.count > 5 ? " and \(marks.count - 5) more" : ""
     Terminal.printError(
       """
-      warning: ignored \(marks.prefix(5).map(\.text).joined(separator: ", "))\(more): already \
-      acknowledged, rejected or delivered again
+      warning: ignored \(marks.prefix(5).map(\.text).joined(separator: ", "))\(more): \(reason)
       """)
   }
 }

@@ -1,0 +1,48 @@
+import Messages
+import StateMachine
+import Units
+
+/// Checks that executions whose last two attempts were lost are retried apart. The oracle reads
+/// only the grants and the stored attempts, not the state machine's own list of suspects.
+struct SuspectOracle {
+  private static let probation = TimeSpan.minutes(5)
+
+  /// The numbers of each live execution's lost attempts.
+  private var losses: [RecordID: Set<Int>] = [:]
+  /// The grants of the suspects that are still running, oldest first.
+  private var running: [Grant] = []
+
+  /// Returns a violation, if there is one after the entry that produced `output`.
+  mutating func check(_ output: ApplyOutput, _ machine: StateMachine) -> String? {
+    for change in output.changes where change.key[0] == Keys.Kind.attempt.rawValue {
+      guard let attempt = change.value.flatMap({ AttemptRecord($0) }), attempt.outcome == .lost
+      else { continue }
+      let id = RecordID(Simulation.number(change.key[1..<9]))
+      losses[id, default: []].insert(Int(attempt.number))
+    }
+    var hasGrown = false
+    for effect in output.leaderEffects {
+      if case .finished(let id) = effect { losses[id] = nil }
+      guard case .granted(let grant) = effect else { continue }
+      // A grant that never arrived is repeated with the same number, and its probation may have
+      // ended in the meantime. Removing the losses leaves such a grant out.
+      running.removeAll { $0.execution == grant.execution }
+      guard losses[grant.execution]?.remove(grant.attempt - 2) != nil,
+        losses[grant.execution]?.contains(grant.attempt - 1) == true
+      else { continue }
+      running.append(grant)
+      hasGrown = true
+    }
+    guard hasGrown else { return nil }
+    running.removeAll { machine.liveExecution($0.execution)?.state != .running }
+    var latest: [RecordID: Grant] = [:]
+    for grant in running {
+      guard let other = latest.updateValue(grant, forKey: grant.session),
+        grant.granted - other.granted < SuspectOracle.probation
+      else { continue }
+      return
+        "\(other.execution) and \(grant.execution) were each lost twice, but are retried together"
+    }
+    return nil
+  }
+}
