@@ -22,7 +22,7 @@ struct ExecutionRead {
           guard var execution = try? Execution(decoding: answer.result.get()) else {
             return call.finish(answer)
           }
-          node.definition(of: execution) { job in
+          node.definition(of: execution, for: call) { job in
             execution.command = job?.command ?? ""
             if request?.omitPayload != true, let parameters = job?.parameters,
               let values = parameters.values(in: execution.payload)
@@ -72,10 +72,14 @@ struct ExecutionRead {
 extension Node {
   /// Reads the job as an execution runs or ran it, or nil if that version is no longer stored. The caller
   /// has just read the execution on this node, so its state is fresh enough.
-  func definition(of execution: Execution, then done: @escaping (Job?) -> Void) {
+  ///
+  /// - Parameter call: the call whose permissions apply. A runner gets only the job's payload schema.
+  func definition(
+    of execution: Execution, for call: NodeCall? = nil, then done: @escaping (Job?) -> Void
+  ) {
     var key = Execution(id: execution.id)
     (key.job, key.jobVersion, key.step) = (execution.job, execution.jobVersion, execution.step)
-    query(Query(.executionDefinition, key.encoded()), .stale, for: nil) { answer in
+    query(Query(.executionDefinition, key.encoded()), .stale, for: call) { answer in
       guard let bytes = try? answer.result.get(), !bytes.isEmpty else { return done(nil) }
       done(try? Job(decoding: bytes))
     }

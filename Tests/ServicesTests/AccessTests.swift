@@ -16,19 +16,29 @@ import Units
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
     try await cluster.grant("narrow", .admin, names: ["a"])
-    for role in [Access.Role.viewer, .publisher, .worker] {
+    for role in [Access.Role.viewer, .publisher, .worker, .runner, .backup] {
       try await cluster.grant(role.name, role)
     }
+    let ofRunners: [Substring] = [
+      "ExecuteJob", "Enqueue", "CancelExecution", "GetJob", "ListJobs", "GetExecution",
+      "ListExecutions", "AwaitExecution", "FollowExecution", "ListLogs", "GetFlow",
+    ]
+    #expect(Methods.all.filter { $0.role == .backup }.map(\.name) == ["SaveSnapshot"])
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
       let isOpen = [Method.getSignInOptions, Method.exchangeToken].contains(method)
       let code = try await cluster.call(0, method, Empty()).code
       #expect((code == .unauthenticated) != isOpen, "\(method.name)")
-      for who in ["viewer", "publisher", "worker", "narrow"] {
+      for who in ["viewer", "publisher", "worker", "runner", "backup", "narrow"] {
         let check: CheckAccessResponse = try await cluster.ask(
           0, Method.checkAccess, CheckAccessRequest(method: String(method.name)), by: who)
         if who == "narrow" {
           let isDeletion = ["DeleteJob", "DeleteModule"].contains(method.name)
-          if method.role == .admin { #expect(check.allowed == isDeletion, "\(method.name)") }
+          if [.admin, .backup].contains(method.role) {
+            #expect(check.allowed == isDeletion, "\(method.name)")
+          }
+        } else if who == "runner" {
+          let isListed = ofRunners.contains(method.name) || method.role == .anyone
+          #expect(check.allowed == isListed, "\(method.name)")
         } else {
           #expect(check.allowed == [who, "anyone"].contains(method.role.name), "\(method.name)")
         }

@@ -64,7 +64,8 @@ import Units
           node.query(.listLogs, ListLogsRequest(execution: id), by: "desk"),
         ]
         #expect(reads.allSatisfy { $0.reason == (id == own ? nil : .notFound) })
-        #expect(node.query(.executionDefinition, Execution(id: id), by: "desk").reason == .notFound)
+        let key = Execution(id: id, job: "restart", jobVersion: 1)
+        #expect(node.query(.executionDefinition, key, by: "desk").message(Job.self) == Job())
         if hasEnded { continue }
         #expect(cancel(id, by: "desk") == (id == own ? nil : .notFound))
         _ = cancel(id, by: "ann")

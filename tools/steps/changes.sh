@@ -5,15 +5,15 @@
 watched_paths=(
   'simulator: Sources/'{Raft,StateMachine,Replica,Scheduler,Journal,Cron,Simulator,Checkers,Workload,simulate}
   'failpoints power-cuts: '{Sources/{Storage,Journal},Tests/ProcessTests/Failpoints}
-  'fuzz: '{Sources/{HTTP2,JSONSchema,JobImport,Cron},Tests/Fuzz}
+  'fuzz: '{Sources/{HTTP2,JSONSchema,JobImport,Cron,YAML},Tests/Fuzz}
   'load processes: '{Sources/Node,Tests/ProcessTests}
   'commands: '{Sources/{Control,clusterd},Tests/ProcessTests}
   'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
   'py-library: '{proto/python,Tests/InteropTests/library}
-  'rest: '{Sources/{Gateway,APISchema},Tests/InteropTests/rest}
+  'rest: '{Sources/{Gateway,APISchema,YAML,Control/JobFiles},cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/{Functions,Worker,Sandbox,CLinux},Tests/InteropTests/handlers}
   'notices: '{Sources/Notices,Tests/InteropTests/notices}
-  'console: '{Sources/Console,Tests/InteropTests/console}
+  'console: '{Sources/{Console,OpenID},Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}
   'package: '{cluster/{package,container},tools/package,Tests/PackageTests}
   'hosts: '{Sources/{Sandbox,CLinux,Worker},Tests/HostTests}

@@ -14,10 +14,11 @@ enum Routes {
   }
 
   private static let all: [(String, Handler)] = [
-    ("", .page(OverviewPage.render)),
-    ("search", .page(SearchPage.render)),
+    ("", .page(SelfService.instead(of: OverviewPage.render))),
+    ("self-service", .page(SelfService.list)),
+    ("search", .page(SelfService.instead(of: SearchPage.render))),
     ("search/jobs", .data(SearchBar.suggestJobs)),
-    ("executions", .page(ExecutionsPage.render)),
+    ("executions", .page(SelfService.instead(of: ExecutionsPage.render))),
     ("executions/-/command", .form(OneOffForm.make)),
     ("executions/-/requeue", .form(BulkAction.requeue.matching)),
     ("executions/-/requeue/ticked", .form(BulkAction.requeue.ticked)),
@@ -40,13 +41,13 @@ enum Routes {
     ("operations", .page(OperationPages.list)),
     ("operations/*", .page(OperationPages.one)),
     ("operations/*/stop", .form(OperationPages.stop)),
-    ("jobs", .page(JobsPage.render)),
+    ("jobs", .page(SelfService.instead(of: JobsPage.render))),
     ("jobs/-/run", .form(TickedJobs.run.form)),
     ("jobs/-/enable", .form(TickedJobs.enable.form)),
     ("jobs/-/disable", .form(TickedJobs.disable.form)),
     ("jobs/-/new", .form(JobEditor.create)),
     ("jobs/-/new-flow", .form(JobEditor.createFlow)),
-    ("jobs/*", .page(JobPages.one)),
+    ("jobs/*", .page(SelfService.jobPage)),
     ("jobs/*/edit", .form(JobEditor.edit)),
     ("jobs/*/versions", .page(JobVersionPages.list)),
     ("jobs/*/rollback", .form(JobVersionPages.rollBack)),
@@ -172,6 +173,7 @@ enum Routes {
   static func role(forFormAt path: [String]) -> Access.Role {
     switch (path.first, path.last) {
     case ("cluster", _), ("notices", _), ("jobs", "delete"), ("modules", "delete"): .admin
+    case ("jobs", "run"), ("executions", "cancel"): path.contains("-") ? .operator : .runner
     case ("events", "publish"): .publisher
     default: .operator
     }

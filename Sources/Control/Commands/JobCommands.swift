@@ -60,6 +60,15 @@ struct JobList: WatchableCommand {
       return (try health?.select(page.jobs) ?? page.jobs, page.nextPageToken)
     }
     let isTable = cluster.output == .table || cluster.output == .wide
+    // A runner receives neither the programs nor the history of jobs, which the usual table shows.
+    if !jobs.items.isEmpty, jobs.items.allSatisfy(\.isShownToRunner) {
+      Printer(format: cluster.output).list(jobs.items, names: \.name) { jobs, _ in
+        var table = Table([.init("JOB"), .init("DESCRIPTION")], width: Terminal.width)
+        for job in jobs { table.add([job.name, job.description]) }
+        return table
+      }
+      return jobs.reportTruncation("-n")
+    }
     let schedules = isTable ? try await schedules(of: jobs.items, on: cluster) : []
     Printer(format: cluster.output).list(jobs.items, names: \.name) {
       JobText.table($0, schedules: schedules, wide: $1, now: TimeText.now())
@@ -84,6 +93,11 @@ struct JobList: WatchableCommand {
       return (page.schedules, page.nextPageToken)
     }.items
   }
+}
+
+extension Job {
+  /// Whether the cluster has sent only the fields that the runner role may see.
+  var isShownToRunner: Bool { createTime == nil && !id.isEmpty }
 }
 
 struct JobGet: ClusterCommand {
@@ -200,7 +214,7 @@ enum JobText {
     }
     add("description", job.description)
     lines += HealthText.lines(job.health)
-    if job.isCommand || !job.steps.isEmpty {
+    if job.isCommand || !job.steps.isEmpty || job.isShownToRunner {
       add("command", block: job.command)
       add("steps", block: StepFlags.block(job.steps))
       add("module", job.module)

@@ -40,6 +40,12 @@ extension StateMachine {
     case .listExecutions:
       let request = try ListExecutionsRequest(decoding: query.body)
       return try listExecutions(request, runner.runnable, runner: runner)
+    case .executionDefinition:
+      // `Services` has read the execution with the caller's permissions. The schema names its parameters.
+      let run = try Execution(decoding: query.body)
+      let definition = try step(query, runner.runnable, now: now)
+      return runner.viewed.shows(jobNamed: run.job, in: RecordID(text: run.id) ?? .none)
+        ? definition : definition.map { (job: Job) in Job(payloadSchema: job.payloadSchema) }
     case .getExecution: execution = try GetExecutionRequest(decoding: query.body).execution
     case .getFlow: execution = try GetFlowRequest(decoding: query.body).execution
     case .listLogs, .jointLog: execution = try ListLogsRequest(decoding: query.body).execution

@@ -118,6 +118,7 @@ extension StateMachine {
     }
     if decision.disposition == .debounced { postpone(&live, for: &new) }
     reviseApproval(of: &live, by: new.principal)
+    if live.options.runner != new.principal { live.options.runner = nil }
     live.labelHashes = indexLabels(of: &new, id, version: live.version, &output)
     let hadOwnRecord =
       live.footprint.map { $0.payloadBytes > NewExecutionRecord.inlineLimit } ?? true
@@ -189,6 +190,7 @@ extension StateMachine {
     (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
     (record.placement, record.options) = (live.placement?.requested, live.options)
     record.options.approval = nil
+    record.options.runner = nil
     (record.origin, record.principal, record.trace) = (new.origin, new.principal, new.trace)
     (record.dedupKey, record.labels, record.contentType) = (
       new.dedupKey, new.labels, new.contentType

@@ -39,6 +39,8 @@ struct NewExecution {
   var options = ExecutionOptions()
   var blocks: Blocks = []
   var principal = ""
+  /// Whether `principal` requests the execution with only the runner role.
+  var isByRunner = false
   /// The people besides `principal` who count as requesters in an approval. Set from machine
   /// version 10 on.
   var otherRequesters: [String] = []
@@ -115,6 +117,7 @@ extension StateMachine {
       setTimeLimits(of: &live, &new)
     }
     live.options = new.options
+    if new.isByRunner { live.options.runner = new.principal }
     live.blocks = new.blocks
     // A requeue that keeps an old definition must not evade rules that were added since.
     let ruling = new.origin == .requeue ? jobs[job: new.job].current : current

@@ -8,14 +8,17 @@ extension StateMachine {
   ///   nothing is written, but a job can still become overdue.
   public func begin(_ query: Query, now: Instant = .epoch) -> QueryStep {
     do throws(Failure) {
-      return try step(query, now: max(now, time))
+      let (visibility, now) = (visibility(for: query.principal), max(now, time))
+      guard let runner = RunnerView(query.principal, visibility) else {
+        return try step(query, visibility, now: now)
+      }
+      return try step(query, for: runner, now: now)
     } catch {
       return .failure(error)
     }
   }
 
-  private func step(_ query: Query, now: Instant) throws(Failure) -> QueryStep {
-    let visibility = visibility(for: query.principal)
+  func step(_ query: Query, _ visibility: Visibility, now: Instant) throws(Failure) -> QueryStep {
     switch query.kind {
     case .getJob:
       let request = try GetJobRequest(decoding: query.body)

@@ -205,6 +205,7 @@ BINDING = {
     "name": Acts(lambda w: w.name),
     "principal": Acts(),
     **values("role", Acts(given={"role": None}), "VIEWER OPERATOR PUBLISHER WORKER ADMIN"),
+    **values("role", Acts(given={"role": None}), "RUNNER BACKUP"),
     "modules": Acts(lambda w: [w.module]),
     "names": Acts(["other"]),
     "queues": Acts(lambda w: [w.other_job]),

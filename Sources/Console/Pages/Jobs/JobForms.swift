@@ -5,7 +5,7 @@ import Units
 enum JobForms {
   static func run(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
-    try visit.over(job).requireForForm(.operator)
+    guard visit.over(job).may(.operator) else { return try SelfService.run(job, visit) }
     let made = PayloadFields(schema: job.payloadSchema)
     let bySchema = visit.input["as"] == "json" ? nil : made
     let options = [

@@ -80,6 +80,11 @@ extension Cluster {
       return try await read(method, request) as RunPlan
     } catch let problem as Problem where problem.code.hasPrefix("UNIMPLEMENTED") {
       return nil
+    } catch let problem as Problem
+      where problem.status == .notPermitted && method == Methods.ExecutionService.previewRun
+    {
+      // A runner may validate a request, but may not see the commands in its plan.
+      return nil
     }
   }
 }
