@@ -216,7 +216,7 @@ let package = Package(
     module(
       "Worker",
       [
-        "Client", "GRPC", "Sandbox", "Functions", "Telemetry", "Masking", "Messages",
+        "Client", "GRPC", "Sandbox", "Functions", "Telemetry", "Masking", "JSONSchema", "Messages",
         "SystemClock", "Units",
         logging,
       ] + nio),

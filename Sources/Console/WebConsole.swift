@@ -187,11 +187,11 @@ package final class WebConsole: Pages {
   {
     let next = SignIn.next(visit.input)
     let action = Link.signIn.leading(to: next)
-    let choices = await SingleSignOn.choices(visit.node.access, headers, next: next)
     guard isPost else {
       // A signed-in user also gets the page, because its URL may contain a ticket for another
       // principal.
       let isOpen = try await admit(visit)?.identity.accessEnabled == false
+      let choices = await SingleSignOn.choices(visit.node.access, headers, next: next)
       return isOpen
         ? .redirect(to: next) : WebConsole.bare(SignIn.page(action: action, choices), headers)
     }
@@ -201,6 +201,7 @@ package final class WebConsole: Pages {
       response.headers.append(Cookie.session.set(token.secret))
       return response
     } catch {
+      let choices = await SingleSignOn.choices(visit.node.access, headers, next: next)
       var page = SignIn.page(action: action, choices, problem: try HTTPProblem(any: error).failure)
       page.status = .forbidden
       return WebConsole.bare(page, headers)

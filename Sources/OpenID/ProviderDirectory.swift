@@ -42,7 +42,8 @@ package actor ProviderDirectory {
         try token.checkClaims(for: issuer, nonce: nonce, at: now.wall)
         users.append(try VerifiedUser(token, of: issuer))
       } catch {
-        failure = failure ?? error
+        // The most useful error is that of an issuer for which the token is meant.
+        if failure == nil || token.names(issuer, in: "aud") { failure = error }
       }
     }
     if users.isEmpty, let failure { throw failure }

@@ -69,15 +69,13 @@ package struct SignedToken: Sendable {
   /// - Parameter nonce: the expected nonce, or an empty string if the token may have any.
   func checkClaims(for issuer: Issuer, nonce: String, at now: Instant) throws(Failure) {
     _ = try issuers(among: [issuer])
-    let accepted = [issuer.clientId, issuer.audience].filter { !$0.isEmpty }.map { Bytes($0.utf8) }
-    let audiences = values(of: "aud")
-    // A token with several audiences belongs to the client that `azp` names.
-    let party = audiences.count > 1 && !nonce.isEmpty ? values(of: "azp") : []
-    for names in party.isEmpty ? [audiences] : [audiences, party]
-    where !names.contains(where: { accepted.contains(Bytes($0.utf8)) }) {
+    // In the code flow, a token with several audiences belongs to the client that `azp` names.
+    let hasParty = !nonce.isEmpty && values(of: "aud").count > 1 && claims["azp"] != nil
+    for claim in hasParty ? ["aud", "azp"] : ["aud"] where !names(issuer, in: claim) {
+      let audience = values(of: claim).joined(separator: ", ")
       throw .rejected(
         """
-        the token is meant for the audience \(names.joined(separator: ", ").quoted): request a token for \
+        the token is meant for the audience \(audience.quoted): request a token for \
         the client ID or audience of issuer '\(issuer.name)'
         """)
     }
@@ -99,6 +97,12 @@ package struct SignedToken: Sendable {
         "the token's claim \(bound.key.quoted) is \(value), which issuer '\(issuer.name)' does not accept"
       )
     }
+  }
+
+  /// Whether a claim contains the issuer's client ID or audience.
+  func names(_ issuer: Issuer, in claim: String) -> Bool {
+    let accepted = [issuer.clientId, issuer.audience].map { Bytes($0.utf8) }
+    return values(of: claim).contains { !$0.isEmpty && accepted.contains(Bytes($0.utf8)) }
   }
 
   /// Returns a claim's value or the elements of its list, as texts.

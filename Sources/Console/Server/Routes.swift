@@ -152,6 +152,7 @@ enum Routes {
     ("cluster/access/issuers", .page(IssuerPages.list)),
     ("cluster/access/issuers/-/new", .form(ResourceForms<Issuer>.create)),
     ("cluster/access/issuers/*", .page(IssuerPages.one)),
+    ("cluster/access/issuers/*/test", .form(IssuerPages.test)),
     ("cluster/access/issuers/*/edit", .form(ResourceForms<Issuer>.edit)),
     ("cluster/access/issuers/*/delete", .form(ResourceForms<Issuer>.delete)),
     ("cluster/access/tokens/*/revoke", .form(AccessForms.revoke)),

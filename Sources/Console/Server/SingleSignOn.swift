@@ -48,6 +48,11 @@ struct SingleSignOn {
       switch here.withoutQuery {
       case Link.signIn / "with" / name: return try await begin(name, next: next)
       case CodeFlow.callback(of: name):
+        // Some providers omit the state from an error. Their text is then not shown, since any link
+        // could supply it.
+        if here.query["state"].isEmpty {
+          throw Self.failure("the provider did not sign you in: try again")
+        }
         guard let flow = Cookie.codeFlow.value(in: headers).flatMap(CodeFlow.init(cookie:)),
           flow.issuer == name, flow.state == here.query["state"]
         else {

@@ -213,6 +213,7 @@ class Datacenter(RestCluster, Site):
         self.post(
             "/calendars", name="holidays", days=["12-24..12-26 Christmas", "2027-03-26 Good Friday"]
         )
+        self.post("/issuers", name="company", url="https://id.invalid", clientId="carillon")
         self.post("/pools", name="database", units=20, description="Connections to db1")
         self.post("/noticeChannels", name="ops", addresses=["ops@example.org"], allJobs=True)
         self.post("/jobs", name="sync-inventory", handler="sync-inventory", queue="rack-b4")

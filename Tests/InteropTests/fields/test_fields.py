@@ -19,6 +19,7 @@ from . import (  # noqa: F401, they add their cases
     cases_events,
     cases_executions,
     cases_hosts,
+    cases_issuers,
     cases_notices,
     cases_plans,
     cases_pools,

@@ -1,4 +1,3 @@
-import Gateway
 import Messages
 import Units
 
@@ -34,6 +33,7 @@ enum IssuerPages {
     let grant = visit.button(
       "Grant a role…", (Link.access / "grant").with("principal", "group:\(issuer.name)/"),
       for: .admin)
+    let test = visit.button("Test…", issuer.link / "test", for: .admin)
     let facts: [(String, HTML?)] = [
       ("URL", code(issuer.url)), ("Client ID", code(issuer.clientId)),
       ("Name of the client secret", code(issuer.clientSecretName)),
@@ -56,19 +56,19 @@ enum IssuerPages {
       [
         .heading(
           "Issuer \(issuer.name)", about: .text(issuer.description),
-          actions: [grant] + issuer.editButtons(visit)),
-        try await warning(about: issuer, visit), .facts(facts),
+          actions: [grant, test] + issuer.editButtons(visit)),
+        .facts(facts),
       ])
   }
 
-  /// Returns a warning if this node cannot read the provider's configuration and keys.
-  private static func warning(about issuer: Issuer, _ visit: RequestContext) async throws -> HTML {
-    do {
+  static func test(_ visit: RequestContext) async throws -> Form {
+    let issuer = try await Issuer.find(visit)
+    var form = Form("Test issuer \(issuer.name)", [], visit, back: issuer.link)
+    form.about =
+      "This node reads the provider's configuration and keys from \(HTML.code(issuer.url))."
+    return form.submits("Test", done: "The provider has responded within the last minute.") { _ in
       let _: SignInOptions = try await visit.read(
         Methods.AccessService.getSignInOptions, GetSignInOptionsRequest(issuer: issuer.name))
-      return ""
-    } catch let problem as HTTPProblem {
-      return .callout(.warning, .failure(problem.failure))
     }
   }
 }

@@ -47,6 +47,7 @@ def make(node: Node) -> tuple[dict[str, Any], list[Worker]]:
     node.post("/secrets", name="db-password", value=base64.b64encode(b"an example").decode())
     node.post("/noticeChannels", name="on-call", addresses=["on-call@example.org"])
     node.post("/consumers", name="bookkeeping", filter={"names": ["billing.**"]}, startOffset=1)
+    node.post("/issuers", name="company", url="https://id.invalid", clientId="carillon")
     node.post("/pools", name="database", units=20)
     node.post("/calendars", name="holidays", days=["2030-12-25"])
     facts: dict[str, Any] = {"end": plan.end, "modules": [module.name for module in MODULES]}

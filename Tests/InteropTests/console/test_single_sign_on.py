@@ -1,0 +1,284 @@
+"""Signing in through OpenID Connect: with oidc-provider-mock, and with tokens made by hand."""
+
+import base64
+import contextlib
+import hashlib
+import json
+import re
+import secrets
+import ssl
+import sys
+import time
+from datetime import datetime
+from http.client import HTTPConnection
+
+from browser import ConsoleTest, photograph, violations
+from nginx import Proxied
+from nodes import BIN, eventually, free_port, is_listening
+from playwright.sync_api import expect
+from provider import Provider
+from rest_api import API
+
+
+def enable_access(site):
+    return re.search(r"cl_\w+", site.ctl("access", "enable"))[0]
+
+
+class SingleSignOn(ConsoleTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.site.ctl("secret", "set", "oidc/secret", "--no-jobs", stdin="s3cr3t:+\n")
+        cls.admin = enable_access(cls.site)
+        for api in cls.site.apis.values():
+            eventually("access control", lambda api=api: api.ask("GET", "/jobs").status == 401)
+            api.headers = {"Authorization": f"Bearer {cls.admin}"}
+
+    def setUp(self):
+        super().setUp()
+        self.tolerate(403)
+        self.provider = self.enterContext(Provider())
+
+    def ctl(self, words, *more, **options):
+        options = {"token": self.admin} | options
+        done = self.site.run(BIN / "clusterctl", *words.split(), *more, **options)
+        return done.stdout + done.stderr
+
+    def trust(self, flags="--client carillon", name="company", url=None):
+        said = self.ctl(f"access issuer add {name} --url {url or self.provider.url} {flags}")
+        self.addCleanup(self.site.api.ask, "DELETE", f"/issuers/{name}")
+        self.site.post("/bindings", principal=f"group:{name}/ops", role="OPERATOR")
+        return said
+
+    def exchange(self, jwt):
+        """Returns the response, and an API that uses the new token."""
+        secret, port = secrets.token_hex(), self.site.api.port
+        digest = base64.b64encode(hashlib.sha256(secret.encode()).digest()).decode()
+        answer = API(port).ask("POST", "/access:exchangeToken", {"jwt": jwt, "secretHash": digest})
+        return answer, API(port, headers={"Authorization": f"Bearer {secret}"})
+
+    def is_signed_in(self, name="u1@example.org"):
+        self.sees(name, within=self.page.get_by_role("banner"))
+
+    def test_runner_signs_in_and_restarts_a_service(self):
+        port = free_port()
+        user = {"sub": "00u7", "email": "desk@example.org", "groups": ["helpdesk"]}
+        flags = "--host", "127.0.0.1", "--port", port, "--user-claims", json.dumps(user)
+        mock = self.enterContext(
+            self.site.spawn("provider", sys.executable, "-m", "oidc_provider_mock", *flags)
+        )
+        mock.wait_until("the provider listens", lambda: is_listening(port), 90)
+        # The provider's page links to a style sheet on the internet, and has no icon.
+        self.page.route(re.compile(r"^https:|favicon"), lambda route: route.fulfill(body=""))
+        self.tolerate("404.*favicon")
+        self.trust("--client carillon --client-secret oidc/secret", url=f"http://127.0.0.1:{port}")
+        self.ctl("job create restart --param service=web|db --command", 'echo "restarted $service"')
+
+        self.open("/")
+        self.assertEqual(violations(self.page), [])
+        self.press("Sign in with company", "Deny")
+        self.is_refused("did not sign you in")
+        self.press("Sign in with company", "00u7")
+        self.is_refused("desk@example.org", "clusterctl access grant 'group:company/helpdesk'")
+        photograph(self.page, "sign-in-without-a-role")
+
+        self.assertNotIn(
+            "cl_", self.ctl("access grant group:company/helpdesk runner --name restart*")
+        )
+        self.press("Sign in with company")
+        self.page.get_by_placeholder("sub").fill("00u7")
+        self.press("Authorize")
+        self.is_signed_in("desk@example.org")
+        expect(self.heading).to_have_text("Run a job")
+        expect(self.main).not_to_contain_text("report")
+        self.press("Run…")
+        self.main.get_by_label(re.compile(r"^\s*service", re.IGNORECASE)).select_option(label="db")
+        self.press("Run")
+        self.sees("restarted db")
+        audit = self.ctl("audit --who desk@example.org -o wide")
+        self.assertRegex(
+            audit, r"desk@example.org \(user:company/00u7\).*ExecuteJob +done +restart"
+        )
+
+    def test_code_flow_uses_pkce_state_and_nonce(self):
+        self.trust("--client carillon --client-secret oidc/secret --scope groups")
+        provider = self.provider
+        self.open("/jobs?filter=report")
+        provider.claims = {"nonce": "another"}
+        self.press("Sign in with company")
+        self.is_refused("nonce")
+        provider.claims = {}
+        self.press("Sign in with company")
+        expect(self.page).to_have_url(self.site.url + "/jobs?filter=report")
+        self.is_signed_in()
+        self.assertEqual(provider.asked["scope"], "openid profile email groups")
+        self.assertEqual(base64.b64decode(provider.login[6:]), b"carillon:s3cr3t%3A%2B")
+        self.press("Sign out", within=self.page.get_by_role("banner"))
+
+        for old, new in ("state=", "state=x"), ("/company?", "/other?"):
+            provider.detour = lambda url, old=old, new=new: url.replace(old, new)
+            self.press("Sign in with company")
+            self.is_refused("started in another window")
+        # The last code is still unused, but belongs to another flow's verifier.
+        code = re.search("code=[^&]*", self.page.url)[0]
+        provider.detour = lambda url: re.sub("code=[^&]*", code, url)
+        self.press("Sign in with company")
+        self.is_refused("rejected the authorization code")
+
+    def test_another_node_completes_the_flow(self):
+        self.trust()
+        first, second = list(self.site.apis.values())[:2]
+
+        def get(port, url, cookie=""):
+            with contextlib.closing(HTTPConnection("127.0.0.1", port, timeout=60)) as connection:
+                path = re.sub("^http://[^/]*", "", url)
+                connection.request("GET", path, headers={"Host": "localhost", "Cookie": cookie})
+                return connection.getresponse().headers
+
+        begun = get(first.port, "/sign-in/with/company")
+        back = get(self.provider.server_port, begun["Location"])["Location"]
+        done = get(second.port, back, begun["Set-Cookie"].partition(";")[0])
+        self.assertIn("__Host-carillon=cl_", done["Set-Cookie"])
+        self.assertIsNone(get(second.port, done["Location"])["Location"], "no cookie, no loop")
+
+    def test_form_survives_the_end_of_a_sign_in(self):
+        self.trust()
+        self.open("/pools/-/new")
+        self.press("Sign in with company")
+        self.fill({"Name": "tapes", "Units": "2"})
+        self.ctl("access revoke user:company/u1")
+        self.press("Create")
+        with self.page.context.expect_page() as tab:
+            self.control("Sign in with company").click()
+        expect(tab.value.get_by_role("banner")).to_contain_text("u1@example.org")
+        tab.value.close()
+        self.press("Return to the form", "Create")
+        self.assertEqual(self.site.get("/pools/tapes")["creator"], "user:company/u1")
+
+    def test_proxy_forwards_a_token_and_own_tokens_still_count(self):
+        self.trust("--client carillon --audience proxy")
+
+        def forward(**claims):
+            token = self.provider.token(aud="proxy", **claims)
+            self.page.set_extra_http_headers({"Authorization": f"Bearer {token}"})
+            self.open("/pools/-/new")
+
+        forward(alg="none")
+        self.is_refused("algorithm")
+        forward(groups=["ops", *(secrets.token_hex(18) for _ in range(200))])
+        self.is_signed_in()
+        self.press("Sign out", within=self.page.get_by_role("banner"))
+        self.fill({"Token": self.admin})
+        self.press("Sign in")
+        self.is_signed_in("admin")
+
+    def test_pipeline_logs_in_with_bound_claims(self):
+        add = f"access issuer add ci --url {self.provider.url} --audience ci"
+        self.assertIn("bound claim", self.ctl(add, statuses=range(1, 256)))
+        self.trust()
+        self.trust("--audience ci --claim repo=ops/* --groups-claim team --lifetime 20m", "ci")
+        self.assertEqual(self.site.get("/access:signInOptions")["issuers"], ["company"])
+
+        def login(repo, *flags):
+            jwt = self.provider.token(
+                aud="ci", sub=f"repo:{repo}", repo=repo, team="ops", groups=[]
+            )
+            (self.site.directory / "jwt").write_text(jwt + "\r\n", encoding="utf-8-sig")
+            return self.ctl("login --jwt-file jwt", *flags, token="", statuses=None)
+
+        self.assertIn("'repo' is 'fork/jobs'", login("fork/jobs"))
+        self.assertIn("audience 'ci'", login("ops/jobs", "--issuer", "company"))
+        self.assertIn("user:ci/repo:ops/jobs", login("ops/jobs"))
+        self.assertIn("report", self.ctl("job list", token=""))
+        [token] = self.site.get("/tokens", filter='principal = "user:ci/repo:ops/jobs"')["tokens"]
+        start, end = (datetime.fromisoformat(token[name]) for name in ("createTime", "expireTime"))
+        self.assertEqual((end - start).total_seconds(), 1200)
+
+    def test_bad_tokens_let_nobody_in_and_no_token_is_stored(self):
+        self.trust()
+        token = self.provider.token
+        withdrawn = token()
+        self.assertEqual(self.exchange(withdrawn)[0].status, 200)
+        self.provider.replace_key()
+        eventually("the new key works", lambda: self.exchange(token())[0].status == 200)
+        for jwt, status, text in [
+            (token(alg="none"), 401, "algorithm is 'none'"),
+            (token(exp=int(time.time()) - 60), 401, "expired"),
+            (token(aud="other"), 401, "audience"),
+            (token(iss=self.provider.url + "/other"), 401, "not the expected issuer"),
+            (withdrawn, 401, "does not match any key"),
+            (token(sub="stranger", groups=["sales"]), 403, "group:company/sales"),
+        ]:
+            with self.subTest(text):
+                answer, api = self.exchange(jwt)
+                self.assertEqual((answer.status, api.ask("GET", "/jobs").status), (status, 401))
+                self.assertIn(text, answer.message)
+        mistake = self.ctl("access issuer update company --client-secret s3cr3t", statuses=None)
+        self.assertIn("no secret with this name", mistake)
+        kept, unwanted = "user:company/u1", ["company/stranger", "s3cr3t", withdrawn[-40:]]
+        patterns = [word for text in (kept, *unwanted) for word in ("-e", text)]
+        found = self.site.run("grep", "-rahoF", *patterns, ".", statuses=None).stdout
+        self.assertEqual(set(found.split()), {kept})
+
+    def test_removing_a_binding_or_the_issuer_affects_existing_sign_ins(self):
+        self.trust()
+        _, api = self.exchange(self.provider.token())
+        self.assertEqual(api.ask("GET", "/jobs").status, 200)
+        self.ctl("access revoke --binding group.company.ops-operator")
+        self.assertEqual(api.ask("GET", "/jobs").status, 403)
+        self.ctl("access issuer remove company --yes")
+        self.assertEqual(api.ask("GET", "/jobs").status, 401)
+
+    def test_admin_manages_issuers_while_the_provider_is_down(self):
+        self.provider.status = 503
+        self.assertIn("status 503", self.trust())
+        self.open("/cluster/access")
+        self.press("Sign in with company")
+        self.is_refused("status 503")
+        self.fill({"Token": self.admin})
+        self.press("Sign in", "Single sign-on", "New issuer…")
+        spare = self.enterContext(Provider())
+        self.fill({"Name": "spare", "URL": spare.url, "Client ID": "carillon"})
+        self.press("Create", "Test…", "Test")
+        self.is_told("has responded")
+        photograph(self.page, "issuer")
+        self.press("Grant a role…")
+        self.fill({"Principal": "group:spare/ops"})
+        self.press("Grant")
+        self.assertEqual(self.exchange(spare.token())[0].status, 200)
+        self.open("/cluster/audit")
+        self.sees("u1@example.org")
+        self.open("/cluster/access/issuers/spare/delete")
+        self.press("Delete")
+        self.assertEqual(self.ctl("access issuer list -o name"), "company\n")
+
+    def test_private_authority_and_proxy(self):
+        pki = self.site.directory / "provider-pki"
+        self.ctl("cert init", pki, "--node", "id=127.0.0.1")
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(pki / "id/certificate.pem", pki / "id/key.pem")
+        private = self.enterContext(Provider(tls))
+        self.assertIn("certificate", self.trust(url=private.url))
+        self.assertNotEqual(self.exchange(private.token())[0].status, 200)
+        self.ctl("access issuer update company --trust", pki / "authority.pem")
+        self.assertEqual(self.exchange(private.token())[0].status, 200)
+        self.trust(f"--client carillon --proxy {self.provider.url}", "far", "https://id.invalid")
+        self.assertEqual(self.provider.asked, "id.invalid:443")
+
+
+class BehindNginx(ConsoleTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.site = Proxied(cls.enterClassContext(contextlib.ExitStack()))
+        cls.site.api.wait_for_version(10)
+
+    def test_redirect_uri_has_the_address_of_the_proxy(self):
+        provider, site = self.enterContext(Provider()), self.site
+        site.post("/issuers", name="company", url=provider.url, clientId="carillon")
+        site.post("/bindings", principal="user:company/u1", role="VIEWER")
+        enable_access(site)
+        self.page = self.profile(ignore_https_errors=True).new_page()
+        self.open("/jobs")
+        self.press("Sign in with company")
+        expect(self.page).to_have_url(site.url + "/jobs")
+        self.assertEqual(provider.asked["redirect_uri"], site.url + "/sign-in/callback/company")
