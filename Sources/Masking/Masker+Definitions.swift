@@ -23,9 +23,8 @@ extension Masker {
   /// The values are equal afterwards if only a password has changed.
   public func mask(_ change: FieldChange, maxBytes: Int = 4_096) -> FieldChange {
     func shown(_ value: String) -> String {
-      let variable = "environment."
-      if change.field.hasPrefix(variable) {
-        return mask(value, named: String(change.field.dropFirst(variable.count)))
+      for map in ["environment.", "launcher_options."] where change.field.hasPrefix(map) {
+        return mask(value, named: String(change.field.dropFirst(map.count)))
       }
       guard let json = try? JSON(parsing: value) else { return mask(value) }
       let masked = mask(json)

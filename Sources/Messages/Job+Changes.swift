@@ -19,7 +19,7 @@ extension Job {
     // Documents and maps are listed separately, because their keys are not the names of fields.
     var plain = self
     (plain.config, plain.payloadSchema, plain.steps) = ([], [], [])
-    (plain.environment, plain.labels, plain.command) = ([], [], "")
+    (plain.environment, plain.labels, plain.launcherOptions, plain.command) = ([], [], [], "")
     var found = [Label("command", command)]
     found.append(Label("steps", steps.map(\.name).joined(separator: ", ")))
     for var step in steps {
@@ -28,10 +28,12 @@ extension Job {
       found += Job.values(of: step, under: path + ".") + [Job.document(path + ".payload", payload)]
     }
     found += Job.values(of: plain, under: "")
-    found += environment.map {
-      Label("environment.\($0.key)", $0.value.isEmpty ? "\"\"" : $0.value)
+    let maps = [
+      ("environment", environment), ("launcher_options", launcherOptions), ("labels", labels),
+    ]
+    for (path, pairs) in maps {
+      found += pairs.map { Label("\(path).\($0.key)", $0.value.isEmpty ? "\"\"" : $0.value) }
     }
-    found += labels.map { Label("labels.\($0.key)", $0.value.isEmpty ? "\"\"" : $0.value) }
     found += [Job.document("config", config), Job.document("payload_schema", payloadSchema)]
     return found.filter { !$0.value.isEmpty }
   }

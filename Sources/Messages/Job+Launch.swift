@@ -6,13 +6,19 @@ extension Job {
 
   /// The settings for starting the job's process, or nil if the job has none.
   public var launch: Launch? {
-    let launch = Launch(
+    var launch = Launch(
       command: command, shell: isCommand ? shell : "", input: isCommand ? input : "",
       environment: environment, directory: directory, user: user,
       waitForBackground: waitForBackground, isolation: isolation, writablePaths: writablePaths,
       keepBackground: keepBackground, successExitCodes: successExitCodes)
+    (launch.launcher, launch.launcherOptions) = (launcher, launcherOptions)
     return launch == Launch() ? nil : launch
   }
+}
+
+extension Execution {
+  /// Whether the running attempt cannot end by itself, so that it can be abandoned without `force`.
+  public var isStranded: Bool { workerLostTime != nil || !stopError.isEmpty }
 }
 
 /// Converts a reference to and from its text form: `NAME`, `NAME=VARIABLE`, `NAME=file:VARIABLE` or

@@ -51,6 +51,11 @@ public struct HandlerStart: Hashable, Sendable {
   /// setuid programs if the supervisor can still kill them. On a root worker, it may also inspect
   /// its user's other processes.
   public var isCommand = false
+  /// Whether a supervisor that is not root starts the program without a user namespace, and lets it run
+  /// setuid programs. Nothing is then hidden from the program. It has no effect in a sandbox.
+  public var isUnconfined = false
+  /// Whether the program starts and runs even without a lease, because it only cleans up.
+  public var ignoresLease = false
 
   /// The reason why a supervisor running as this user cannot start the attempt, or nil if it can.
   var problem: String? {

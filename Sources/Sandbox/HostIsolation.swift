@@ -54,7 +54,9 @@ struct HostIsolation {
     }
   }
 
-  func hidesFiles(from start: HandlerStart) -> Bool { start.sandbox != nil || hidingProblem == nil }
+  func hidesFiles(from start: HandlerStart) -> Bool {
+    start.sandbox != nil || hidingProblem == nil && (Kernel.isRoot || !start.isUnconfined)
+  }
 
   /// Finishes setting up the attempt's directory, and returns the handler's confinement.
   ///
@@ -64,7 +66,8 @@ struct HostIsolation {
   ) throws(Kernel.Failure) -> Confinement {
     let scratch = start.scratchDirectory
     var confinement = Confinement(sandbox: start.sandbox, user: start.user)
-    confinement.forbidsPrivileges = !(start.isCommand && start.sandbox == nil && killsAnyUser)
+    confinement.forbidsPrivileges =
+      !(start.isCommand && start.sandbox == nil && (killsAnyUser || start.isUnconfined))
     if start.sandbox != nil {
       if let sandboxProblem {
         throw Kernel.Failure(what: "sandboxes are not available on this host (\(sandboxProblem))")

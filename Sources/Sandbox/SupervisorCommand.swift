@@ -116,6 +116,8 @@ extension HandlerStart {
     writer.flag(waitsForBackground)
     writer.flag(keepsBackground)
     writer.flag(isCommand)
+    writer.flag(isUnconfined)
+    writer.flag(ignoresLease)
     writer.flag(directoryIsHome)
     writer.text(programRole)
     writer.flag(sandbox != nil)
@@ -148,6 +150,8 @@ extension HandlerStart {
     waitsForBackground = try reader.flag()
     keepsBackground = try reader.flag()
     isCommand = try reader.flag()
+    isUnconfined = try reader.flag()
+    ignoresLease = try reader.flag()
     directoryIsHome = try reader.flag()
     programRole = try reader.text()
     if try reader.flag() {

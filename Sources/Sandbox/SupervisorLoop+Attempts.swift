@@ -17,7 +17,11 @@ extension SupervisorLoop {
       return refuse(
         "the worker is already running the maximum of \(SupervisorLoop.maxAttempts) attempts")
     }
-    guard Kernel.now() < lease else {
+    // A lease never ends before time zero, so the deadline always comes first.
+    if start.ignoresLease {
+      start.beyondLease = (start.deadline - Monotonic.zero) + start.grace + .seconds(1)
+    }
+    guard start.ignoresLease || Kernel.now() < lease else {
       return refuse("the worker's lease expired before the attempt could start")
     }
     if let problem = start.problem { return refuse(problem) }

@@ -69,12 +69,29 @@ struct WorkerFlags: ParsableArguments {
       valueName: "text"))
   var workerBootId: String?
 
+  @Option(
+    help: ArgumentHelp(
+      """
+      The directories that contain launchers, or 'none' (default: /etc/carillon/launchers, and \
+      the launchers that are installed with Carillon).
+      """, valueName: "directory,..."))
+  var workerLaunchers: String?
+
+  @Option(
+    help: ArgumentHelp(
+      """
+      Launchers that run without a user namespace, as rootless podman requires. The worker's \
+      private files are not hidden from them.
+      """, valueName: "launcher,..."))
+  var workerUnconfined: String?
+
   var values: [(AbsoluteConfigKey, String?)] {
     [
       ("worker.path", workerPath), ("worker.labels", workerLabels), ("worker.users", workerUsers),
       ("worker.commands", workerCommands), ("worker.isolation", workerIsolation),
       ("worker.writable", workerWritable), ("worker.environment", workerEnvironment),
       ("worker.bootId", workerBootId), ("worker.hide", workerHide),
+      ("worker.launchers", workerLaunchers), ("worker.unconfined", workerUnconfined),
     ]
   }
 }

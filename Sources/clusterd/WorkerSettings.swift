@@ -7,13 +7,15 @@ import Worker
 struct WorkerSettings {
   static let keys = [
     "worker.path", "worker.labels", "worker.users", "worker.commands", "worker.isolation",
-    "worker.writable", "worker.environment", "worker.bootId", "worker.hide",
+    "worker.writable", "worker.environment", "worker.bootId", "worker.hide", "worker.launchers",
+    "worker.unconfined",
   ]
 
   private var path = WorkerOptions.defaultPath
   private var labels: [Label] = []
   private var environment: [Label] = []
   private var rules = WorkerRules()
+  private var launchers = LauncherCatalog()
   private var hidden: [String] = []
   private var bootID: String?
 
@@ -50,6 +52,12 @@ struct WorkerSettings {
     }
     rules.isolation = level
     hidden = try list("worker.hide") { try WorkerRules.roots($0) }
+    launchers.directories = try list("worker.launchers") { try LauncherCatalog.directories($0) }
+    launchers.unconfined = try list("worker.unconfined") { try LauncherCatalog.names($0) }
+    guard launchers.unconfined.isEmpty || level != .sandbox else {
+      throw reader.invalid(
+        "worker.unconfined", "no launcher can be unconfined while the isolation mode is sandbox")
+    }
     bootID = try text("worker.bootId")
     guard bootID?.utf8.count ?? 0 <= 64 else {
       throw reader.invalid("worker.bootId", "the value must not be longer than 64 bytes")
@@ -63,7 +71,7 @@ struct WorkerSettings {
 
   func attach(to options: inout WorkerOptions) {
     (options.path, options.labels, options.environment) = (path, labels, environment)
-    (options.rules, options.bootID) = (rules, bootID)
+    (options.rules, options.bootID, options.launchers) = (rules, bootID, launchers)
     options.hidden += hidden
   }
 

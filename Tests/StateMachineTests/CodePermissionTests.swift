@@ -46,6 +46,7 @@ import Units
     }
     func flow(_ step: FlowStep) -> Job { Self.job { ($0.handler, $0.steps) = ("", [step]) } }
     let (own, other) = (flow(FlowStep(name: "s", command: "x")), flow(FlowStep(name: "ours")))
+    let launched = Self.job { ($0.handler, $0.command, $0.launcher) = ("", "x", "ssh") }
     let secret = [SecretReference(name: "s")]
     func schema(_ rules: String) -> Bytes {
       Bytes(#"{"properties":{"p":{"x-variable":true\#(rules)}}}"#.utf8)
@@ -68,6 +69,7 @@ import Units
       (boxed, { $0.resources = ResourceLimits(network: true) }),
       (boxed, { $0.masking?.rules = ["b"] }),
       (boxed, { $0.masking?.defaults = nil }), (command, { $0.keepBackground = true }),
+      (launched, { $0.launcher = "" }), (launched, { $0.launcherOptions = [Label("host", "h")] }),
       (other, { $0 = own }), (other, { $0.steps[0].on = "host = h" }),
       (own, { $0.steps[0].command = "y" }), (own, { $0.steps[0].forEach = "/payload" }),
       (own, { $0.target = Target(mode: .all) }),

@@ -54,6 +54,7 @@ import Units
       true, true, .host, ["w"]
     )
     (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
+    (full.launcher, full.launcherOptions) = ("l", [Label("a", "b")])
     (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)
     full.target = Target(
       mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,

@@ -8,7 +8,8 @@ struct ExecutionAbandon: ClusterCommand {
     discussion: """
       The attempt ends as LOST at once, and the cluster ignores whatever its worker reports later. The \
       process may still be running on its host, so check that first. The execution then runs again, \
-      unless it was cancelled or its job has --on-lost fail.
+      unless it was cancelled or its job has --on-lost fail. You can also abandon an attempt that \
+      its launcher cannot stop.
 
       Examples:
         clusterctl execution abandon 0000000D80001 --reason 'db1 has no power'
@@ -32,7 +33,7 @@ struct ExecutionAbandon: ClusterCommand {
     let id = try await ExecutionID.resolve(execution, on: cluster)
     let found: Execution = try await cluster.read(
       Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true))
-    let isPossible = found.state == .running && (force || found.workerLostTime != nil)
+    let isPossible = found.state == .running && (force || found.isStranded)
     let request = AbandonExecutionRequest(
       execution: id, reason: reason, attempt: found.attempt, cancel: cancel, force: force)
     if isPossible {

@@ -36,6 +36,7 @@ enum ExecutionText {
       let name = waiting.reason.protoName ?? ""
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
+    if !execution.stopError.isEmpty { return "the launcher cannot stop the command" }
     if execution.workerLostTime != nil { return "the worker stopped responding" }
     if execution.cancelling { return "being cancelled" }
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
@@ -148,6 +149,7 @@ struct ExecutionGet: ClusterCommand {
       if !found.result.isEmpty {
         lines.append("result   \(JSONLine.payload(found.result))")
       }
+      if !found.stopError.isEmpty { lines.append("stop     \(LogText.printable(found.stopError))") }
       if !found.cancelReason.isEmpty { lines.append("cancel   \(found.cancelReason)") }
       if let first = found.attempts.first, first.number > 1 {
         lines.append("attempts before \(first.number) are not shown")

@@ -341,13 +341,16 @@ struct JobUpdate: ClusterCommand {
     let labels = dropped(\.labels, "labels").map {
       "--label replaces all labels, and \(verb) \($0)"
     }
+    let options = dropped(\.launcherOptions, "launcher_options").map {
+      "--with replaces all of the launcher's options, and \(verb) \($0)"
+    }
     let unknown = unsetEnv.filter { name in !stored.environment.contains { $0.key == name } }
     let kept = (changed.parameters?.names ?? []) + unsetParam
     let lost = (stored.parameters?.names ?? []).filter { !kept.contains($0) }.joined(
       separator: ", ")
     let parameters =
       lost.isEmpty ? nil : "changing the payload schema \(verb) these parameters: \(lost)"
-    return [variables, labels, parameters].compactMap { $0 }
+    return [variables, labels, options, parameters].compactMap { $0 }
       + unknown.map { "--unset-env: the job has no variable '\($0)'" }
   }
 }

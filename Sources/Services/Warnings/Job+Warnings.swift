@@ -25,6 +25,13 @@ extension Job {
       warnings.append(
         Warning(.fieldWithoutEffect, about: path, message: "\(path) has no effect: \(why)"))
     }
+    if !launcher.isEmpty, (resources ?? ResourceLimits()) != ResourceLimits() {
+      let text = """
+        resources limit only the launcher's own processes on the worker's host: to limit the \
+        command, use the launcher's options
+        """
+      warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
+    }
     warnings += targetWarnings + stepWarnings
     for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {
       let text = """
@@ -34,7 +41,7 @@ extension Job {
     }
     let commands =
       [("the command", command)] + steps.map { ("the command of step '\($0.name)'", $0.command) }
-    for (subject, command) in commands where command.contains("\r\n") {
+    for (subject, command) in commands where command.contains("\r\n") && launcher != "http" {
       let text = """
         \(subject) has Windows (CRLF) line endings, which a shell does not understand: convert \
         them to LF

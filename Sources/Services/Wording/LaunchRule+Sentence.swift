@@ -43,6 +43,18 @@ extension LaunchRule {
       a listener can have a payload schema only to define parameters: mark a property with \
       "x-variable": true, or give the schema to the event type
       """
+    case .launcherName:
+      "invalid launcher name \(text): use up to 48 characters (a-z, 0-9, '-' and '_'), such as 'ssh'"
+    case .launcherWithoutCommand:
+      "a launcher runs only commands: give the job a command, or remove the launcher (--via '')"
+    case .launcherConflict:
+      "a job with a launcher cannot set \(text), which applies only on the worker's host: remove one"
+    case .launcherVariable:
+      "a launcher cannot pass on the variable \(text): use letters, digits and '_', such as DB_HOST"
+    case .launcherOptionName:
+      "invalid option name \(text): use up to 64 characters (a-z, 0-9 and '_'), such as 'host_key'"
+    case .optionsWithoutLauncher:
+      "the job has no launcher: name one (--via), or remove the options (--no-launcher-options)"
     case .successCodeIsFinal:
       """
       exit code \(text) cannot be both a success and a final failure: remove it from the \

@@ -7,7 +7,7 @@ enum SilentWorkers {
   private static let remedy =
     """
     check the workers' hosts; the executions stay RUNNING until their job's without_contact \
-    period or timeout has passed
+    period or timeout has passed, or until a job's launcher has stopped them
     """
 
   /// Nodes of release 0.3.0 find this warning in the leader's status by its opening words, so keep them.

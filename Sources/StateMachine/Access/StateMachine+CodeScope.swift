@@ -51,6 +51,7 @@ extension Job {
     (code.command, code.shell, code.input) = (command, shell, input)
     (code.environment, code.directory, code.user) = (environment, directory, user)
     (code.writablePaths, code.secrets) = (writablePaths, secrets)
+    (code.launcher, code.launcherOptions) = (launcher, launcherOptions)
     // A change to any step or to the target can change when, how often and where a command runs.
     if steps.contains(where: { !$0.runsJob || !$0.on.isEmpty }) {
       (code.steps, code.target) = (steps, target.orEmpty)

@@ -17,7 +17,7 @@ extension FieldTable<Job> {
       check: LaunchCheck.path),
     row("user", \.user, "user", .text(max: LaunchCheck.maxUserBytes), check: LaunchCheck.user),
     row("wait_for_background", \.waitForBackground, "waitForBackground", .flag),
-    keepBackground, successExitCodes,
+    keepBackground, successExitCodes, launcher, launcherOptions,
   ]
 
   private static var keepBackground: JobField {
@@ -31,6 +31,20 @@ extension FieldTable<Job> {
       "success_exit_codes", \.successExitCodes, "successExitCodes",
       .numbers(AttemptCheck.exitCodes), since: .v10)
     field.check = LaunchCheck.successExitCodes(of:_:)
+    return field
+  }
+
+  private static var launcher: JobField {
+    var field = row(
+      "launcher", \.launcher, "launcher", .text(max: LauncherName.maxBytes), since: .v10)
+    field.check = LauncherCheck.launcher(of:_:)
+    return field
+  }
+
+  private static var launcherOptions: JobField {
+    var field = row(
+      "launcher_options", \.launcherOptions, "launcherOptions", .variables, since: .v10)
+    field.check = LauncherCheck.options(of:_:)
     return field
   }
 

@@ -126,6 +126,8 @@ extension StateMachine {
         finish(item.slot, .expired, &output)
       } else if execution.cancelling == nil {
         requestEnd(item.slot, .timeout, &output)
+      } else if usesLauncher(item.slot) {
+        keepWaitingForStop(item.slot, &output)
       } else {
         output.leaderEffects.append(
           .leaseEnded(

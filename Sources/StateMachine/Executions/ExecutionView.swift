@@ -60,6 +60,7 @@ extension Rendering {
     execution.logDroppedBytes = live.logDropped
     if live.phase == .running {
       execution.startTime = live.granted
+      execution.stopError = live.stopFailure?.error ?? ""
       if live.progress > 0 || !live.progressMessage.isEmpty {
         execution.progress = ExecutionProgress(
           percent: UInt32(live.progress), message: live.progressMessage)

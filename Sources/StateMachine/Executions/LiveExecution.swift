@@ -73,6 +73,11 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.progressMessage ?? "" }
     set { change(isSet: !newValue.isEmpty) { $0.progressMessage = newValue } }
   }
+  /// Set only while the execution is running.
+  var stopFailure: StopFailure? {
+    get { rare?.value.stopFailure }
+    set { change(isSet: newValue != nil) { $0.stopFailure = newValue } }
+  }
 
   /// The hash of the job and the deduplication key, or zero if there is no key.
   var dedup = Hash128.zero
@@ -107,6 +112,7 @@ struct LiveExecution: Sendable, Hashable {
     var cancelNote: String?
     var logDropped: UInt64 = 0
     var progressMessage = ""
+    var stopFailure: StopFailure?
     var chain: [RecordID] = []
     var requeuedFrom = RecordID.none
   }
@@ -188,7 +194,12 @@ struct LiveExecution: Sendable, Hashable {
       record.id(session)
       record.signed((granted - created).microseconds)
       record.signed((deadline - granted).microseconds)
-      record.byte((cancelling?.rawValue ?? 0) | (cancelNote == nil ? 0 : 0x80))
+      let marks: UInt8 = (cancelNote == nil ? 0 : 0x80) | (stopFailure == nil ? 0 : 0x40)
+      record.byte((cancelling?.rawValue ?? 0) | marks)
+      if let stopFailure {
+        record.time(stopFailure.since)
+        record.text(stopFailure.error)
+      }
       if let cancelNote { record.text(cancelNote) }
       record.number(logged)
       record.number(logDropped)
@@ -257,7 +268,10 @@ struct LiveExecution: Sendable, Hashable {
       live.granted = live.created + record.duration()
       live.deadline = live.granted + record.duration()
       let cancelling = record.byte()
-      live.cancelling = CancelReason(rawValue: cancelling & 0x7F)
+      live.cancelling = CancelReason(rawValue: cancelling & 0x3F)
+      if cancelling & 0x40 != 0 {
+        live.stopFailure = StopFailure(since: record.time(), error: record.text())
+      }
       if cancelling & 0x80 != 0 { live.cancelNote = record.text() }
       live.logged = record.number()
       live.logDropped = record.number()

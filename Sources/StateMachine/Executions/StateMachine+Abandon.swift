@@ -16,11 +16,12 @@ extension StateMachine {
       throw .host(HostRefusal(.otherAttempt, id.text, number: UInt64(before.attempt)))
     }
     var answered = Rendering.live(self, id)
-    guard request.force || isSilent(session: before.session) else {
+    guard request.force || isSilent(session: before.session) || before.stopFailure != nil else {
       throw .host(HostRefusal(.workerInContact, answered.worker))
     }
     guard entry.room >= 2 * StateMachine.margin else { throw .entryFull }
 
+    let isLaunched = usesLauncher(slot)
     if request.cancel { cancel(slot, because: request.reason, &output) }
     let fault = AttemptFault.abandoned(by: command.principal, reason: request.reason)
     let attempt = record(
@@ -39,15 +40,20 @@ extension StateMachine {
       answered.state = Rendering.state(entry.lastState)
       (answered.endTime, answered.error) = (time, Rendering.error(of: attempt))
       (answered.cancelling, answered.cancelReason) = (false, cancelReason)
-      (answered.attempts, answered.workerLostTime) = ([], nil)
+      (answered.attempts, answered.workerLostTime, answered.stopError) = ([], nil, "")
     }
     endIfSilentAndIdle(before.session, &output)
     answered.warnings.append(
-      """
-      the process of attempt \(attempt.number) may still be running on worker \
-      '\(attempt.worker)'. The worker will kill it after reconnecting to the cluster, and its \
-      result will be ignored
-      """)
+      isLaunched
+        ? """
+        the command of attempt \(attempt.number) may still be running where its launcher started \
+        it: check there, and stop it by hand
+        """
+        : """
+        the process of attempt \(attempt.number) may still be running on worker \
+        '\(attempt.worker)'. The worker will kill it after reconnecting to the cluster, and its \
+        result will be ignored
+        """)
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }
 }

@@ -83,6 +83,7 @@ extension StateMachine {
     executions[slot].session = .none
     executions[slot].cancelling = nil
     executions[slot].cancelNote = nil
+    executions[slot].stopFailure = nil
     executions[slot].notBefore = max(notBefore, executions[slot].due)
     queues[executions[slot].queue].waiting += 1
     counts.waiting += 1

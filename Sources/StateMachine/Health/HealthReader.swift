@@ -89,10 +89,10 @@ extension Rendering {
         health.cause = JobHealth.readable(error: failure.error)
       }
     } else if let slot = machine.executions.slot(of: problem.execution),
-      machine.executions[slot].phase == .waiting,
+      machine.executions[slot].phase == .waiting || problem.reason == .stopFailed,
       visibility.shows(job: machine.jobs[job: machine.executions[slot].job].id)
     {
-      health.cause = waiting(machine, slot).detail
+      health.cause = machine.executions[slot].stopFailure?.error ?? waiting(machine, slot).detail
     }
     health.addWording(job: machine.jobs[job: job].name)
     return health

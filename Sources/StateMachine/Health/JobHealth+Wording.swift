@@ -73,6 +73,14 @@ extension JobHealth {
         'clusterctl execution abandon \(execution)'.
         """
       )
+    case .stopFailed:
+      return (
+        "\(run) may still be in progress, because its launcher\(onHost) cannot stop it",
+        """
+        Fix the cause; the worker keeps trying. Or make sure that the command has ended, and run \
+        'clusterctl execution abandon \(execution)'.
+        """
+      )
     case .noWorker:
       let subject = step.isEmpty ? "the job" : "the step's job"
       return (

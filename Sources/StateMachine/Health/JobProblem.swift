@@ -24,7 +24,7 @@ struct JobProblem: Sendable {
   var state: JobHealth.State {
     switch reason {
     case .lastRunFailed: .failing
-    case .runningTooLong, .runsSkipped, .workerLost: .overdue
+    case .runningTooLong, .runsSkipped, .workerLost, .stopFailed: .overdue
     case .noWorker, .waitingTooLong, .paused: .stuck
     case .noRecentSuccess: .stale
     case .unspecified, .unrecognized: .unspecified
@@ -35,7 +35,7 @@ struct JobProblem: Sendable {
   /// example, a hung run before the runs that were skipped because of it.
   var rank: Int {
     switch reason {
-    case .workerLost: 0
+    case .workerLost, .stopFailed: 0
     case .noWorker: 1
     case .runningTooLong: 2
     case .waitingTooLong: 3
@@ -49,7 +49,7 @@ struct JobProblem: Sendable {
   var kind: NotifyPolicy.Kind {
     switch reason {
     case .lastRunFailed: detail == "EXPIRED" ? .didNotStart : .failed
-    case .runningTooLong: .ranTooLong
+    case .runningTooLong, .stopFailed: .ranTooLong
     case .workerLost: .workerLost
     case .noRecentSuccess: .noSuccess
     default: .didNotStart

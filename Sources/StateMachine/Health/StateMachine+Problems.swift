@@ -113,7 +113,12 @@ extension StateMachine {
       }
       let session = live.phase == .running ? sessions.index(of: live.session) : nil
       let host = session.map { sessions[$0].hostLabel } ?? ""
-      if let since = session.flatMap({ sessions[$0].silentSince }) {
+      if let since = live.stopFailure?.since {
+        found.append(
+          JobProblem(
+            reason: .stopFailed, since: since, begins: since, grace: StateMachine.silenceGrace,
+            execution: live.id, step: step, host: host))
+      } else if let since = session.flatMap({ sessions[$0].silentSince }) {
         found.append(
           JobProblem(
             reason: .workerLost, since: since, begins: since, grace: StateMachine.silenceGrace,

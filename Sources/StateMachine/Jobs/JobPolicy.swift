@@ -15,6 +15,7 @@ public struct JobPolicy: Hashable, Sendable {
   /// Whether `clusterctl import` manages the job. Always false before machine version 10, which
   /// added the import record.
   var isImported = false
+  var usesLauncher = false
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
   var requests: Boxed<RequestRules>?
@@ -29,6 +30,7 @@ public struct JobPolicy: Hashable, Sendable {
     notify = job.notify
     masking = job.masking
     isImported = !job.importRecord.isEmpty
+    usesLauncher = !job.launcher.isEmpty
     flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
     requests = RequestRules(job).map(Boxed.init)

@@ -58,6 +58,12 @@ extension Rendering {
       let users = session.capabilities.userNames.prefix(5).joined(separator: ", ")
       return "is not allowed to run jobs as user '\(user)'"
         + (users.isEmpty ? "" : " (allowed users: \(users))")
+    case .launcher(let name):
+      let prefix = LauncherName.featurePrefix
+      let others = session.capabilities.features.filter { $0.hasPrefix(prefix) }
+        .map { $0.dropFirst(prefix.count) }.joined(separator: ", ")
+      let hint = others.isEmpty ? "none; see --worker-launchers in clusterd 0.4.0 or later" : others
+      return "does not have the launcher '\(name)' or a program that it requires (it has \(hint))"
     case .feature(.keepBackground):
       return """
         cannot keep background processes, which requires clusterd 0.4.0 or later without \

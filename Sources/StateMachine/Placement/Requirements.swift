@@ -9,6 +9,7 @@ final class Requirements: Sendable, Hashable {
     case labels
     case feature(WorkerFeature)
     case user(String)
+    case launcher(String)
   }
 
   private struct Parts: Hashable, Sendable {
@@ -16,6 +17,7 @@ final class Requirements: Sendable, Hashable {
     /// The resource limits that the worker must enforce, for a job with strict limits.
     var limits: [WorkerFeature] = []
     var user = ""
+    var launcher = ""
     /// The job's placement rule, followed by the execution's.
     var rules: [PlacementRule] = []
   }
@@ -32,7 +34,7 @@ final class Requirements: Sendable, Hashable {
 
   /// Returns the job's requirements, or nil if any worker that has the handler can run it.
   static func of(_ job: Job) -> Requirements? {
-    var parts = Parts(user: job.user)
+    var parts = Parts(user: job.user, launcher: job.launcher)
     if job.runsCommands { parts.features.append(.commands) }
     if !job.environment.isEmpty || !job.directory.isEmpty || !job.user.isEmpty
       || job.waitForBackground
@@ -75,6 +77,9 @@ final class Requirements: Sendable, Hashable {
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
       // Under earlier machine versions, the mark of a parameter is only an annotation.
       if feature != .parameters || version >= .v10 { return .feature(feature) }
+    }
+    if !parts.launcher.isEmpty, !features.hasBytes(of: LauncherName.feature(of: parts.launcher)) {
+      return .launcher(parts.launcher)
     }
     for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
       // A worker that declares no features decides for itself, as in earlier releases. The

@@ -20,4 +20,12 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   /// A command step's payload is not an object, so it cannot hold the values of the parameters.
   case stepPayloadHidesParameters = 14
   case listenerSchemaWithoutParameters = 15
+  case launcherName = 32
+  case launcherWithoutCommand = 33
+  /// The job has a launcher and a setting that applies only to a command on the worker's host.
+  case launcherConflict = 34
+  /// A launcher cannot pass on a variable of this name.
+  case launcherVariable = 35
+  case launcherOptionName = 36
+  case optionsWithoutLauncher = 37
 }

@@ -150,11 +150,15 @@ extension StateMachine {
       throw .outOfRange("progress.percent", value: Int64(report.percent), minimum: 0, maximum: 100)
     }
     try Bounds.check(text: report.message, "progress.message", ReportRules.maxProgressMessageBytes)
+    let stopError = version >= .v10 ? report.stopError : ""
+    try Bounds.check(text: stopError, "progress.stop_error", ReportRules.maxProgressMessageBytes)
     let session = try sessionID(command, request.session)
-    guard
-      let cancelling = reportProgress(
+    let cancelling =
+      stopError.isEmpty
+      ? reportProgress(
         lease, percent: UInt8(report.percent), message: report.message, session: session, &output)
-    else {
+      : reportStopFailure(lease, error: stopError, session: session, &output)
+    guard let cancelling else {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
     }

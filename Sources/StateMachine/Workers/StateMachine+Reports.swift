@@ -9,8 +9,9 @@ extension StateMachine {
     _ report: CompletionReport, session: RecordID, _ output: inout ApplyOutput
   ) throws(Refusal) -> ReportResult? {
     guard let slot = lease(report.execution, report.token, session) else { return nil }
-    if executions[slot].cancelling == .timeout {
-      // An attempt that exceeded its timeout ends as TIMEOUT, even if the handler completed.
+    if executions[slot].cancelling == .timeout, !usesLauncher(slot) {
+      // An attempt that exceeded its timeout ends as TIMEOUT, even if the handler completed. With a
+      // launcher, the report is late by the time that `stop` took, so the worker's verdict counts.
       endCancelled(
         slot, record(of: slot, .timeout, by: .complete, details: report.details), &output)
       return result(of: report.execution)

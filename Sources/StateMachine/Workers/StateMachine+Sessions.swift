@@ -29,13 +29,14 @@ extension StateMachine {
 
   /// Ends the session of a crashed worker, after its successor has shown that none of the worker's
   /// processes can still be running. All of the session's attempts are lost, including those with
-  /// `without_contact`.
+  /// `without_contact`, unless their launchers have yet to stop them.
   mutating func closeCrashedSession(
     at index: Int, _ crash: CrashReport, reason: String, _ output: inout ApplyOutput
   ) {
     guard sessions[index].matches(crash) else { return }
     let details = AttemptDetails(nil, reason: reason)
-    endSession(at: index, .lost, "worker.lost", details: details, &output)
+    let unstopped = Set(crash.unstoppedTokens)
+    endSession(at: index, .lost, keeping: unstopped, "worker.lost", details: details, &output)
   }
 
   /// Ends a session that the leader declared lost. The command has no effect if its entry is from a
@@ -60,7 +61,8 @@ extension StateMachine {
   ///   with the session. Apply decides this, because the leader may not have known about the latest
   ///   grants.
   private mutating func endSession(
-    at index: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil, _ event: String,
+    at index: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil,
+    keeping tokens: Set<UInt64> = [], _ event: String,
     details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
   ) {
     let session = sessions[index]
@@ -72,7 +74,8 @@ extension StateMachine {
         return
       }
       guard let slot = executions.slot(of: id), executions[slot].phase == .running else { continue }
-      if let overdue, rules(of: slot).withoutContact > overdue {
+      let isUnstopped = usesLauncher(slot) && tokens.contains(executions[slot].token.rawValue)
+      if isUnstopped || overdue.map({ leaseExtension(of: slot) > $0 }) == true {
         isKept = true
         continue
       }

@@ -16,6 +16,9 @@ final class CapabilityWatch {
   private var own = Capabilities()
   /// The capabilities that the cluster has on record, or that were last sent to it.
   private var latest: Capabilities?
+  /// The features other than launchers, which are looked up together with the runtimes.
+  private var fixedFeatures: [String] = []
+  private let findLaunchers: @Sendable () -> [String]
   private let runsCommands: Bool
   private let demandsSandbox: Bool
   private let eventLoop: any EventLoop
@@ -27,6 +30,9 @@ final class CapabilityWatch {
   init(_ options: WorkerOptions, eventLoop: any EventLoop) {
     probe = RuntimeProbe(path: options.path)
     runsCommands = options.rules.runsCommands
+    findLaunchers = {
+      options.rules.runsCommands ? options.launchers.available(path: options.path) : []
+    }
     demandsSandbox = options.rules.isolation == .sandbox
     self.eventLoop = eventLoop
     own.users = options.rules.declaredUsers
@@ -55,6 +61,7 @@ final class CapabilityWatch {
     if runsCommands { features.insert(.commands) }
     if runsCommands, !demandsSandbox { features.insert(.keepBackground) }
     own.features = WorkerFeature.allCases.filter(features.contains).map(\.rawValue)
+    fixedFeatures = own.features
     onProbed = completion
     eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
       self?.onProbed.take()?()
@@ -80,14 +87,15 @@ final class CapabilityWatch {
   private func findRuntimes() {
     guard let last = probe.take() else { return }
     // The worker's own thread is not used, because a program that hangs would delay attempts.
-    NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
+    NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) { [findLaunchers] in
       var probe = last
       let runtimes = probe.runtimes()
-      return (probe, runtimes.map(\.rawValue))
-    }.assumeIsolated().whenSuccess { [weak self] (probe, runtimes) in
+      return (probe, runtimes.map(\.rawValue), findLaunchers())
+    }.assumeIsolated().whenSuccess { [weak self] (probe, runtimes, launchers) in
       guard let self else { return }
       self.probe = probe
       own.runtimes = runtimes
+      own.features = fixedFeatures + launchers.map(LauncherName.feature(of:))
       onProbed.take()?()
       announceIfDifferent()
     }

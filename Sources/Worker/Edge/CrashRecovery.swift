@@ -31,6 +31,8 @@ final class CrashRecovery {
   private var handlers: Set<UInt64> = []
   private var ttl = TimeSpan.seconds(10)
   private var isClosed = false
+  /// The attempts of earlier sessions that `LauncherStops` reports after it has stopped them.
+  private let unstoppedTokens: [UInt64]
 
   private static let firstPause = TimeSpan.milliseconds(100)
   /// The maximum pause between retries. The reason for the delay is logged when the pause reaches
@@ -39,11 +41,13 @@ final class CrashRecovery {
 
   /// Blocks on disk I/O.
   init(
-    _ options: WorkerOptions, channel: ClusterChannel, pool: NIOThreadPool,
+    _ options: WorkerOptions, unstoppedTokens: [UInt64], channel: ClusterChannel,
+    pool: NIOThreadPool,
     eventLoop: any EventLoop, logger: Logger
   ) {
     files = SessionFiles(directory: options.directory, declaredBootID: options.bootID)
     workerName = options.name
+    self.unstoppedTokens = unstoppedTokens
     self.channel = channel
     self.pool = pool
     self.eventLoop = eventLoop
@@ -116,7 +120,9 @@ final class CrashRecovery {
       .assumeIsolated().whenSuccess { [weak self] finding in
         guard let self, !isClosed else { return }
         switch finding {
-        case .crashed(let request): send(request, name, pause: pause)
+        case .crashed(var request):
+          request.crash?.unstoppedTokens = unstoppedTokens
+          send(request, name, pause: pause)
         case .running(let what): retry(name, after: pause, because: what)
         case .unknown(let session, let reason): giveUp(name, session, because: reason)
         case .unreadable: remove(name)

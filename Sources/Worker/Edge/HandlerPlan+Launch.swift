@@ -16,6 +16,7 @@ extension HandlerPlan {
       throw .init(
         description: "this worker does not run commands: check its --worker-commands setting")
     }
+    if !launch.launcher.isEmpty { return try launcherProgram() }
     let text = Bytes(launch.command.utf8)
     guard text.starts(with: "#!".utf8) else {
       try check(program: shell, as: "shell")

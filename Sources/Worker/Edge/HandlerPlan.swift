@@ -17,6 +17,8 @@ struct HandlerPlan: Sendable {
   var usesUserNamespace = false
   /// The values of the lease's secrets, by name.
   var secrets: [String: Bytes] = [:]
+  /// Set if the job has a launcher.
+  var launcherCall: LauncherCall?
 
   /// The name of the handler's working directory within the attempt's directory.
   static let work = "work"
@@ -96,8 +98,10 @@ struct HandlerPlan: Sendable {
     }
     try HostFiles.makeDirectories(start.directory)
 
-    var variables = defaultVariables(of: start, in: scratch)
-    for one in options.environment + launch.environment + parameters {
+    var host = defaultVariables(of: start, in: scratch)
+    for one in options.environment { host[one.key] = one.value }
+    var variables = launcherCall == nil ? host : [:]
+    for one in launch.environment + parameters {
       variables[one.key] = one.value
     }
     variables.merge(attemptVariables(in: scratch)) { $1 }
@@ -109,8 +113,11 @@ struct HandlerPlan: Sendable {
     }
     let isFunction = if case .function = program { true } else { false }
     try deliverSecrets(to: &start, &variables, in: scratch, allAsFiles: isFunction)
+    if let launcherCall {
+      variables = handOver(to: launcherCall, &start, job: variables, host: host, in: scratch)
+    }
     start.environment = variables.map { "\($0)=\($1)" }.sorted()
-    let isBlind = usesUserNamespace && start.sandbox == nil
+    let isBlind = usesUserNamespace && start.sandbox == nil && launcherCall == nil
     let blindTool =
       isBlind ? HostHint.blindTool(in: launch.command, keepsBackground: launch.keepBackground) : nil
     return (start, program.warning ?? blindTool)

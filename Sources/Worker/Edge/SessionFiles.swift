@@ -22,9 +22,10 @@ struct SessionFiles: Sendable {
   private static let maxRecords = 16
 
   let site: WorkerSite
-  private var folder: String { site.directory + "/sessions" }
+  let folder: String
 
-  init(directory: String, declaredBootID: String?) {
+  init(directory: String, declaredBootID: String?, subdirectory: String = "sessions") {
+    folder = "\(directory)/\(subdirectory)"
     func text(_ path: String) -> String {
       let bytes = HostFiles.contents(path, limit: 256) ?? []
       return String(decoding: bytes.filter { $0 > 0x20 }, as: UTF8.self)
@@ -86,6 +87,10 @@ struct SessionFiles: Sendable {
       .sorted { $0 > $1 }.map(\.name)
     for name in names.dropFirst(SessionFiles.maxRecords) { remove(name) }
     return Array(names.prefix(SessionFiles.maxRecords))
+  }
+
+  func isComplete(_ name: String) -> Bool {
+    HostFiles.contents("\(folder)/\(name)", limit: 8_192).flatMap { SessionRecord($0) } != nil
   }
 
   func examine(_ name: String) -> Finding {

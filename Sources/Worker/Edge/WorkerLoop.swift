@@ -24,6 +24,7 @@ public final class WorkerLoop {
   private let capabilities: CapabilityWatch
   private let requests: AttemptRequests
   private let recovery: CrashRecovery
+  private let stops: LauncherStops
   private let handlersDirectory: HandlersDirectoryReader
   private var scratch: ScratchSpace?
   /// The running trial attempt, and the supervisor's report, which is held back until the trial
@@ -77,8 +78,12 @@ public final class WorkerLoop {
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
     capabilities = CapabilityWatch(options, eventLoop: eventLoop)
     requests = AttemptRequests(channel, eventLoop: eventLoop)
+    stops = LauncherStops(
+      options, supervisor: supervisor, channel: channel, pool: pool, eventLoop: eventLoop,
+      logger: logger)
     recovery = CrashRecovery(
-      options, channel: channel, pool: pool, eventLoop: eventLoop, logger: logger)
+      options, unstoppedTokens: stops.inheritedTokens, channel: channel, pool: pool,
+      eventLoop: eventLoop, logger: logger)
     handlersDirectory = HandlersDirectoryReader(eventLoop: eventLoop)
     try options.rules.checkHost(in: options.directory, supervisor: options.supervisor)
     for sentence in bundles.leftBehind {
@@ -105,6 +110,7 @@ public final class WorkerLoop {
       guard let self else { return [] }
       return state.attempts.map(\.grant.bundle).filter { !$0.isEmpty } + compilations.bundles
     }
+    stops.onStatus = { [weak self] in self?.feed(.launcherStop(token: $0, $1)) }
     capabilities.onDifference = { [weak self] in self?.announce($0) }
   }
 
@@ -127,6 +133,7 @@ public final class WorkerLoop {
     supervisorGeneration += 1
     traces.endAll()
     recovery.close()
+    stops.close()
     server.onEnd = nil
     server.close()
     supervisor.close()
@@ -158,6 +165,7 @@ public final class WorkerLoop {
     for token in compilations.abandon() + requests.abandon() + handlersDirectory.abandon() {
       preparing[token] = nil
     }
+    stops.processes.supervisorEnded()
     trial = nil
     onTrialReport?(nil)
     onTrial.take()?(.failure(TrialFailure("the supervisor process exited")))
@@ -165,7 +173,8 @@ public final class WorkerLoop {
   }
 
   private func reported(_ report: SupervisorReport) {
-    if compilations.receive(report) { return }
+    if compilations.receive(report) || stops.processes.receive(report) { return }
+    if case .refused(let token, _) = report { stops.neverRan(token) }
     recovery.reported(report, leases: leases)
     if let result = trial?.attempt.receive(report), let ready = trial.take()?.ready {
       clear(TrialAttempt.number)
@@ -244,6 +253,7 @@ public final class WorkerLoop {
     }
     guard case .failure(let error) = result else {
       if trialFailure.take() != nil { logger.notice("a trial attempt succeeded; accepting jobs") }
+      stops.supervisorReady(scratch)
       return feed(.report(ready))
     }
     if trialFailure != "\(error)" {
@@ -310,6 +320,7 @@ public final class WorkerLoop {
     case .warn(let text): logger.warning("\(text)")
     case .finish:
       cache.close()
+      stops.close()
       server.finish()
       supervisor.close()
       onFinish?()
@@ -354,6 +365,7 @@ public final class WorkerLoop {
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
       options: options, deadline: deadline, shortPaths: shortPaths)
     plan.usesUserNamespace = !HostFiles.isRoot && hidesFiles
+    if !plan.launch.launcher.isEmpty { plan.launcherCall = LauncherCall() }
     preparing[grant.token] = false
     requests.resolve(lease, session: state.session, until: deadline) { [weak self] result in
       switch result {
@@ -409,18 +421,24 @@ public final class WorkerLoop {
 
   private func prepare(_ plan: HandlerPlan, _ program: HandlerProgram?, _ scratch: ScratchSpace) {
     let (token, store) = (plan.grant.token, bundles)
-    pool.runIfActive(eventLoop: eventLoop) { try plan.firstStep(program, scratch, store) }
-      .assumeIsolated()
-      .whenComplete { [weak self] result in
-        switch result {
-        case .success(.start(let start, let warning)):
-          if let warning { self?.feed(.warning(token: token, warning)) }
-          self?.prepared(token, .success(start))
-        case .success(.compile(let function, let request)):
-          self?.compile(function, request, plan, scratch)
-        case .failure(let error): self?.prepared(token, .failure(error))
-        }
+    let (launches, session) = (stops.files, state.session)
+    pool.runIfActive(eventLoop: eventLoop) { () -> (HandlerPlan.Step, LockedFile?) in
+      let step = try plan.firstStep(program, scratch, store)
+      guard let id = plan.launcherCall?.id else { return (step, nil) }
+      return (step, try launches.create(id, plan.lease, session: session))
+    }
+    .assumeIsolated()
+    .whenComplete { [weak self] result in
+      switch result {
+      case .success((.start(let start, let warning), let lock)):
+        self?.stops.willRun(plan, session: session, lock: lock)
+        if let warning { self?.feed(.warning(token: token, warning)) }
+        self?.prepared(token, .success(start))
+      case .success((.compile(let function, let request), _)):
+        self?.compile(function, request, plan, scratch)
+      case .failure(let error): self?.prepared(token, .failure(error))
       }
+    }
   }
 
   private func compile(
@@ -446,6 +464,7 @@ public final class WorkerLoop {
       let hidden = hidesFiles || start.sandbox != nil ? options.hidden + [options.directory] : []
       feed(.surroundings(token: token, HostHint.Surroundings(start, hiddenPaths: hidden)))
     case .success:
+      stops.neverRan(token)
       // The directory may have been created after the token was cleared.
       clear(token)
       feed(.report(.refused(attempt: token, message: "the attempt was stopped before it started")))
@@ -459,6 +478,7 @@ public final class WorkerLoop {
     guard let scratch else { return }
     // The state has removed the attempt, so it must not be started.
     if preparing[token] != nil { preparing[token] = true }
+    stops.runEnded(token, in: scratch.directory(of: token))
     let (shortPaths, logger) = (shortPaths, logger)
     pool.submit { _ in
       shortPaths.remove(scratch.directory(of: token))

@@ -14,6 +14,7 @@ public struct WorkerOptions: Sendable {
   public var capacity = 4
   public var labels: [Label] = []
   public var rules = WorkerRules()
+  public var launchers = LauncherCatalog()
   /// Overrides the kernel's boot ID. The worker's start time then counts as the boot time.
   public var bootID: String?
   /// How long the worker may be unresponsive before the cluster reassigns its leases.
@@ -90,7 +91,7 @@ public struct WorkerOptions: Sendable {
   /// - Throws: `Conflict` if the handlers directory is inside a hidden directory, or if a symbolic
   ///   link moves the worker's files to where a handler could replace them.
   func check() throws(Conflict) {
-    for name in ["bundles", "bundles/incoming", "scratch", "sessions"] where hidesKeys {
+    for name in ["bundles", "bundles/incoming", "scratch", "sessions", "launches"] where hidesKeys {
       let path = "\(directory)/\(name)"
       guard HostFiles.isLink(path) else { continue }
       throw Conflict(

@@ -2,6 +2,14 @@ import Masking
 import Sandbox
 import Units
 
+/// How far a launcher is with stopping an attempt.
+enum StopStatus: Hashable, Sendable {
+  /// The launcher is about to run, or its first `stop` has not ended yet.
+  case pending
+  case failing
+  case done
+}
+
 /// An input that `WorkerState` reacts to.
 enum WorkerInput: Hashable, Sendable {
   // From the server.
@@ -31,6 +39,7 @@ enum WorkerInput: Hashable, Sendable {
   case surroundings(token: UInt64, HostHint.Surroundings)
   /// The attempt cannot start with the values of its parameters, and must not be retried.
   case invalidParameters(token: UInt64, String)
+  case launcherStop(token: UInt64, StopStatus)
   case bundleReady(String)
   /// `isFinal` is true if retrying would not help.
   case bundleFailed(String, message: String, isFinal: Bool)

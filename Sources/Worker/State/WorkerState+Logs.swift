@@ -66,7 +66,7 @@ extension WorkerState {
     for index in attempts.indices where attempts[index].phase == .closing {
       let log = attempts[index].log
       guard log.oldest == nil, !hasOpenLog(attempts[index].grant.token, before: changes.count),
-        var endReport = attempts[index].endReport
+        unstopped[attempts[index].grant.token] == nil, var endReport = attempts[index].endReport
       else { continue }
       attempts[index].phase = .ended
       attempts[index].endReport = nil

@@ -228,9 +228,13 @@ extension WorkerState {
 
   mutating func finishIfDrained(_ actions: inout [WorkerAction]) {
     guard drainUntil != nil, link != .finished, running.isEmpty else { return }
+    // The next worker repeats a launcher's `stop` that is still failing at the end of the drain.
+    guard unstopped.values.allSatisfy({ $0 == .failing && isDrainOver }) else { return }
+    let isReported = changes.isEmpty && attempts.allSatisfy { unstopped[$0.grant.token] != nil }
     // Attempts whose ends can no longer be reported are treated like those of a lost session.
-    guard attempts.isEmpty && changes.isEmpty || link != .open && isDrainOver else { return }
-    if link == .open { actions.append(.send(message(.goodbye))) }
+    guard isReported || link != .open && isDrainOver else { return }
+    // A goodbye would hand back the leases of attempts that may still be running.
+    if link == .open, attempts.isEmpty { actions.append(.send(message(.goodbye))) }
     link = .finished
     actions.append(.finish)
   }

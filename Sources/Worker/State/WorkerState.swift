@@ -127,6 +127,9 @@ struct WorkerState: Sendable {
   var lastGrant: UInt64 = 0
   /// The attempts, in the order in which they were granted.
   var attempts: [Attempt] = []
+  /// The attempts that a launcher has yet to stop, by token. Their ends are not reported, so that no retry
+  /// starts. An entry outlives an attempt whose lease is lost.
+  var unstopped: [UInt64: StopStatus] = [:]
   var changes: [PendingChange] = []
   var nextSequence: UInt64 = 1
   /// The server ended a stream because of one of the changes below this sequence number. Those
@@ -215,6 +218,7 @@ struct WorkerState: Sendable {
       let failure = EndReport.Failure(
         outcome: .failed, error: message, reason: "INVALID_PARAMETERS", retryRequest: .final)
       conclude(index, failure, now, &actions)
+    case .launcherStop(let token, let status): unstopped[token] = status == .done ? nil : status
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)

@@ -72,7 +72,7 @@ def leased(w, _):
 def launched(w, _):
     """The lease of a worker that can do everything."""
     features = ["commands", "launch", "secrets", "masking", "sandbox"]
-    features += ["keep-background", "success-exit-codes"]
+    features += ["keep-background", "success-exit-codes", "launcher:ssh"]
     hello = w.hello() | {"capabilities": {"features": features, "users": ["carillon", "*"]}}
     w.session = w.api("OpenSession", hello=hello)["welcome"]["session"]
     return leased(w, None)
@@ -116,6 +116,8 @@ LAUNCH = {
     "wait_for_background": Acts(True, then=launched),
     "keep_background": Acts(True, given=COMMAND, then=launched),
     "success_exit_codes": Acts([24], then=launched),
+    "launcher": Acts("ssh", given=COMMAND, then=launched),
+    "launcher_options": Acts({"host": "h"}, given=COMMAND | {"launcher": "ssh"}, then=launched),
     "isolation=HOST": Same(then=lambda w, _: len(leased(w, None))),
     "isolation=SANDBOX": Acts(then=launched),
     "writable_paths": Acts(["/srv"], given=SANDBOX, then=launched),

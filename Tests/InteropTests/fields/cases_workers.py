@@ -205,7 +205,7 @@ CHUNK = {
     "standard_error": Acts(True, {"data": "", "text": "abc"}),
 }
 EXTEND = LEASE | {"by": Acts()}
-PROGRESS = LEASE | {"percent": Acts(50), "message": Acts("text")}
+PROGRESS = LEASE | {"percent": Acts(50), "message": Acts("text"), "stop_error": Acts("text")}
 RETURNED = {
     f"returned.{path}": Repeats(value)
     for path, value in {"execution": "0000000000001", "token": 1, "ended": True}.items()
@@ -273,6 +273,9 @@ for name, send in (("OpenSession", None), ("Work:hello", greet)):
     )
 CRASH_TESTS = "StateMachineTests/CrashReportTests.swift:"
 CRASH = {
+    "crash.unstopped_tokens": Tested(
+        "StateMachineTests/LauncherTests.swift:crashReportKeepsOnlyUnstoppedAttempts"
+    ),
     **values(
         "crash.evidence",
         Tested(CRASH_TESTS + "attemptIsLostAtOnceAndItsLeaseIsFenced"),

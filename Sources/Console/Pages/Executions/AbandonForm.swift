@@ -1,15 +1,24 @@
 import Messages
 import Units
 
-/// The form that ends an attempt whose worker is gone.
+/// The form that ends an attempt whose worker is gone, or whose launcher cannot stop it.
 enum AbandonForm {
-  /// Returns nothing unless the execution's worker has stopped responding.
+  /// Returns nothing unless the attempt is stranded.
   static func button(_ execution: Execution, _ visit: RequestContext) -> HTML {
-    guard execution.workerLostTime != nil else { return "" }
+    guard execution.isStranded else { return "" }
     return visit.over(execution).button("Abandon…", Link.execution(execution.id) / "abandon")
   }
 
   static func callout(_ execution: Execution, _ visit: RequestContext) -> HTML {
+    if !execution.stopError.isEmpty {
+      return .callout(
+        .warning,
+        """
+        The launcher cannot stop this attempt: \(HTML.code(execution.stopError)). The worker keeps \
+        trying, and no other attempt starts meanwhile. If you know that the command has ended, \
+        abandon the attempt.
+        """, actions: button(execution, visit))
+    }
     guard let since = execution.workerLostTime else { return "" }
     return .callout(
       .warning,
@@ -28,7 +37,7 @@ enum AbandonForm {
       // The cluster rejects the request if another attempt has started since the form was shown.
       Field.hidden("attempt", String(execution.attempt)),
     ]
-    if execution.workerLostTime == nil {
+    if !execution.isStranded {
       fields.append(
         Field("force", "Abandon the attempt even though its worker is connected", .checkbox))
     }

@@ -48,6 +48,7 @@ extension Execution {
       return isRunningFlow
         ? .excerpt(DisplayName.message(waiting.detail)) : waiting.html(bytes: 160)
     }
+    if !stopError.isEmpty { return "Launcher cannot stop the command" }
     if workerLostTime != nil { return "Worker is not responding" }
     if state == .running, let progress {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"

@@ -13,7 +13,7 @@ extension Job {
     "retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent",
     "retry.multiplier_permille", "rate", "rate.burst", "rate.key_pointer", "target", "target.wave",
     "target.wave_pause", "target.stop_after", "target.wait_for_host", "target.seen_within",
-    "target.wave_percent", "target.canary", "retention.keep_last",
+    "target.wave_percent", "target.canary", "retention.keep_last", "launcher", "launcher_options",
   ]
 
   private static let derivedRows = JobRow.all.filter { row in
@@ -74,9 +74,12 @@ extension Job {
   /// The fields that may contain passwords, with the passwords hidden, and the names of the
   /// secrets.
   var launchFacts: [(String, HTML?)] {
+    let options = launcherOptions.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     return [
       ("Parameters", parameterList),
+      ("Launcher", .code(launcher)),
+      ("Launcher options", Job.block(options.joined(separator: "\n"))),
       ("Standard input", Job.block(Passwords.hiding(inText: input))),
       ("Environment variables", Job.block(variables.joined(separator: "\n"))),
       ("Secrets", HTML(secrets.map { .code($0.text) }, separator: ", ")),

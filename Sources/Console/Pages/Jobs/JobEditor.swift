@@ -113,6 +113,7 @@ enum JobEditor {
     // lines that the user did not touch.
     let isEditable = [
       "labels": FormValues.canEdit(job.labels), "environment": FormValues.canEdit(job.environment),
+      "launcher_options": FormValues.canEdit(job.launcherOptions),
       "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
     ]
     var fields = JobRow.all.filter { isEditable[$0.path] ?? true }
@@ -124,7 +125,7 @@ enum JobEditor {
   private static func hidingPasswords(_ field: Field) -> Field {
     switch field.name {
     case "config": field.hiding(Passwords().hiding(in:))
-    case "environment": field.hiding(Passwords.hiding(inVariables:))
+    case "environment", "launcher_options": field.hiding(Passwords.hiding(inVariables:))
     case "command", "input": field.hiding(Passwords.hiding(inText:))
     default: field
     }

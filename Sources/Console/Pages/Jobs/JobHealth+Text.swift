@@ -35,8 +35,10 @@ extension JobHealth {
     guard let execution, !execution.state.hasEnded else {
       return job.disabled ? "" : rights.button("Run…", job.link / "run")
     }
-    // A cancellation would have to wait for the unresponsive worker.
-    if reason == .workerLost { return AbandonForm.button(execution, visit) }
+    // A cancellation would have to wait for the unresponsive worker or the failing launcher.
+    if reason == .workerLost || reason == .stopFailed {
+      return AbandonForm.button(execution, visit)
+    }
     guard execution.state == .running else { return WaitRemedy.button(execution, visit) }
     let cancel = (Link.execution(execution.id) / "cancel").with(Form.backName, visit.here.text)
     return execution.cancelling ? "" : rights.button("Cancel…", cancel)

@@ -96,7 +96,9 @@ extension FieldChange {
       isShort || before == after ? .code(summary()) : Payload.difference(from: before, to: after)
     // In these fields, the rest of the path is a name that the user chose.
     let parts = field.split(separator: ".", maxSplits: 1).map(String.init)
-    guard parts.count == 2, ["environment", "labels", "steps"].contains(parts[0]) else {
+    guard parts.count == 2,
+      ["environment", "launcher_options", "labels", "steps"].contains(parts[0])
+    else {
       return (field == "bundle" ? "Module files" : DisplayName.field(field), values)
     }
     return (DisplayName.field(parts[0]), "\(HTML.code(parts[1])): \(values)")

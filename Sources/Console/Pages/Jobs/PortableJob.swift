@@ -75,8 +75,10 @@ struct PortableJob: Sendable {
     job.steps = job.steps.map(\.withoutPasswords)
     job.command = Passwords.hiding(inText: job.command)
     job.input = Passwords.hiding(inText: job.input)
-    job.environment = job.environment.map {
-      Label($0.key, Passwords.hiding($0.value, named: $0.key))
+    for map in [\Job.environment, \Job.launcherOptions] {
+      job[keyPath: map] = job[keyPath: map].map {
+        Label($0.key, Passwords.hiding($0.value, named: $0.key))
+      }
     }
     let passwords = Passwords(schemas: [job.payloadSchema])
     for index in schedules.indices {

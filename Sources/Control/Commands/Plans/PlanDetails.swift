@@ -46,8 +46,10 @@ struct PlanDetails {
       text.unicodeScalars.split(separator: "\n").map { String(Substring($0)) }
     }
     let masker = Masker()
+    let options = job.launcherOptions.map { "\($0.key)=\(masker.mask($0.value, named: $0.key))" }
     let variables = job.environment.map { "\($0.key)=\(masker.mask($0.value, named: $0.key))" }
     return [
+      ("via", [job.launcher]), ("with", options.flatMap(lines)),
       ("env", variables.flatMap(lines)), ("directory", [job.directory]),
       ("input", lines(masker.mask(job.input))),
       ("params", ParameterFlags.lines(job.parameters)),

@@ -1,0 +1,59 @@
+import Sandbox
+import Units
+
+/// The launchers that a host's owner has installed. The functions block on disk I/O.
+public struct LauncherCatalog: Sendable {
+  /// The directories to search. The first file with a launcher's name counts, so a file that is not
+  /// executable disables a launcher of a later directory.
+  public var directories: [String] = []
+  /// The launchers that run without a user namespace.
+  public var unconfined: [String] = []
+
+  /// A worker can declare 64 features in all.
+  static let maxLaunchers = 40
+  private static let requirement = "# carillon-requires:"
+
+  public init() {}
+
+  /// Checks the value of the setting, and returns the directories that it stands for.
+  public static func directories(_ paths: [String]) throws(WorkerOptions.Conflict) -> [String] {
+    if paths == ["none"] { return [] }
+    guard paths.isEmpty else { return try WorkerRules.roots(paths) }
+    let program = (HostFiles.resolved("/proc/self/exe") ?? "").split(separator: "/")
+    let prefix = program.dropLast(2).map { "/\($0)" }.joined()
+    // Elsewhere, the directory above the program's might be one that anybody can write to.
+    let shipped = program.dropLast().last == "bin" ? [prefix + "/share/carillon/launchers"] : []
+    return ["/etc/carillon/launchers"] + shipped
+  }
+
+  public static func names(_ names: [String]) throws(WorkerOptions.Conflict) -> [String] {
+    for name in names where !LauncherName.isValid(name) {
+      throw .init(description: "invalid launcher name '\(name)': use a name such as podman")
+    }
+    return names
+  }
+
+  /// Returns the launcher's path with symbolic links resolved, or nil if the host does not have it.
+  func program(named name: String) -> String? {
+    guard LauncherName.isValid(name),
+      let path = directories.lazy.compactMap({ HostFiles.resolved("\($0)/\(name)") }).first
+    else { return nil }
+    return HostFiles.isFile(path) && HostFiles.isExecutable(path) ? path : nil
+  }
+
+  /// Returns the sorted names of the launchers whose required programs are in `path`.
+  func available(path: String) -> [String] {
+    let folders = path.split(separator: ":")
+    func isInstalled(_ tool: Substring) -> Bool {
+      folders.contains { HostFiles.isExecutable("\($0)/\(tool)") }
+    }
+    let names = Set(directories.flatMap(HostFiles.names(in:))).sorted().filter { name in
+      guard let program = program(named: name) else { return false }
+      let head = String(decoding: HostFiles.contents(program, limit: 1_024) ?? [], as: UTF8.self)
+      return head.split(separator: "\n").filter { $0.hasPrefix(Self.requirement) }.allSatisfy {
+        $0.dropFirst(Self.requirement.count).split(separator: " ").contains(where: isInstalled)
+      }
+    }
+    return Array(names.prefix(Self.maxLaunchers))
+  }
+}
