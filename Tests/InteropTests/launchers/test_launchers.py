@@ -1,0 +1,290 @@
+"""The shipped launchers with real servers, on a worker that is not root."""
+
+import email.utils
+import itertools
+import json
+import os
+import signal
+import socket
+import time
+import unittest
+import urllib.parse
+from pathlib import Path
+
+import servers
+from nodes import Cluster, eventually
+from servers import IMAGE, PREFIX, SHARED, TOP, command_lines, containers
+
+AWKWARD = "it's \"$(echo no)\" `echo no` \\n ${TOKEN} & %41 -x é\n'; echo no #"
+SECRET = "s3cret-t0ken"
+PODMAN = "--via", "podman", "--with", f"image={IMAGE}"
+HTTP = "--via", "http"
+numbers = itertools.count(7000)
+
+
+def setUpModule():
+    global cluster, sshd, web, worker
+    servers.prepare_host()
+    servers.import_image("worker")
+    sshd, web = servers.SSHServer(), servers.WebServer()
+    cluster = Cluster(1, "--workers", "0", key=True, programs=PREFIX / "bin", directory=SHARED)
+    cluster.start()
+    cluster.ctl("secret", "set", "ssh/key", stdin=(TOP / "client-key").read_text())
+    cluster.ctl("secret", "set", "token", stdin=SECRET)
+    worker = start_worker("worker", "default", "--worker-unconfined", "podman")
+    unittest.addModuleCleanup(worker.stop)
+
+
+def start_worker(user, queue, *flags):
+    command = PREFIX / "bin/clusterd", "worker", "--name", queue, "--queue", queue, "--drain", "1s"
+    place = "--endpoint", cluster.endpoints, "--data", TOP / user / queue
+    flags = "--worker-path", servers.PATH, *flags
+    return cluster.spawn(queue, *servers.as_user(user), *command, *place, *flags)
+
+
+def ssh(**changes):
+    options = {"host": "127.0.0.1", "port": sshd.port, "user": "remote", "host_key": sshd.host_key}
+    flags = [f"--with={name}={value}" for name, value in (options | changes).items()]
+    return "--via", "ssh", "--secret", "ssh/key=file:KEY", *flags
+
+
+class Run:
+    """An execution of a new job. SLEEP in the command stands for a process that is easy to find."""
+
+    def __init__(self, command, *flags, values=()):
+        number = next(numbers)
+        self.job, self.sleep = f"job{number}", f"/bin/sleep {number}"
+        if command:
+            flags = "--command", command.replace("SLEEP", self.sleep), *flags
+        cluster.ctl("job", "create", self.job, *flags)
+        self.id = cluster.ctl("job", "run", self.job, *values, "-o", "name").strip()
+
+    def get(self):
+        return json.loads(cluster.ctl("execution", "get", self.id, "-o", "json"))
+
+    def until(self, what, holds):
+        try:
+            return eventually(what, lambda: holds(found := self.get()) and found, 60)
+        except AssertionError as error:
+            raise AssertionError(f"{error}\n{self.get()}\n{cluster.report()}") from None
+
+    def end(self, state):
+        found = self.until("the end", lambda found: "endTime" in found)
+        assert found["state"] == state, f"{found}\n{self.log()}"
+        return found
+
+    def log(self):
+        done = cluster.run(PREFIX / "bin/clusterctl", "logs", self.id)
+        return done.stdout + done.stderr
+
+    def sleepers(self):
+        return {pid for pid, line in command_lines().items() if line == self.sleep}
+
+    def asleep(self, count=1):
+        self.until("the command sleeps", lambda _: len(self.sleepers()) == count)
+        return self.sleepers()
+
+    def cancel(self):
+        cluster.ctl("execution", "cancel", self.id)
+        return self.end("CANCELLED")
+
+    def health(self):
+        return json.loads(cluster.ctl("job", "get", self.job, "-o", "json"))["health"]
+
+
+class Case(unittest.TestCase):
+    def assert_no_secret_in_arguments(self):
+        self.assertNotIn(SECRET, "\n".join(command_lines().values()))
+
+    def tearDown(self):
+        eventually("no record is left", lambda: not list(TOP.glob("*/*/launches/*")))
+
+
+class Commands:
+    """The rules that hold both in a container and on a remote host."""
+
+    def test_parameters_secrets_input_logs_and_the_exit_code_pass_through(self):
+        script = f"""#!/bin/sh -e
+            printf %s "$host" >{SHARED}/$CARILLON_JOB
+            [ "$TOKEN" = "$(cat "$FILE")" ] && [ "$TOKEN" = "$(cat <&5)" ]
+            echo "$(cat "$CARILLON_SECRETS/token") ${{#TOKEN}} $PWD $(cat) ${{KEY:-no key}} $BASH_ENV"
+            echo broken >&2; exit 7"""
+        secrets = [f"--secret=token={way}" for way in ("TOKEN", "file:FILE", "fd:5")]
+        flags = "--param", "host", "--input", "text", "--directory", "/dev"
+        # The launcher's own shell would evaluate this variable if it received it.
+        flags += "--env", f"BASH_ENV=$(: >{SHARED}/evaluated)"
+        run = Run(script, *self.via(), *secrets, *flags, values=[f"host={AWKWARD}"])
+        found = run.end("FAILED")
+        self.assertEqual((found["error"], found["attempts"][0]["exitCode"]), ("broken", 7))
+        self.assertEqual((SHARED / run.job).read_text(), AWKWARD)
+        self.assertIn(f" {len(SECRET)} /dev text no key $(", run.log())
+        self.assertNotIn(SECRET, run.log())
+        self.assertFalse((SHARED / "evaluated").exists())
+        self.assert_gone(run)
+
+    def test_cancellation_sends_sigterm_and_leaves_nothing(self):
+        command = "trap 'echo tidied; exit 1' TERM; setsid SLEEP & SLEEP & wait"
+        run = Run(command, *self.via(), "--secret", "token=TOKEN")
+        run.asleep(2)
+        self.assert_no_secret_in_arguments()
+        run.cancel()
+        self.assert_gone(run)
+        self.assertIn("tidied", run.log())
+
+    def test_timeout_ends_a_command_that_ignores_sigterm(self):
+        limits = "--attempt-timeout", "3s", "--kill-grace", "200ms"
+        run = Run("trap '' TERM; SLEEP", *self.via(), *limits)
+        run.end("TIMEOUT")
+        self.assert_gone(run)
+
+    def test_successor_of_a_killed_worker_cleans_up_before_the_retry(self):
+        run = Run("[ $CARILLON_ATTEMPT = 2 ] || SLEEP", *self.via())
+        run.asleep()
+        worker.kill()
+        try:
+            eventually("the command ends without a worker", lambda: not run.sleepers())
+        finally:
+            worker.start()
+        outcomes = [attempt["outcome"] for attempt in run.end("COMPLETED")["attempts"]]
+        self.assertEqual(outcomes, ["LOST", "COMPLETED"])
+        self.assert_gone(run)
+
+    def test_parallel_steps_use_the_launcher_of_their_job(self):
+        steps = [f'--step=s{n} -- [ -n "$CARILLON_LAUNCH_ID" ]' for n in range(4)]
+        run = Run("", *self.via(), *steps)
+        run.end("COMPLETED")
+        self.assert_gone(run)
+
+
+class Podman(Commands, Case):
+    def via(self):
+        return *PODMAN, "--with", f"volumes={SHARED}:{SHARED}"
+
+    def assert_gone(self, run, user="worker"):
+        self.assertEqual((run.sleepers(), containers(user)), (set(), []))
+
+    def test_root_worker_runs_containers_with_its_default_isolation(self):
+        servers.import_image("root")
+        self.addCleanup(start_worker("root", "root").stop)
+        flags = *PODMAN, "--queue", "root", "--with", "user=1000", "--kill-grace", "100ms"
+        run = Run("trap '' TERM; SLEEP", *flags)
+        run.asleep()
+        self.assertEqual(Run("echo 42 >&3", *flags).end("COMPLETED")["result"], 42)
+        run.cancel()
+        self.assert_gone(run, "root")
+
+    def test_confined_worker_names_the_setting_that_podman_needs(self):
+        self.addCleanup(start_worker("worker", "confined").stop)
+        found = Run("true", *PODMAN, "--queue", "confined").end("FAILED")
+        self.assertIn("--worker-unconfined podman", found["error"])
+
+
+class SSH(Commands, Case):
+    def via(self):
+        return ssh()
+
+    def assert_gone(self, run):
+        self.assertEqual((run.sleepers(), list(Path("/dev/shm").glob("*/start"))), (set(), []))
+
+    def strand(self):
+        """Starts a command that only `stop` can end, and makes the server refuse new logins."""
+        run = Run("[ $CARILLON_ATTEMPT = 2 ] || SLEEP", *ssh(), "--retries", "1")
+        run.asleep()
+        sshd.admit(False)
+        self.addCleanup(sshd.admit, True)
+        shells = [pid for pid, line in command_lines().items() if line == "sh -s"]
+        for number in signal.SIGSTOP, signal.SIGKILL:
+            for pid in shells:
+                os.kill(pid, number)
+        for pid, line in command_lines().items():
+            if line.startswith("sshd: remote@"):
+                os.kill(pid, signal.SIGKILL)
+        found = run.until("stop fails", lambda found: "stopError" in found)
+        self.assertIn("Permission denied", found["stopError"])
+        self.assertEqual(run.health()["reason"], "STOP_FAILED")
+        return run
+
+    def test_retry_waits_for_stop_across_restarts_of_the_worker(self):
+        run = self.strand()
+        for end in worker.stop, worker.kill:
+            end()
+            worker.start().wait_for("the launcher cannot stop")
+            self.assertEqual((run.get()["attempt"], len(run.sleepers())), (1, 1))
+        sshd.admit(True)
+        run.end("COMPLETED")
+        self.assert_gone(run)
+        self.assertEqual(run.health()["state"], "HEALTHY")
+
+    def test_operator_abandons_an_attempt_that_cannot_be_stopped(self):
+        run = self.strand()
+        cluster.ctl("execution", "abandon", run.id, "--cancel", "--yes")
+        run.end("CANCELLED")
+        worker.wait_for(f"giving up on stopping attempt 1 of execution {run.id}")
+        os.kill(run.sleepers().pop(), signal.SIGKILL)
+        next(Path("/dev/shm").glob("*/start")).unlink()
+
+
+class Requests(Case):
+    def test_values_stay_data_in_the_url_and_the_body(self):
+        command = f"POST {web.url}/201?q=${{text}}\nAuthorization: Bearer ${{TOKEN}}\n\n"
+        command += '{"text": "\\"${text}", "n": ${CARILLON_ATTEMPT}, "raw": "$${text}"}'
+        flags = "--param", "text", "--secret", "token=TOKEN"
+        run = Run(command, *HTTP, *flags, values=[f"text={AWKWARD}"])
+        run.end("COMPLETED")
+        request = web.requests[-1]
+        self.assertEqual(request.path, "/201?q=" + urllib.parse.quote(AWKWARD, safe=""))
+        self.assertEqual(request.headers["Authorization"], f"Bearer {SECRET}")
+        self.assertEqual(json.loads(request.body), {"text": '"' + AWKWARD, "n": 1, "raw": "${text}"})
+        self.assertIn("the response", run.log())
+
+    def test_retry_after_replaces_the_backoff_and_the_key_stays_the_same(self):
+        for when in "1", email.utils.formatdate(time.time(), usegmt=True):
+            flags = *HTTP, "--retries", "1", "--retry-delay", "5m"
+            run = Run(f"POST {web.url}/503\nX-Retry: {when}", *flags, values=["--payload", "[1]"])
+            self.assertIn("status 503", run.end("FAILED")["error"])
+            sent = [(one.headers["Idempotency-Key"], one.body) for one in web.requests[-2:]]
+            self.assertEqual(sent, [(run.id, b"[1]")] * 2)
+
+    def test_cancellation_ends_the_request(self):
+        web.requests.clear()
+        run = Run(f"GET {web.url}/hang\nX-Token: ${{TOKEN}}", *HTTP, "--secret", "token=TOKEN")
+        eventually("the request", lambda: web.requests)
+        self.assert_no_secret_in_arguments()
+        run.cancel()
+        eventually("the connection closes", lambda: web.requests[0].rfile.closed)
+
+
+class BadInput(Case):
+    def test_error_names_the_mistake_and_nothing_waits_for_stop(self):
+        silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        hanging = ssh(port=silent.getsockname()[1], connect_timeout="1s")
+        podman, text = ("--via", "podman"), (*HTTP, "--env", f"text={AWKWARD}")
+        cases = [
+            ("true", (*PODMAN, "--with=colour=red"), "unknown option 'colour'"),
+            ("true", podman, "the option 'image' is required"),
+            ("true", (*podman, "--with=image=--help"), "invalid value '--help'"),
+            ("true", (*podman, "--with=image=absent"), "cannot get the image 'absent'"),
+            ("true", ssh(host="-V"), "invalid value '-V'"),
+            ("true", ssh(host_key=servers.new_key("other")), "Host key verification failed"),
+            ("true", ssh()[:-1], "Host key verification failed"),
+            ("true", hanging, "timed out"),
+            (f"GET {web.url}/hang", (*HTTP, "--with=timeout=1s"), "no complete response within 1s"),
+            (f"GET {web.url}/302", HTTP, "status 302"),
+            (f"GET file://{TOP}/admitted", HTTP, "must begin with http://"),
+            (f"GET {web.url}/200/${{absent}}", HTTP, "no such parameter"),
+            (f"GET {web.url}/200\nX-Text: ${{text}}", text, "control characters"),
+            (f"POST {web.url}/200\n\n[${{text}}]", text, "put the placeholder in double quotes"),
+        ]
+        for run, error in [(Run(command, *flags), error) for command, flags, error in cases]:
+            with self.subTest(error):
+                self.assertIn(error, run.end("FAILED")["error"])
+
+    def test_job_waits_until_its_launcher_is_installed(self):
+        run = Run("hello", "--via", "own", "--with", "to=world")
+        run.until("the reason", lambda found: "launcher 'own'" in str(found.get("waiting")))
+        launcher = PREFIX / "share/carillon/launchers/own"
+        launcher.write_text(f'#!/bin/sh\necho "$* $CARILLON_OPTION_to" >>{SHARED}/calls\n')
+        launcher.chmod(0o755)
+        run.end("COMPLETED")
+        calls = (SHARED / "calls").read_text().splitlines()
+        self.assertEqual(calls, [f"{verb} {run.id} 1 world" for verb in ("run", "stop")])
