@@ -231,7 +231,7 @@ extension Comments {
     carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
     carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
     carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
-    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`.
     carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
     carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
     carillon.v1.CertificateTerm The validity period of a certificate.
@@ -467,6 +467,7 @@ extension Comments {
     carillon.v1.CrashReport.host The name of the crashed worker's host.
     carillon.v1.CrashReport.name The worker's name. This field, `host` and `process` must equal those in the `Hello` that opened the session. Otherwise the call succeeds and changes nothing, because the session ID belongs to another worker, which can happen after a restore.
     carillon.v1.CrashReport.process The process ID of the crashed worker.
+    carillon.v1.CrashReport.unstopped_tokens The fencing tokens of the attempts that a launcher has yet to stop. These attempts keep their leases until the caller ends them with FailExecution.
     carillon.v1.CreateBindingRequest.binding The binding to create. It replaces the principal's binding of the same name, if there is one.
     carillon.v1.CreateBindingRequest.validate_only A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.
     carillon.v1.CreateCalendarRequest.calendar The calendar to create.
@@ -797,6 +798,7 @@ extension Comments {
     carillon.v1.Execution.start_time When the current or last attempt started.
     carillon.v1.Execution.state The current state.
     carillon.v1.Execution.step The name of the step, if the execution is a step of its parent.
+    carillon.v1.Execution.stop_error Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher succeeds or an operator abandons the attempt.
     carillon.v1.Execution.target On how many hosts the execution runs.
     carillon.v1.Execution.timeouts The timeouts that the request specified.
     carillon.v1.Execution.trace The trace that the execution belongs to.
@@ -1128,6 +1130,8 @@ extension Comments {
     carillon.v1.Job.last_run_time Output only. When the job last ran.
     carillon.v1.Job.last_state Output only. The state of the execution that ended most recently.
     carillon.v1.Job.last_success Output only. The most recent execution that ended as COMPLETED.
+    carillon.v1.Job.launcher The launcher that runs the command, such as `podman`, `ssh` or `http`. Without a launcher, the command runs on the worker's host.	Executions wait for a worker that has the launcher. Steps with a command also use it.
+    carillon.v1.Job.launcher_options The launcher's options, such as `image=reports:3` for `podman` or `host=db1` for `ssh`.
     carillon.v1.Job.logs How much log output each attempt keeps.
     carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
     carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job uses each new version of the module, does not run while the module is disabled, and is deleted when the module is deleted.
@@ -1788,6 +1792,7 @@ extension Comments {
     carillon.v1.ProgressReport.execution The ID of the execution.
     carillon.v1.ProgressReport.message A description of the current activity.
     carillon.v1.ProgressReport.percent The percentage of the work that is done, from 0 to 100.
+    carillon.v1.ProgressReport.stop_error Why the attempt's launcher could not stop it. The job is then unhealthy until the attempt ends. A report with this field does not change the attempt's progress.
     carillon.v1.ProgressReport.token The fencing token of the lease.
     carillon.v1.PromoteMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
     carillon.v1.PromoteMemberRequest.member The name of the member, or its number, such as `#4`.

@@ -483,6 +483,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 25, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 8, 0},
+  {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
@@ -1058,8 +1062,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 1, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 0, 17, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1207,6 +1211,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
+  {10, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1324,6 +1329,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 1, 0, 0},
+  {10, 0, 1, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2161,6 +2167,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 2, 0, 0},
   {10, 4, 4, 13, 0},
   {65535, 0, 0, 9, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 0, 17, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3255,6 +3267,10 @@ const char *const carillon_field_names[] = {
   NULL,
   "parameters",
   NULL,
+  NULL,
+  NULL,
+  "stop_error",
+  NULL,
   "path",
   "execution",
   "job",
@@ -3830,8 +3846,8 @@ const char *const carillon_field_names[] = {
   "success_exit_codes",
   NULL,
   NULL,
-  NULL,
-  NULL,
+  "launcher",
+  "launcher_options",
   NULL,
   NULL,
   NULL,
@@ -3979,6 +3995,7 @@ const char *const carillon_field_names[] = {
   "token",
   "percent",
   "message",
+  "stop_error",
   NULL,
   "sequence",
   "last_grant",
@@ -4096,6 +4113,7 @@ const char *const carillon_field_names[] = {
   "name",
   "host",
   "process",
+  "unstopped_tokens",
   NULL,
   "name",
   "id",
@@ -4934,6 +4952,12 @@ const char *const carillon_field_names[] = {
   "warning_details",
   "used_by",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  "launcher",
+  "launcher_options",
+  NULL,
   "name",
   "job",
   "needs",
@@ -5621,355 +5645,355 @@ const carillon_message_rule carillon_message_rules[] = {
   {385, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
   {390, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
   {392, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {394, 86, 65535, 0, 0}, /* carillon.v1.Execution */
-  {480, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {487, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {495, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {519, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {531, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {535, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
-  {545, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {577, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {583, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {585, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {587, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {591, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {602, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {607, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {609, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {614, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {620, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {623, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {630, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {635, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {642, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {645, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {650, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {659, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {667, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {675, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {681, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {688, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {691, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {693, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {700, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {705, 18, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {723, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {726, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {731, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {734, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {736, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {739, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {746, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {751, 20, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {771, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {783, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {785, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {791, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {799, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {856, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {860, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {865, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {868, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {870, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {876, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {881, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {886, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {890, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {894, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {896, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {901, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {905, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {910, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {915, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {918, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {927, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {934, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {939, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {944, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {949, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {958, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {964, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {967, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {988, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {991, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {993, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {998, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1001, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1006, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1010, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1014, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1019, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1036, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1042, 22, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1064, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1077, 49, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1126, 11, 10, 0, 0}, /* carillon.v1.ChildResult */
-  {1137, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1142, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1145, 9, 10, 0, 0}, /* carillon.v1.Complete */
-  {1154, 16, 10, 0, 0}, /* carillon.v1.Fail */
-  {1170, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1174, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
-  {1182, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1194, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1196, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1200, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1205, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
-  {1218, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1220, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1222, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1225, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1233, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1239, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1244, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1246, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1249, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1252, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1256, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1258, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1260, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1264, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1268, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1274, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1278, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1282, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1284, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1288, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1291, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1295, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1298, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1302, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1305, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1309, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1311, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1317, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1322, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1347, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1352, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1357, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1359, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1364, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1402, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1405, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1409, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1411, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1416, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1421, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1426, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1430, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1432, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1436, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1441, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1475, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1478, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1480, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1485, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1488, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1493, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1497, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1506, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1510, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1513, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1515, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1521, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1531, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1534, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1538, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1541, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1588, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1593, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1597, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1604, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1636, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1636, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1640, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1649, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1653, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1658, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1666, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1670, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1672, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1676, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1678, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1682, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1688, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1692, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1698, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1702, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1705, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1709, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1709, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1715, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1737, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1740, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1742, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1747, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1749, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1751, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1757, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1766, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1774, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1780, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1784, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1789, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1792, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1796, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1799, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1806, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1811, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1819, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1828, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1866, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1869, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1871, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1876, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1879, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1884, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1888, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1933, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1936, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1938, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1943, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1946, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1951, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1955, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1959, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1961, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1966, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1972, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1976, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1979, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1982, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1988, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1990, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1992, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1994, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1999, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2004, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2008, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2012, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2015, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2021, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2023, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2026, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2028, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2032, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2035, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2040, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2046, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2049, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2053, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2057, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2076, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2080, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2085, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2087, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2089, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2091, 68, 65535, 0, 0}, /* carillon.v1.Job */
-  {2159, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2172, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2180, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2184, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2187, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2190, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2195, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2198, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2201, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2204, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2206, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2212, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2217, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2225, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2230, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2254, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2259, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2262, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2265, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2273, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2278, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2283, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2286, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2290, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2302, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2307, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2309, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2315, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2320, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2323, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2327, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2341, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2346, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2348, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2355, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2359, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2361, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2364, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2370, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2376, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2378, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2380, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2383, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2388, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2411, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2419, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2426, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2430, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2440, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2445, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2453, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2455, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2460, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2469, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2471, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2476, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2480, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2483, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2487, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2492, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2496, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2499, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2502, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2509, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2515, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2540, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2562, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2592, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2592, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2597, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2600, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2602, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2605, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2608, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2613, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2617, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2623, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2626, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2629, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2631, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2633, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2635, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2656, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2659, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2661, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2666, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2669, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2674, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2678, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2680, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2682, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2686, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2690, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2695, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2698, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2702, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2707, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2709, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2713, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2758, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2758, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2763, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2766, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {394, 90, 65535, 0, 0}, /* carillon.v1.Execution */
+  {484, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {491, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {499, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {523, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {535, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {539, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
+  {549, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {581, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {587, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {589, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {591, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {595, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {606, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {611, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {613, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {618, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {624, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {627, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {634, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {639, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {646, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {649, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {654, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {663, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {671, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {679, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {685, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {692, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {695, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {697, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {704, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {709, 18, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {727, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {730, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {735, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {738, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {740, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {743, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {750, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {755, 20, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {775, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {787, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {789, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {795, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {803, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {860, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {864, 5, 7, 0, 0}, /* carillon.v1.Pause */
+  {869, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {872, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {874, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {880, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {885, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {890, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {894, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {898, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {900, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {905, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {909, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {914, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {919, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {922, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {931, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {938, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {943, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {948, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {953, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {962, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {968, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {971, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {992, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {995, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {997, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1002, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1005, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1010, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1014, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1018, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1023, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1040, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1046, 22, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1068, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1081, 49, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1130, 11, 10, 0, 0}, /* carillon.v1.ChildResult */
+  {1141, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1146, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1149, 9, 10, 0, 0}, /* carillon.v1.Complete */
+  {1158, 16, 10, 0, 0}, /* carillon.v1.Fail */
+  {1174, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1178, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
+  {1186, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1198, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1200, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1204, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1210, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1223, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1225, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1227, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1230, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1238, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1244, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1249, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1251, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1254, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1257, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1261, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1263, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1265, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1269, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1273, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1279, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1283, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1287, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1289, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1293, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1296, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1300, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1303, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1307, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1310, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1314, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1316, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1322, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1328, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1353, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1358, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1363, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1365, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1370, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1408, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1411, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1415, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1417, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1422, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1427, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1432, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1436, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1438, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1442, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1447, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1481, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1484, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1486, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1491, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1494, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1499, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1503, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1512, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1516, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1519, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1521, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1527, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1537, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1540, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1544, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1547, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1594, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1599, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1603, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1610, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1642, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1642, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1646, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1655, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1659, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1664, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1672, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1676, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1678, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1682, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1684, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1688, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1694, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1698, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1704, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1708, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1711, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1715, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1715, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1721, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1743, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1746, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1748, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1753, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1755, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1757, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1763, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1772, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1780, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1786, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1790, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1795, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1798, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1802, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1805, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1812, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1817, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1825, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1834, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1872, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1875, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1877, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1882, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1885, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1890, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1894, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1939, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1942, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1944, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1949, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1952, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1957, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1961, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1965, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1967, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1972, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1978, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1982, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1985, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1988, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1994, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1996, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1998, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2000, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2005, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2010, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2014, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2018, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2021, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2027, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2029, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2032, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2034, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2038, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2041, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2046, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2052, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2055, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2059, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2063, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2082, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2086, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2091, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2093, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2095, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2097, 74, 65535, 0, 0}, /* carillon.v1.Job */
+  {2171, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2184, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2192, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2196, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2199, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2202, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2207, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2210, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2213, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2216, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2218, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2224, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2229, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2237, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2242, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2266, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2271, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2274, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2277, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2285, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2290, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2295, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2298, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2302, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2314, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2319, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2321, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2327, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2332, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2335, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2339, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2353, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2358, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2360, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2367, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2371, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2373, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2376, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2382, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2388, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2390, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2392, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2395, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2400, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2423, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2431, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2438, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2442, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2452, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2457, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2465, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2467, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2472, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2481, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2483, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2488, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2492, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2495, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2499, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2504, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2508, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2511, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2514, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2521, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2527, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2552, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2574, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2604, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2604, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2609, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2612, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2614, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2617, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2620, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2625, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2629, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2635, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2638, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2641, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2643, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2645, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2647, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2668, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2671, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2673, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2678, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2681, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2686, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2690, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2692, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2694, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2698, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2702, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2707, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2710, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2714, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2719, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2721, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2725, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2770, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2770, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2775, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2778, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6077,6 +6101,7 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   0,
+  65535,
   65535,
   65535,
   65535,
@@ -6442,6 +6467,7 @@ const char *const carillon_value_names[] = {
   "WAITING_TOO_LONG",
   "PAUSED",
   "NO_RECENT_SUCCESS",
+  "STOP_FAILED",
   "OVERFLOW_UNSPECIFIED",
   "TRUNCATE",
   "FAIL",
@@ -6696,48 +6722,48 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {85, 3}, /* carillon.v1.Isolation.Mode */
   {88, 9}, /* carillon.v1.NotifyPolicy.Kind */
   {97, 6}, /* carillon.v1.JobHealth.State */
-  {103, 9}, /* carillon.v1.JobHealth.Reason */
-  {112, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {115, 11}, /* carillon.v1.Operation.Kind */
-  {126, 6}, /* carillon.v1.Operation.State */
-  {132, 10}, /* carillon.v1.Execution.State */
-  {142, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {146, 11}, /* carillon.v1.Execution.Origin */
-  {157, 21}, /* carillon.v1.Waiting.Reason */
-  {178, 5}, /* carillon.v1.Waiting.Subject */
-  {183, 9}, /* carillon.v1.Attempt.Outcome */
-  {192, 5}, /* carillon.v1.ApprovalState.Decision */
-  {197, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {204, 4}, /* carillon.v1.LogLine.Stream */
-  {208, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {213, 7}, /* carillon.v1.Schedule.Overlap */
-  {220, 4}, /* carillon.v1.Schedule.CatchUp */
-  {224, 8}, /* carillon.v1.Interval.Unit */
-  {232, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {236, 11}, /* carillon.v1.Skip.Reason */
-  {247, 5}, /* carillon.v1.Hold.Scope */
-  {252, 3}, /* carillon.v1.LogChunk.Compression */
-  {255, 3}, /* carillon.v1.CrashReport.Evidence */
-  {258, 6}, /* carillon.v1.Worker.State */
-  {264, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {269, 8}, /* carillon.v1.ClusterMember.Role */
-  {277, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {281, 4}, /* carillon.v1.ClusterMember.Transport */
-  {285, 6}, /* carillon.v1.CertificateTerm.Use */
-  {291, 6}, /* carillon.v1.Alert.Kind */
-  {297, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {301, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {305, 4}, /* carillon.v1.Consumer.Mode */
-  {309, 3}, /* carillon.v1.Host.State */
-  {312, 4}, /* carillon.v1.Host.AwayReason */
-  {316, 4}, /* carillon.v1.FlowStep.When */
-  {320, 8}, /* carillon.v1.JobRevision.Cause */
-  {328, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {332, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {337, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {341, 3}, /* carillon.v1.Module.State */
-  {344, 3}, /* carillon.v1.NoticeChannel.Format */
-  {347, 7}, /* carillon.v1.JobNotice.State */
+  {103, 10}, /* carillon.v1.JobHealth.Reason */
+  {113, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {116, 11}, /* carillon.v1.Operation.Kind */
+  {127, 6}, /* carillon.v1.Operation.State */
+  {133, 10}, /* carillon.v1.Execution.State */
+  {143, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {147, 11}, /* carillon.v1.Execution.Origin */
+  {158, 21}, /* carillon.v1.Waiting.Reason */
+  {179, 5}, /* carillon.v1.Waiting.Subject */
+  {184, 9}, /* carillon.v1.Attempt.Outcome */
+  {193, 5}, /* carillon.v1.ApprovalState.Decision */
+  {198, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {205, 4}, /* carillon.v1.LogLine.Stream */
+  {209, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {214, 7}, /* carillon.v1.Schedule.Overlap */
+  {221, 4}, /* carillon.v1.Schedule.CatchUp */
+  {225, 8}, /* carillon.v1.Interval.Unit */
+  {233, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {237, 11}, /* carillon.v1.Skip.Reason */
+  {248, 5}, /* carillon.v1.Hold.Scope */
+  {253, 3}, /* carillon.v1.LogChunk.Compression */
+  {256, 3}, /* carillon.v1.CrashReport.Evidence */
+  {259, 6}, /* carillon.v1.Worker.State */
+  {265, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {270, 8}, /* carillon.v1.ClusterMember.Role */
+  {278, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {282, 4}, /* carillon.v1.ClusterMember.Transport */
+  {286, 6}, /* carillon.v1.CertificateTerm.Use */
+  {292, 6}, /* carillon.v1.Alert.Kind */
+  {298, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {302, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {306, 4}, /* carillon.v1.Consumer.Mode */
+  {310, 3}, /* carillon.v1.Host.State */
+  {313, 4}, /* carillon.v1.Host.AwayReason */
+  {317, 4}, /* carillon.v1.FlowStep.When */
+  {321, 8}, /* carillon.v1.JobRevision.Cause */
+  {329, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {333, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {338, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {342, 3}, /* carillon.v1.Module.State */
+  {345, 3}, /* carillon.v1.NoticeChannel.Format */
+  {348, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6757,68 +6783,68 @@ const char *const carillon_field_deprecations[] = {
   [411] = "Use `start_time`, `end_time` and the times in `attempts`.",
   [414] = "Executions have no versions. Use FollowExecution to receive each change.",
   [451] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [493] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [507] = "The log of every attempt begins at offset 0.",
-  [521] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [527] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [528] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [529] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [534] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [613] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [622] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [670] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [843] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [850] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [852] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1071] = "Send all requests that have no result again. None is applied twice.",
-  [1074] = "Use the results of log chunks to limit the rate of logs.",
-  [1107] = "Use the member `event` of the listener's payload.",
-  [1232] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1333] = "A session does not belong to any node.",
-  [1337] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1339] = "Use `create_time` and the `worker.*` events.",
-  [1342] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1366] = "Queues have no IDs. Use `name`.",
-  [1376] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1383] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1547] = "Use `address`, which also serves clients.",
-  [1564] = "Use `log_bytes` for the size of the log.",
-  [1565] = "Use Diagnose, which compares the clocks.",
-  [1567] = "Use the node's metrics.",
-  [1568] = "Use the node's metrics.",
-  [1569] = "Use the node's metrics.",
+  [497] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [511] = "The log of every attempt begins at offset 0.",
+  [525] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [531] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [532] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [533] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [538] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [617] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [626] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [674] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [847] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [854] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [856] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1075] = "Send all requests that have no result again. None is applied twice.",
+  [1078] = "Use the results of log chunks to limit the rate of logs.",
+  [1111] = "Use the member `event` of the listener's payload.",
+  [1237] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1339] = "A session does not belong to any node.",
+  [1343] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1345] = "Use `create_time` and the `worker.*` events.",
+  [1348] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1372] = "Queues have no IDs. Use `name`.",
+  [1382] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1389] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1553] = "Use `address`, which also serves clients.",
   [1570] = "Use `log_bytes` for the size of the log.",
-  [1606] = "A cluster has no name. Use its ID in `cluster`.",
-  [1713] = "Use the time of the event `zones.updated`.",
-  [1734] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2401] = "Use `Job.isolation`.",
-  [2406] = "Use `Job.labels`.",
-  [2414] = "Use `Job.description`.",
-  [2720] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2721] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2722] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2723] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2737] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2742] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2743] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2744] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2746] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2747] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2748] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2749] = "Use `retention`.",
-  [2750] = "Use `retention`.",
-  [2754] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2769] = NULL,
+  [1571] = "Use Diagnose, which compares the clocks.",
+  [1573] = "Use the node's metrics.",
+  [1574] = "Use the node's metrics.",
+  [1575] = "Use the node's metrics.",
+  [1576] = "Use `log_bytes` for the size of the log.",
+  [1612] = "A cluster has no name. Use its ID in `cluster`.",
+  [1719] = "Use the time of the event `zones.updated`.",
+  [1740] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2413] = "Use `Job.isolation`.",
+  [2418] = "Use `Job.labels`.",
+  [2426] = "Use `Job.description`.",
+  [2732] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2733] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2734] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2735] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2749] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2754] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2755] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2756] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2758] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2759] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2760] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2761] = "Use `retention`.",
+  [2762] = "Use `retention`.",
+  [2766] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2781] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [123] = "Retention runs continuously, and is not an operation.",
-  [124] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [125] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [154] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [254] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [262] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [263] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [274] = "A node that is not a member is not listed.",
-  [354] = NULL,
+  [124] = "Retention runs continuously, and is not an operation.",
+  [125] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [126] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [155] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [255] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [263] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [264] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [275] = "A node that is not a member is not listed.",
+  [355] = NULL,
 };

@@ -98,6 +98,8 @@ extension FormRow<Job> {
     case "notify.remind_every": duration(for: info, \.notify.orEmpty.remindEvery)
     case "keep_background": checkbox(for: info, \.keepBackground)
     case "success_exit_codes": numbers(for: info, \.successExitCodes)
+    case "launcher": text(for: info, \.launcher)
+    case "launcher_options": labels(for: info, \.launcherOptions)
     default: nil
     }
   }

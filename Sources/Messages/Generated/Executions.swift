@@ -385,11 +385,14 @@ public struct Execution: WireMessage {
     set { failedPartBox = newValue.map { Box($0) } }
   }
   private var failedPartBox: Box<FailedPart>?
+  /// Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher
+  /// succeeds or an operator abandons the attempt.
+  public var stopError: String = ""
   /// The values of the job's parameters, as the execution receives them in its variables. Only
   /// GetExecution sets this field, and not with `omit_payload`.
   public var parameters: [Label] = []
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, parameters: [Label] = []) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, stopError: String = "", parameters: [Label] = []) {
     self.id = id
     self.state = state
     self.job = job
@@ -456,6 +459,7 @@ public struct Execution: WireMessage {
     self.workerLostTime = workerLostTime
     self.item = item
     self.command = command
+    self.stopError = stopError
     self.parameters = parameters
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
@@ -2259,6 +2263,7 @@ extension Execution: @unsafe ProtobufCBacked {
     if unsafe c.pointee.failed_part != nil {
       self.failedPart = try unsafe Reading.message(c.pointee.failed_part, "failed_part")
     }
+    if unsafe c.pointee.stop_error.len > 0 { self.stopError = try unsafe Reading.text(c.pointee.stop_error, "stop_error") }
     if unsafe c.pointee.n_parameters > 0 {
       self.parameters = try unsafe Reading.labels(c.pointee.n_parameters, "parameters") { place in unsafe (c.pointee.parameters[place]?.pointee.key, c.pointee.parameters[place]?.pointee.value) }
     }
@@ -2456,6 +2461,9 @@ extension Execution: @unsafe ProtobufCBacked {
     if let failedPart {
       unsafe c.pointee.failed_part = Writing.message(failedPart)
     }
+    if !stopError.isEmpty {
+      unsafe c.pointee.stop_error = Writing.bytes(stopError)
+    }
     if !parameters.isEmpty {
       unsafe c.pointee.n_parameters = parameters.count
       unsafe c.pointee.parameters = Writing.labels(parameters, Carillon__V1__Execution__ParametersEntry.self) { entry, key, value in
@@ -2540,6 +2548,7 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("item", json: item, contentType: "")
     writer.field("command", command)
     writer.field("failedPart", failedPart)
+    writer.field("stopError", stopError)
     writer.field("parameters", labels: parameters)
     writer.endObject()
   }

@@ -1104,6 +1104,8 @@ public struct JobHealth: WireMessage {
     case paused
     /// STALE: no run has succeeded within `limit`.
     case noRecentSuccess
+    /// OVERDUE: the launcher of `execution` cannot stop its command.
+    case stopFailed
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1118,6 +1120,7 @@ public struct JobHealth: WireMessage {
       case 6: self = .waitingTooLong
       case 7: self = .paused
       case 8: self = .noRecentSuccess
+      case 9: self = .stopFailed
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1133,6 +1136,7 @@ public struct JobHealth: WireMessage {
       case .waitingTooLong: 6
       case .paused: 7
       case .noRecentSuccess: 8
+      case .stopFailed: 9
       case .unrecognized(let value): value
       }
     }
@@ -1148,11 +1152,12 @@ public struct JobHealth: WireMessage {
       case .waitingTooLong: "WAITING_TOO_LONG"
       case .paused: "PAUSED"
       case .noRecentSuccess: "NO_RECENT_SUCCESS"
+      case .stopFailed: "STOP_FAILED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess]
+    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed]
   }
 
   /// The job's overall health.

@@ -117,6 +117,7 @@ public struct Capabilities: WireMessage {
   /// worker honours those fields of `Launch`).
   /// For jobs with strict limits, the list also names the limits that the
   /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
+  /// Each of the worker's launchers is listed as `launcher:NAME`.
   public var features: [String] = []
   /// The users as which the worker can run a handler, with its default user first. `*` means any user.
   public var users: [String] = []
@@ -151,6 +152,8 @@ public struct Launch: WireMessage {
   public var writablePaths: [String] = []
   public var keepBackground: Bool = false
   public var successExitCodes: [Int32] = []
+  public var launcher: String = ""
+  public var launcherOptions: [Label] = []
   /// The job's payload schema, if it has parameters. The worker validates the payload against it, and
   /// sets a variable for each top-level property that has `"x-variable": true`.
   public var parameterSchema: Bytes = []
@@ -158,7 +161,7 @@ public struct Launch: WireMessage {
   /// The payload must satisfy them too.
   public var flowParameterSchemas: [String] = []
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], parameterSchema: Bytes = [], flowParameterSchemas: [String] = []) {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], parameterSchema: Bytes = [], flowParameterSchemas: [String] = []) {
     self.command = command
     self.shell = shell
     self.input = input
@@ -170,6 +173,8 @@ public struct Launch: WireMessage {
     self.writablePaths = writablePaths
     self.keepBackground = keepBackground
     self.successExitCodes = successExitCodes
+    self.launcher = launcher
+    self.launcherOptions = launcherOptions
     self.parameterSchema = parameterSchema
     self.flowParameterSchemas = flowParameterSchemas
   }
@@ -760,12 +765,16 @@ public struct ProgressReport: WireMessage {
   public var percent: UInt32 = 0
   /// A description of the current activity.
   public var message: String = ""
+  /// Why the attempt's launcher could not stop it. The job is then unhealthy until the attempt ends. A
+  /// report with this field does not change the attempt's progress.
+  public var stopError: String = ""
 
-  public init(execution: String = "", token: UInt64 = 0, percent: UInt32 = 0, message: String = "") {
+  public init(execution: String = "", token: UInt64 = 0, percent: UInt32 = 0, message: String = "", stopError: String = "") {
     self.execution = execution
     self.token = token
     self.percent = percent
     self.message = message
+    self.stopError = stopError
   }
 
   public init() {}
@@ -1313,12 +1322,16 @@ public struct CrashReport: WireMessage {
   public var host: String = ""
   /// The process ID of the crashed worker.
   public var process: UInt32 = 0
+  /// The fencing tokens of the attempts that a launcher has yet to stop. These attempts keep their leases
+  /// until the caller ends them with FailExecution.
+  public var unstoppedTokens: [UInt64] = []
 
-  public init(evidence: CrashReport.Evidence = .unspecified, name: String = "", host: String = "", process: UInt32 = 0) {
+  public init(evidence: CrashReport.Evidence = .unspecified, name: String = "", host: String = "", process: UInt32 = 0, unstoppedTokens: [UInt64] = []) {
     self.evidence = evidence
     self.name = name
     self.host = host
     self.process = process
+    self.unstoppedTokens = unstoppedTokens
   }
 
   public init() {}
@@ -1874,6 +1887,10 @@ extension Launch: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_success_exit_codes > 0 {
       self.successExitCodes = unsafe Reading.numbers(c.pointee.n_success_exit_codes, c.pointee.success_exit_codes)
     }
+    if unsafe c.pointee.launcher.len > 0 { self.launcher = try unsafe Reading.text(c.pointee.launcher, "launcher") }
+    if unsafe c.pointee.n_launcher_options > 0 {
+      self.launcherOptions = try unsafe Reading.labels(c.pointee.n_launcher_options, "launcher_options") { place in unsafe (c.pointee.launcher_options[place]?.pointee.key, c.pointee.launcher_options[place]?.pointee.value) }
+    }
     if unsafe c.pointee.parameter_schema.len > 0 { self.parameterSchema = unsafe Reading.bytes(c.pointee.parameter_schema) }
     if unsafe c.pointee.n_flow_parameter_schemas > 0 {
       self.flowParameterSchemas = try unsafe Reading.texts(c.pointee.n_flow_parameter_schemas, c.pointee.flow_parameter_schemas, "flow_parameter_schemas")
@@ -1917,6 +1934,17 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_success_exit_codes = successExitCodes.count
       unsafe c.pointee.success_exit_codes = Writing.numbers(successExitCodes)
     }
+    if !launcher.isEmpty {
+      unsafe c.pointee.launcher = Writing.bytes(launcher)
+    }
+    if !launcherOptions.isEmpty {
+      unsafe c.pointee.n_launcher_options = launcherOptions.count
+      unsafe c.pointee.launcher_options = Writing.labels(launcherOptions, Carillon__V1__Launch__LauncherOptionsEntry.self) { entry, key, value in
+        unsafe carillon__v1__launch__launcher_options_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
     if !parameterSchema.isEmpty {
       unsafe c.pointee.parameter_schema = Writing.bytes(parameterSchema)
     }
@@ -1939,6 +1967,8 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("writablePaths", writablePaths)
     writer.field("keepBackground", keepBackground)
     writer.field("successExitCodes", successExitCodes)
+    writer.field("launcher", launcher)
+    writer.field("launcherOptions", labels: launcherOptions)
     writer.field("parameterSchema", json: parameterSchema, contentType: "")
     writer.field("flowParameterSchemas", flowParameterSchemas)
     writer.endObject()
@@ -2976,6 +3006,7 @@ extension ProgressReport: @unsafe ProtobufCBacked {
     self.token = unsafe c.pointee.token
     self.percent = unsafe c.pointee.percent
     if unsafe c.pointee.message.len > 0 { self.message = try unsafe Reading.text(c.pointee.message, "message") }
+    if unsafe c.pointee.stop_error.len > 0 { self.stopError = try unsafe Reading.text(c.pointee.stop_error, "stop_error") }
   }
 
   @inline(never)
@@ -2989,6 +3020,9 @@ extension ProgressReport: @unsafe ProtobufCBacked {
     if !message.isEmpty {
       unsafe c.pointee.message = Writing.bytes(message)
     }
+    if !stopError.isEmpty {
+      unsafe c.pointee.stop_error = Writing.bytes(stopError)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2997,6 +3031,7 @@ extension ProgressReport: @unsafe ProtobufCBacked {
     writer.field("token", token)
     writer.field("percent", percent)
     writer.field("message", message)
+    writer.field("stopError", stopError)
     writer.endObject()
   }
 }
@@ -4465,6 +4500,9 @@ extension CrashReport: @unsafe ProtobufCBacked {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     self.process = unsafe c.pointee.process
+    if unsafe c.pointee.n_unstopped_tokens > 0 {
+      self.unstoppedTokens = unsafe Reading.numbers(c.pointee.n_unstopped_tokens, c.pointee.unstopped_tokens)
+    }
   }
 
   @inline(never)
@@ -4478,6 +4516,10 @@ extension CrashReport: @unsafe ProtobufCBacked {
       unsafe c.pointee.host = Writing.bytes(host)
     }
     unsafe c.pointee.process = process
+    if !unstoppedTokens.isEmpty {
+      unsafe c.pointee.n_unstopped_tokens = unstoppedTokens.count
+      unsafe c.pointee.unstopped_tokens = Writing.numbers(unstoppedTokens)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4486,6 +4528,7 @@ extension CrashReport: @unsafe ProtobufCBacked {
     writer.field("name", name)
     writer.field("host", host)
     writer.field("process", process)
+    writer.field("unstoppedTokens", unstoppedTokens)
     writer.endObject()
   }
 }

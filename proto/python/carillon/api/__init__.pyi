@@ -352,6 +352,7 @@ class JobHealth(_Message):
     WAITING_TOO_LONG: _b.int
     PAUSED: _b.int
     NO_RECENT_SUCCESS: _b.int
+    STOP_FAILED: _b.int
     state: _b.int
     reason: _b.int
     message: _b.str
@@ -1076,6 +1077,7 @@ class Execution(_Message):
     item: _b.bytes
     command: _b.str
     failed_part: _api.FailedPart
+    stop_error: _b.str
     parameters: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
         id: _b.str | None = ...,
@@ -1147,6 +1149,7 @@ class Execution(_Message):
         item: _b.bytes | None = ...,
         command: _b.str | None = ...,
         failed_part: _api.FailedPart | _b.dict[_b.str, _t.Any] | None = ...,
+        stop_error: _b.str | None = ...,
         parameters: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
 class FailedPart(_Message):
@@ -2402,6 +2405,8 @@ class Launch(_Message):
     writable_paths: _containers.RepeatedScalarFieldContainer[_b.str]
     keep_background: _b.bool
     success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
+    launcher: _b.str
+    launcher_options: _t.MutableMapping[_b.str, _b.str]
     parameter_schema: _b.bytes
     flow_parameter_schemas: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
@@ -2416,6 +2421,8 @@ class Launch(_Message):
         writable_paths: _t.Iterable[_b.str] | None = ...,
         keep_background: _b.bool | None = ...,
         success_exit_codes: _t.Iterable[_b.int] | None = ...,
+        launcher: _b.str | None = ...,
+        launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
         parameter_schema: _b.bytes | None = ...,
         flow_parameter_schemas: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
@@ -2700,11 +2707,13 @@ class ProgressReport(_Message):
     token: _b.int
     percent: _b.int
     message: _b.str
+    stop_error: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
         percent: _b.int | None = ...,
         message: _b.str | None = ...,
+        stop_error: _b.str | None = ...,
     ) -> None: ...
 class WorkRequest(_Message):
     class Credit(_Message):
@@ -2965,11 +2974,13 @@ class CrashReport(_Message):
     name: _b.str
     host: _b.str
     process: _b.int
+    unstopped_tokens: _containers.RepeatedScalarFieldContainer[_b.int]
     def __init__(_self, *,
         evidence: _b.int | _b.str | None = ...,
         name: _b.str | None = ...,
         host: _b.str | None = ...,
         process: _b.int | None = ...,
+        unstopped_tokens: _t.Iterable[_b.int] | None = ...,
     ) -> None: ...
 class Worker(_Message):
     State: _Enum
@@ -4588,6 +4599,8 @@ class Job(_Message):
     keep_background: _b.bool
     success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
     import_record: _b.str
+    launcher: _b.str
+    launcher_options: _t.MutableMapping[_b.str, _b.str]
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -4656,6 +4669,8 @@ class Job(_Message):
         keep_background: _b.bool | None = ...,
         success_exit_codes: _t.Iterable[_b.int] | None = ...,
         import_record: _b.str | None = ...,
+        launcher: _b.str | None = ...,
+        launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,

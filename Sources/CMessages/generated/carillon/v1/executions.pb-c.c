@@ -531,7 +531,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[73] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[74] =
 {
   {
     "id",
@@ -1409,6 +1409,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stop_error",
+    89,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, stop_error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1474,6 +1486,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   21,   /* field[21] = start_time */
   1,   /* field[1] = state */
   64,   /* field[64] = step */
+  73,   /* field[73] = stop_error */
   54,   /* field[54] = target */
   61,   /* field[61] = timeouts */
   44,   /* field[44] = trace */
@@ -1485,13 +1498,14 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   67,   /* field[67] = worker_host */
   68,   /* field[68] = worker_lost_time */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[4 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
   { 75, 66 },
   { 85, 72 },
-  { 0, 73 }
+  { 89, 73 },
+  { 0, 74 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1501,10 +1515,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  73,
+  74,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  4,  carillon__v1__execution__number_ranges,
+  5,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -19,6 +19,12 @@ void   carillon__v1__job__environment_entry__init
   static const Carillon__V1__Job__EnvironmentEntry init_value = CARILLON__V1__JOB__ENVIRONMENT_ENTRY__INIT;
   *message = init_value;
 }
+void   carillon__v1__job__launcher_options_entry__init
+                     (Carillon__V1__Job__LauncherOptionsEntry         *message)
+{
+  static const Carillon__V1__Job__LauncherOptionsEntry init_value = CARILLON__V1__JOB__LAUNCHER_OPTIONS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message)
 {
@@ -295,7 +301,58 @@ const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descripto
   (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[67] =
+static const ProtobufCFieldDescriptor carillon__v1__job__launcher_options_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job__LauncherOptionsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job__LauncherOptionsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__job__launcher_options_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__job__launcher_options_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Job.LauncherOptionsEntry",
+  "LauncherOptionsEntry",
+  "Carillon__V1__Job__LauncherOptionsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Job__LauncherOptionsEntry),
+  2,
+  carillon__v1__job__launcher_options_entry__field_descriptors,
+  carillon__v1__job__launcher_options_entry__field_indices_by_name,
+  1,  carillon__v1__job__launcher_options_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__job__launcher_options_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[69] =
 {
   {
     "name",
@@ -1101,6 +1158,30 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[67] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "launcher",
+    72,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, launcher),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "launcher_options",
+    73,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Job, n_launcher_options),
+    offsetof(Carillon__V1__Job, launcher_options),
+    &carillon__v1__job__launcher_options_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1135,6 +1216,8 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   40,   /* field[40] = last_run_time */
   41,   /* field[41] = last_state */
   48,   /* field[48] = last_success */
+  67,   /* field[67] = launcher */
+  68,   /* field[68] = launcher_options */
   31,   /* field[31] = logs */
   58,   /* field[58] = masking */
   3,   /* field[3] = module */
@@ -1171,10 +1254,11 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 67 }
+  { 72, 67 },
+  { 0, 69 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1184,10 +1268,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  67,
+  69,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  1,  carillon__v1__job__number_ranges,
+  2,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

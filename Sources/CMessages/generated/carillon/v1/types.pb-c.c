@@ -2092,7 +2092,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__state__descriptor =
   carillon__v1__job_health__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[9] =
+static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[10] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED", 0 },
   { "LAST_RUN_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__LAST_RUN_FAILED", 1 },
@@ -2103,11 +2103,12 @@ static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by
   { "WAITING_TOO_LONG", "CARILLON__V1__JOB_HEALTH__REASON__WAITING_TOO_LONG", 6 },
   { "PAUSED", "CARILLON__V1__JOB_HEALTH__REASON__PAUSED", 7 },
   { "NO_RECENT_SUCCESS", "CARILLON__V1__JOB_HEALTH__REASON__NO_RECENT_SUCCESS", 8 },
+  { "STOP_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__STOP_FAILED", 9 },
 };
 static const ProtobufCIntRange carillon__v1__job_health__reason__value_ranges[] = {
-{0, 0},{0, 9}
+{0, 0},{0, 10}
 };
-static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[9] =
+static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[10] =
 {
   { "LAST_RUN_FAILED", 1 },
   { "NO_RECENT_SUCCESS", 8 },
@@ -2116,6 +2117,7 @@ static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_valu
   { "REASON_UNSPECIFIED", 0 },
   { "RUNNING_TOO_LONG", 2 },
   { "RUNS_SKIPPED", 3 },
+  { "STOP_FAILED", 9 },
   { "WAITING_TOO_LONG", 6 },
   { "WORKER_LOST", 4 },
 };
@@ -2126,9 +2128,9 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
   "Reason",
   "Carillon__V1__JobHealth__Reason",
   "carillon.v1",
-  9,
+  10,
   carillon__v1__job_health__reason__enum_values_by_number,
-  9,
+  10,
   carillon__v1__job_health__reason__enum_values_by_name,
   1,
   carillon__v1__job_health__reason__value_ranges,

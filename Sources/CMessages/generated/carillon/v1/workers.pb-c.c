@@ -43,6 +43,12 @@ void   carillon__v1__launch__environment_entry__init
   static const Carillon__V1__Launch__EnvironmentEntry init_value = CARILLON__V1__LAUNCH__ENVIRONMENT_ENTRY__INIT;
   *message = init_value;
 }
+void   carillon__v1__launch__launcher_options_entry__init
+                     (Carillon__V1__Launch__LauncherOptionsEntry         *message)
+{
+  static const Carillon__V1__Launch__LauncherOptionsEntry init_value = CARILLON__V1__LAUNCH__LAUNCHER_OPTIONS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__launch__init
                      (Carillon__V1__Launch         *message)
 {
@@ -909,7 +915,58 @@ const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descri
   (ProtobufCMessageInit) carillon__v1__launch__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[13] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__launcher_options_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch__LauncherOptionsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch__LauncherOptionsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__launch__launcher_options_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__launch__launcher_options_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Launch.LauncherOptionsEntry",
+  "LauncherOptionsEntry",
+  "Carillon__V1__Launch__LauncherOptionsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Launch__LauncherOptionsEntry),
+  2,
+  carillon__v1__launch__launcher_options_entry__field_descriptors,
+  carillon__v1__launch__launcher_options_entry__field_indices_by_name,
+  1,  carillon__v1__launch__launcher_options_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__launch__launcher_options_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[15] =
 {
   {
     "command",
@@ -1044,6 +1101,30 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[13
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "launcher",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, launcher),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "launcher_options",
+    15,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Launch, n_launcher_options),
+    offsetof(Carillon__V1__Launch, launcher_options),
+    &carillon__v1__launch__launcher_options_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "parameter_schema",
     20,
     PROTOBUF_C_LABEL_NONE,
@@ -1072,22 +1153,25 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   0,   /* field[0] = command */
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
-  12,   /* field[12] = flow_parameter_schemas */
+  14,   /* field[14] = flow_parameter_schemas */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
   9,   /* field[9] = keep_background */
-  11,   /* field[11] = parameter_schema */
+  11,   /* field[11] = launcher */
+  12,   /* field[12] = launcher_options */
+  13,   /* field[13] = parameter_schema */
   1,   /* field[1] = shell */
   10,   /* field[10] = success_exit_codes */
   5,   /* field[5] = user */
   6,   /* field[6] = wait_for_background */
   8,   /* field[8] = writable_paths */
 };
-static const ProtobufCIntRange carillon__v1__launch__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__launch__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 20, 11 },
-  { 0, 13 }
+  { 14, 11 },
+  { 20, 13 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1097,10 +1181,10 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  13,
+  15,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
-  2,  carillon__v1__launch__number_ranges,
+  3,  carillon__v1__launch__number_ranges,
   (ProtobufCMessageInit) carillon__v1__launch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3054,7 +3138,7 @@ const ProtobufCMessageDescriptor carillon__v1__extend__descriptor =
   (ProtobufCMessageInit) carillon__v1__extend__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__progress_report__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__progress_report__field_descriptors[5] =
 {
   {
     "execution",
@@ -3104,17 +3188,30 @@ static const ProtobufCFieldDescriptor carillon__v1__progress_report__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stop_error",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ProgressReport, stop_error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__progress_report__field_indices_by_name[] = {
   0,   /* field[0] = execution */
   3,   /* field[3] = message */
   2,   /* field[2] = percent */
+  4,   /* field[4] = stop_error */
   1,   /* field[1] = token */
 };
 static const ProtobufCIntRange carillon__v1__progress_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__progress_report__descriptor =
 {
@@ -3124,7 +3221,7 @@ const ProtobufCMessageDescriptor carillon__v1__progress_report__descriptor =
   "Carillon__V1__ProgressReport",
   "carillon.v1",
   sizeof(Carillon__V1__ProgressReport),
-  4,
+  5,
   carillon__v1__progress_report__field_descriptors,
   carillon__v1__progress_report__field_indices_by_name,
   1,  carillon__v1__progress_report__number_ranges,
@@ -4953,7 +5050,7 @@ const ProtobufCEnumDescriptor carillon__v1__crash_report__evidence__descriptor =
   carillon__v1__crash_report__evidence__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__crash_report__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__crash_report__field_descriptors[5] =
 {
   {
     "evidence",
@@ -5003,17 +5100,30 @@ static const ProtobufCFieldDescriptor carillon__v1__crash_report__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "unstopped_tokens",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Carillon__V1__CrashReport, n_unstopped_tokens),
+    offsetof(Carillon__V1__CrashReport, unstopped_tokens),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__crash_report__field_indices_by_name[] = {
   0,   /* field[0] = evidence */
   2,   /* field[2] = host */
   1,   /* field[1] = name */
   3,   /* field[3] = process */
+  4,   /* field[4] = unstopped_tokens */
 };
 static const ProtobufCIntRange carillon__v1__crash_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__crash_report__descriptor =
 {
@@ -5023,7 +5133,7 @@ const ProtobufCMessageDescriptor carillon__v1__crash_report__descriptor =
   "Carillon__V1__CrashReport",
   "carillon.v1",
   sizeof(Carillon__V1__CrashReport),
-  4,
+  5,
   carillon__v1__crash_report__field_descriptors,
   carillon__v1__crash_report__field_indices_by_name,
   1,  carillon__v1__crash_report__number_ranges,

@@ -26,6 +26,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Carillon__V1__Job Carillon__V1__Job;
 typedef struct Carillon__V1__Job__LabelsEntry Carillon__V1__Job__LabelsEntry;
 typedef struct Carillon__V1__Job__EnvironmentEntry Carillon__V1__Job__EnvironmentEntry;
+typedef struct Carillon__V1__Job__LauncherOptionsEntry Carillon__V1__Job__LauncherOptionsEntry;
 typedef struct Carillon__V1__FlowStep Carillon__V1__FlowStep;
 typedef struct Carillon__V1__JobRevision Carillon__V1__JobRevision;
 typedef struct Carillon__V1__ListJobVersionsRequest Carillon__V1__ListJobVersionsRequest;
@@ -116,6 +117,17 @@ struct  Carillon__V1__Job__EnvironmentEntry
     , {0,NULL}, {0,NULL} }
 
 
+struct  Carillon__V1__Job__LauncherOptionsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__JOB__LAUNCHER_OPTIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__launcher_options_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 typedef enum {
   CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET = 0,
   CARILLON__V1__JOB__ENABLED_PRESENCE_ENABLED = 6
@@ -182,6 +194,9 @@ struct  Carillon__V1__Job
   size_t n_success_exit_codes;
   int32_t *success_exit_codes;
   ProtobufCBinaryData import_record;
+  ProtobufCBinaryData launcher;
+  size_t n_launcher_options;
+  Carillon__V1__Job__LauncherOptionsEntry **launcher_options;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -210,7 +225,7 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 typedef enum {
@@ -626,6 +641,9 @@ void   carillon__v1__job__labels_entry__init
 /* Carillon__V1__Job__EnvironmentEntry methods */
 void   carillon__v1__job__environment_entry__init
                      (Carillon__V1__Job__EnvironmentEntry         *message);
+/* Carillon__V1__Job__LauncherOptionsEntry methods */
+void   carillon__v1__job__launcher_options_entry__init
+                     (Carillon__V1__Job__LauncherOptionsEntry         *message);
 /* Carillon__V1__Job methods */
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message);
@@ -720,6 +738,9 @@ typedef void (*Carillon__V1__Job__LabelsEntry_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Job__EnvironmentEntry_Closure)
                  (const Carillon__V1__Job__EnvironmentEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Job__LauncherOptionsEntry_Closure)
+                 (const Carillon__V1__Job__LauncherOptionsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Job_Closure)
                  (const Carillon__V1__Job *message,
@@ -817,6 +838,7 @@ typedef void (*Carillon__V1__ApplyJobsResponse_Closure)
 extern const ProtobufCMessageDescriptor carillon__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__flow_step__when__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor;

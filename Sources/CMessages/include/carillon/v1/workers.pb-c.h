@@ -28,6 +28,7 @@ typedef struct Carillon__V1__Hello__LabelsEntry Carillon__V1__Hello__LabelsEntry
 typedef struct Carillon__V1__Capabilities Carillon__V1__Capabilities;
 typedef struct Carillon__V1__Launch Carillon__V1__Launch;
 typedef struct Carillon__V1__Launch__EnvironmentEntry Carillon__V1__Launch__EnvironmentEntry;
+typedef struct Carillon__V1__Launch__LauncherOptionsEntry Carillon__V1__Launch__LauncherOptionsEntry;
 typedef struct Carillon__V1__Welcome Carillon__V1__Welcome;
 typedef struct Carillon__V1__Lease Carillon__V1__Lease;
 typedef struct Carillon__V1__Lease__LabelsEntry Carillon__V1__Lease__LabelsEntry;
@@ -208,6 +209,17 @@ struct  Carillon__V1__Launch__EnvironmentEntry
     , {0,NULL}, {0,NULL} }
 
 
+struct  Carillon__V1__Launch__LauncherOptionsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__LAUNCH__LAUNCHER_OPTIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__launcher_options_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__V1__Launch
 {
   ProtobufCMessage base;
@@ -225,13 +237,16 @@ struct  Carillon__V1__Launch
   protobuf_c_boolean keep_background;
   size_t n_success_exit_codes;
   int32_t *success_exit_codes;
+  ProtobufCBinaryData launcher;
+  size_t n_launcher_options;
+  Carillon__V1__Launch__LauncherOptionsEntry **launcher_options;
   ProtobufCBinaryData parameter_schema;
   size_t n_flow_parameter_schemas;
   ProtobufCBinaryData *flow_parameter_schemas;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__Welcome
@@ -510,10 +525,11 @@ struct  Carillon__V1__ProgressReport
   uint64_t token;
   uint32_t percent;
   ProtobufCBinaryData message;
+  ProtobufCBinaryData stop_error;
 };
 #define CARILLON__V1__PROGRESS_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__progress_report__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL} }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__WorkRequest__Credit
@@ -903,10 +919,12 @@ struct  Carillon__V1__CrashReport
   ProtobufCBinaryData name;
   ProtobufCBinaryData host;
   uint32_t process;
+  size_t n_unstopped_tokens;
+  uint64_t *unstopped_tokens;
 };
 #define CARILLON__V1__CRASH_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__crash_report__descriptor) \
-    , CARILLON__V1__CRASH_REPORT__EVIDENCE__EVIDENCE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0 }
+    , CARILLON__V1__CRASH_REPORT__EVIDENCE__EVIDENCE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, 0,NULL }
 
 
 struct  Carillon__V1__Worker__LabelsEntry
@@ -1027,6 +1045,9 @@ void   carillon__v1__capabilities__init
 /* Carillon__V1__Launch__EnvironmentEntry methods */
 void   carillon__v1__launch__environment_entry__init
                      (Carillon__V1__Launch__EnvironmentEntry         *message);
+/* Carillon__V1__Launch__LauncherOptionsEntry methods */
+void   carillon__v1__launch__launcher_options_entry__init
+                     (Carillon__V1__Launch__LauncherOptionsEntry         *message);
 /* Carillon__V1__Launch methods */
 void   carillon__v1__launch__init
                      (Carillon__V1__Launch         *message);
@@ -1197,6 +1218,9 @@ typedef void (*Carillon__V1__Capabilities_Closure)
 typedef void (*Carillon__V1__Launch__EnvironmentEntry_Closure)
                  (const Carillon__V1__Launch__EnvironmentEntry *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Launch__LauncherOptionsEntry_Closure)
+                 (const Carillon__V1__Launch__LauncherOptionsEntry *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Launch_Closure)
                  (const Carillon__V1__Launch *message,
                   void *closure_data);
@@ -1360,6 +1384,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__hello__labels_entry__descr
 extern const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor;
