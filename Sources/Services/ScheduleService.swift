@@ -1,6 +1,8 @@
+internal import Cron
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Scheduler
 internal import StateMachine
 internal import Units
 
@@ -72,6 +74,26 @@ struct ScheduleService {
           kind: .createSchedule, body: body, warnings: warnings)
       }
     }
+  }
+
+  /// Adds a new schedule's first run to the response, because the leader stores that time only in a
+  /// later log entry. The search runs off the event loop, since exclusions can make it slow.
+  func finishCreation(_ call: NodeCall, _ answer: NodeAnswer) {
+    let node = context.node
+    guard case .success(let bytes) = answer.result, var schedule = try? Schedule(decoding: bytes),
+      let id = RecordID(text: schedule.id), let created = schedule.createTime,
+      let state = node.readMachine({ $0.schedule(id) }), state.isActive,
+      let zone = try? Checks(node).zone(state.zone, at: "schedule.zone")
+    else { return call.finish(answer) }
+    let bundle = node.zones
+    let isAccepted = node.runOffLoop(bytes: bytes.count) {
+      SchedulePreview(of: state, in: zone, after: created, count: 1, now: created, bundle: bundle)
+        .runs.first?.time.due
+    } then: { (first: Instant?) in
+      schedule.nextRunTime = first
+      call.respond(schedule.encoded(), at: answer.position)
+    }
+    if !isAccepted { call.finish(answer) }
   }
 
   private func update(_ router: inout Router, _ method: Messages.Method) {

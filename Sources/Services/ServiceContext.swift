@@ -196,6 +196,10 @@ struct ServiceContext {
     switch command.header.kind {
     case .executeJob, .cancelExecution, .approveExecution, .runCommand:
       submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
+    case .createSchedule:
+      submit(command, after: check, for: call) {
+        ScheduleService(context: self).finishCreation(call, $0.with(warnings))
+      }
     case _ where check == nil && warnings == nil: node.submit(command, answering: call)
     default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }
     }

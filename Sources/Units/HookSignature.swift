@@ -6,6 +6,8 @@ public struct HookSignature: Hashable, Sendable {
   /// The header that GitHub uses.
   public static let defaultHeader = "X-Hub-Signature-256"
   public static let maxHeaderBytes = 64
+  /// The metadata value of a call whose signature is among its `HookHeaders`.
+  public static let inHeaders = "in-headers"
   private static let maxCount = 8
 
   /// The name of the header, in lower case.
@@ -41,6 +43,17 @@ public struct HookSignature: Hashable, Sendable {
     signatures.prefix(maxCount)
       .map { "\($0.header):\(String(decoding: Base64.encode($0.code), as: UTF8.self))" }
       .joined(separator: ",")
+  }
+
+  /// Returns the keys that a secret stands for in Standard Webhooks, or none if it is malformed. A
+  /// secret without `whsec_` is the key itself. The standard's libraries decode such a secret as
+  /// base64 too, so it stands for both keys if it is valid base64.
+  public static func standardKeys(of secret: Bytes) -> [Bytes] {
+    let prefix = "whsec_".utf8
+    let hasPrefix = secret.starts(with: prefix)
+    let digits = secret.dropFirst(hasPrefix ? prefix.count : 0).filter { $0 > 0x20 }
+    let keys: [Bytes] = [hasPrefix ? [] : secret, Base64.decode(digits[...]) ?? []]
+    return keys.filter { !$0.isEmpty }
   }
 
   public static func isHeader(_ name: String) -> Bool {

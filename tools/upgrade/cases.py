@@ -65,6 +65,7 @@ JOBS: list[Case] = [
     ("JobService.CreateJob", "ALREADY_EXISTS", {"job": {"name": "bare-~", "handler": "h"}}),
     ("JobService.CreateJob", "FIELD_INVALID", {}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"handler": "h"}}),
+    ("JobService.CreateJob", "|NAME_INVALID", {"job": {"name": "camelCase-~", "handler": "h"}}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"name": "No Spaces ~", "handler": "h"}}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"name": "x" * 129, "handler": "h"}}),
     ("JobService.CreateJob", "FIELD_INVALID", {"job": {"name": "x-~"}}),
@@ -282,6 +283,7 @@ EVENTS: list[Case] = [
         {"name": "Mixed_Case.with-dash", "source": "scanner", "content_type": "text/plain", "payload": Text("€")}]}),
     ("EventService.PublishEvents", "", {"events": [{"name": "vm.dry"}], "validate_only": True}),
     ("EventService.PublishEvents", "NAME_INVALID", {"events": [{"name": "no spaces ~"}]}),
+    ("EventService.PublishEvents", "|NAME_INVALID", {"events": [{"name": "with:colon"}]}),
     ("EventService.PublishEvents", "NAME_INVALID", {"events": [{"name": "ends.with.~."}]}),
     ("EventService.PublishEvents", "NAME_INVALID", {"events": [{"name": "two..dots.~"}]}),
     ("EventService.PublishEvents", "NAME_INVALID", {"events": [{"name": "x" * 129}]}),
@@ -599,7 +601,8 @@ def publish(expected: str, name: str, **fields: Any) -> Case:
 # then stop after their first case.
 EVENT_REFUSALS: list[Case] = [
     *((f"ConsumerService.{method}", "NOT_FOUND|UNIMPLEMENTED", {"consumer": "none-~"}) for method in [
-        "DeleteConsumer", "PauseConsumer", "ResumeConsumer", "SeekConsumer", "Fetch", "Acknowledge", "Reject"]),
+        "DeleteConsumer", "PauseConsumer", "ResumeConsumer", "SeekConsumer", "Fetch", "Acknowledge", "Reject",
+        "ReleaseDeliveries", "ExtendDeliveries"]),
     *((f"ConsumerService.{method}DeadLetters", "NOT_FOUND|UNIMPLEMENTED", {
         "consumer": "none-~", "selection": {"ids": ["1"]}}) for method in ["Requeue", "Discard"]),
     ("ConsumerService.Consume", "NOT_FOUND|UNIMPLEMENTED", {"open": {"consumer": "none-~"}}),
@@ -629,6 +632,9 @@ CONSUMERS: list[Case] = [
         "name": "j-~", "job": "streamed", "filter": {"key": "vm-r1"}, "start_time": DAYS["start_time"]}}),
     ("ConsumerService.UpdateConsumer", "", {"consumer": {"name": "c-~", "max_deliveries": 3}, "update_mask": "maxDeliveries"}),
     ("EventService.PublishEvents", "", {"events": [{"name": "vm.moved"}] * 3}),
+    FETCH,
+    of_consumer("ExtendDeliveries", "|UNIMPLEMENTED", marks=MARKS, duration="60s"),
+    of_consumer("ReleaseDeliveries", "|UNIMPLEMENTED", marks=MARKS),
     FETCH,
     of_consumer("Acknowledge", marks=MARKS),
     of_consumer("Acknowledge", "FIELD_INVALID", marks=[{"offset": 1 << 60, "token": 1}]),

@@ -45,9 +45,9 @@ def without_wording(value: Any) -> Any:
 
 
 def held(method: str, answer: list[Any]) -> list[Any]:
-    """Returns the response without what may change: wording, and a new job's next run."""
+    """Returns the response without what may change: wording, and the next run after a creation."""
     held: list[Any] = without_wording(json.loads(json.dumps(answer)))
-    if isinstance(held[3], dict) and method == "JobService.CreateJob":
+    if isinstance(held[3], dict) and method.endswith((".CreateJob", ".CreateSchedule")):
         held[3].pop("next_run_time", None)
     return held
 

@@ -67,7 +67,7 @@ enum FilterText {
   }
 
   /// Returns a filter that requires each word in one of the fields. A word also matches in lower
-  /// case, because names are stored in lower case.
+  /// case, because most names are in lower case.
   static func words(_ words: [String], in fields: [String]) -> String {
     all(
       words.map { word in

@@ -14,7 +14,12 @@ struct SearchBar {
   /// The UTC offset of the dates in the typed filter, in minutes.
   var offset: Int16 { Int16(input["filter.offset"]) ?? 0 }
 
-  var jobName: String { input["job"].trimmed.lowercased() }
+  /// Returns a filter that compares `field` with the typed job name, as typed or in lower case.
+  func jobTerm(_ field: String) -> String {
+    let name = input["job"].trimmed
+    return Set([name, name.lowercased()]).sorted().map { FilterText.term(field, $0) }.joined(
+      separator: " OR ")
+  }
 
   var job: HTML {
     """

@@ -29,10 +29,12 @@ enum ExecutionID {
       let isMarked = mark != nil
       let bare = String(text.dropFirst(mark?.count ?? 0))
       let isPlain = bare.utf8.allSatisfy { byte in
-        (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte) || "._-".utf8.contains(byte)
+        (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
+          || "._-".utf8.contains(byte)
       }
-      if !isMarked && !bare.isEmpty && isPlain { name = bare }
       id = RecordID(text: bare)?.text
+      let isOnlyID = id == bare && bare.contains(where: \.isUppercase)
+      if !isMarked && !bare.isEmpty && isPlain && !isOnlyID { name = bare }
       // Text with lower-case letters is a name, so that a misspelled name never matches another
       // job's execution.
       let isShort = (3...12).contains(bare.utf8.count)

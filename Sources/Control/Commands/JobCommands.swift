@@ -287,7 +287,7 @@ struct JobCreate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The name of the job: lower-case letters, digits, dots, dashes and underscores.")
+  @Argument(help: "The name of the job: letters, digits, dots, dashes and underscores.")
   var name: String
   @OptionGroup var settings: FieldFlags<JobOptions>
   @Option(help: ParameterFlags.definitionHelp) var param: [String] = []

@@ -24,7 +24,7 @@ enum JobSuggestion {
   static func names(like word: String, in known: [String]) -> [String] {
     guard !known.contains(word) else { return [] }
     let word = word.lowercased()
-    let containing = word.count < 3 ? [] : known.filter { $0.contains(word) }
+    let containing = word.count < 3 ? [] : known.filter { $0.lowercased().contains(word) }
     if !containing.isEmpty {
       return Array(containing.sorted { ($0.count, $0) < ($1.count, $1) }.prefix(maxNames))
     }

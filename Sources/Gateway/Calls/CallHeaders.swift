@@ -92,10 +92,16 @@ extension CallOptions {
     timeout = duration
   }
 
-  mutating func pass(signaturesIn headers: HTTPFields) {
+  mutating func pass(toHook headers: HTTPFields) {
+    var all = HookHeaders()
+    for header in headers { all.add(header.name.canonicalName, header.value) }
+    metadata.add(HookHeaders.metadataKey, all.metadata, isVolatile: true)
     let found = headers.compactMap { HookSignature(header: $0.name.canonicalName, value: $0.value) }
-    guard !found.isEmpty else { return }
-    metadata.add(HookSignature.metadataKey, HookSignature.metadata(found), isVolatile: true)
+    if !found.isEmpty {
+      metadata.add(HookSignature.metadataKey, HookSignature.metadata(found), isVolatile: true)
+    } else if all[HookHeaders.gitLabToken] != nil || all[HookHeaders.standardSignature] != nil {
+      metadata.add(HookSignature.metadataKey, HookSignature.inHeaders)
+    }
   }
 
   private static func printable(

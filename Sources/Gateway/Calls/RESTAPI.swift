@@ -66,9 +66,7 @@ final class RESTAPI: Sendable {
     guard route.transfer != .unavailable else { throw RESTAPI.needsGRPC(route) }
     if route.transfer != .upload { try node.bodies.check(head, of: route) }
     var options = try CallOptions(passing: head.headerFields, isRead: route.verb == .get)
-    if route.method == Methods.ModuleService.callHook {
-      options.pass(signaturesIn: head.headerFields)
-    }
+    if route.isHook { options.pass(toHook: head.headerFields) }
     return .call(
       Call(resource: resource, route: route, target: target, values: values, options: options))
   }
@@ -85,7 +83,8 @@ final class RESTAPI: Sendable {
       return switch call.route.transfer {
       case .events: try await events(request, call, body: body)
       case .download: try await download(encode(call, request.head), call)
-      default: try await unary(encode(call, request.head, body: body), request.head, call)
+      default:
+        try await unary(encode(call, request.head, body: body), request.head, call, body: body)
       }
     }
   }
@@ -131,8 +130,10 @@ final class RESTAPI: Sendable {
     try builder.add(version, to: field, header: "If-Match")
   }
 
-  func unary(_ message: Bytes, _ head: HTTPRequest, _ call: Call) async throws -> Response {
-    let answer: Client.Answer
+  func unary(_ message: Bytes, _ head: HTTPRequest, _ call: Call, body: Bytes = []) async throws
+    -> Response
+  {
+    var answer: Client.Answer
     do throws(HTTPProblem) {
       answer = try await node.unary(call.route.method, message, call.options)
     } catch {
@@ -148,6 +149,7 @@ final class RESTAPI: Sendable {
       }
       throw problem
     }
+    answer.message = call.route.warningAboutName(in: body, answer: answer.message)
     return try response(answer, head, call)
   }
 

@@ -37,6 +37,9 @@ final class Route: Sendable {
   let version: Field?
   let nextPageToken: Field?
 
+  /// Whether requests come from other systems, which cannot be adapted to this API.
+  var isHook: Bool { method == Methods.ModuleService.callHook }
+
   /// The field that receives the body unchanged, whatever JSON value it is.
   var jsonBody: Field? {
     if case .field(let field) = body, field.kind == .json { field } else { nil }

@@ -100,7 +100,11 @@ struct RequestBuilder {
       let place = Place(name: parameter.name)
       guard let spelling = encoder.schema.spelling(of: parameter.name, in: route.request),
         route.isInQuery(spelling)
-      else { throw place.failure("unknown query parameter; \(knownParameters)") }
+      else {
+        // Senders add their own parameters. A misspelled `validateOnly` must not publish an event.
+        if route.isHook, !parameter.name.lowercased().hasPrefix("validate") { continue }
+        throw place.failure("unknown query parameter; \(knownParameters)")
+      }
       let value = try encoder.encode(parameter.value, as: spelling, at: place)
       let holder = try draft.holder(of: spelling, at: place)
       if spelling.field.options.isRepeated {

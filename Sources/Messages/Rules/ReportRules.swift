@@ -14,15 +14,15 @@ public enum ReportRules {
   /// The minimum duration of a snooze. A shorter one would restart a handler in a tight loop.
   public static let minSnooze = TimeSpan.seconds(1)
 
-  /// Returns whether `name` is a valid event name: dot-separated parts that consist of letters,
-  /// digits, `_` and `-`.
+  /// Returns whether `name` is a valid event name: parts that consist of letters, digits, `_` and
+  /// `-`, separated by dots or colons.
   public static func isEventName(_ name: String) -> Bool {
     guard name.utf8.count <= maxEventNameBytes else { return false }
     var isInWord = false
     for byte in name.utf8 {
-      let isDot = byte == UInt8(ascii: ".")
-      guard isDot ? isInWord : isWord(byte) else { return false }
-      isInWord = !isDot
+      let isSeparator = EventPattern.isSeparator(byte)
+      guard isSeparator ? isInWord : isWord(byte) else { return false }
+      isInWord = !isSeparator
     }
     return isInWord
   }

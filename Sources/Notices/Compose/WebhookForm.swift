@@ -51,20 +51,14 @@ enum WebhookForm {
       + (keys.isEmpty ? [] : ["webhook-signature: \(signatures.joined(separator: " "))"])
   }
 
-  /// Returns the signing keys. A secret without `whsec_` is the key itself. The Standard Webhooks
-  /// libraries decode such a secret as base64 too, so if it is valid base64, the request is signed
-  /// with both keys.
+  /// Returns the keys with which a request is signed.
   static func keys(of secret: Bytes) throws(SendFailure) -> [Bytes] {
     guard !secret.isEmpty else { throw SendFailure(message: "the signing secret is empty") }
-    let prefix = "whsec_".utf8
-    let hasPrefix = secret.starts(with: prefix)
-    let digits = secret.dropFirst(hasPrefix ? prefix.count : 0).filter { $0 > 0x20 }
-    let decoded = Base64.decode(digits[...]).flatMap { $0.isEmpty ? nil : [$0] }
-    guard hasPrefix else { return [secret] + (decoded ?? []) }
-    guard let decoded else {
+    let keys = HookSignature.standardKeys(of: secret)
+    guard !keys.isEmpty else {
       throw SendFailure(
         message: "the signing secret begins with whsec_, but the rest is not a valid base64 key")
     }
-    return decoded
+    return keys
   }
 }

@@ -17,6 +17,12 @@ struct HookService {
     the request has neither a token for this hook nor a valid signature: check the URL, the \
     secret and the signature header
     """)
+  private static let expired = Failure(
+    .unauthenticated, .unauthenticated,
+    """
+    the signed timestamp differs from the cluster's time by more than \(HookScheme.tolerance): \
+    check the sender's clock, and sign each retry again
+    """)
 
   func register(into router: inout Router) {
     context.node.serve(into: &router, HookService.method, .write, checksLargeRequests: true) {
@@ -33,6 +39,9 @@ struct HookService {
   private func authenticate(_ command: Command, _ call: NodeCall) {
     let node = context.node
     let request = (try? CallHookRequest(decoding: command.body)) ?? CallHookRequest()
+    var headers = HookHeaders(metadata: call.metadata[HookHeaders.metadataKey] ?? "")
+    for header in request.headers { headers.add(header.key, header.value) }
+    let command = keeping(headers, in: command, request)
     guard let (module, route) = node.readMachine({ $0.signedRoute(of: request) }) else {
       let hasRole = call.requester.principal.rights.has(.publisher)
       return hasRole ? submit(command, request, call) : call.fail(HookService.unknownSigner)
@@ -44,9 +53,8 @@ struct HookService {
     let mismatch = Failure(
       .unauthenticated, .unauthenticated,
       """
-      missing or invalid signature: route '\(module)/\(route.route)' requires the header \
-      \(route.signatureHeader) with the HMAC-SHA256 of the body, keyed with the secret \
-      '\(route.secret)'
+      missing or invalid signature: route '\(module)/\(route.route)' requires \
+      \(route.requirement) the secret '\(route.secret)'
       """)
     do throws(Failure) {
       if let refusal = node.readMachine({
@@ -56,19 +64,36 @@ struct HookService {
       }
       let secret = try node.openSecret(named: route.secret)
       let shown = call.metadata[HookSignature.metadataKey] ?? ""
-      guard let signature = HookSignature(header: route.signatureHeader, in: shown) else {
-        throw mismatch
+      if headers[route.signatureHeader] == nil,
+        let signature = HookSignature(header: route.signatureHeader, in: shown)
+      {
+        headers.add(
+          signature.header, String(decoding: Base64.encode(signature.code), as: UTF8.self))
       }
+      let (scheme, now) = (route.scheme, node.wallClock)
       context.checkOffLoop(bytes: command.body.count, refused: { call.fail($0) }) {
-        (isValid: Bool) in
-        isValid
-          ? submit(signed(command, with: route.secret, call), request, call) : refuse(mismatch)
-      } work: {
-        signature.isValid(for: request.payload, secret: secret)
+        (verdict: HookScheme.Verdict) in
+        switch verdict {
+        case .valid: submit(signed(command, with: route.secret, call), request, call)
+        case .invalid: refuse(mismatch)
+        case .expired: call.fail(HookService.expired)
+        }
+      } work: { [headers] in
+        scheme.verify(request.payload, headers, secret: secret, now: now)
       }
     } catch {
       refuse(error)
     }
+  }
+
+  /// Leaves only the route's headers in the command, because the others may contain credentials.
+  private func keeping(_ headers: HookHeaders, in command: Command, _ request: CallHookRequest)
+    -> Command
+  {
+    var changed = request
+    changed.headers = context.node.readMachine { $0.keptHeaders(of: request, among: headers) } ?? []
+    return changed.headers == request.headers
+      ? command : Command(command.header, body: changed.encoded())
   }
 
   /// All senders that use the same secret count as one principal, which has its own idempotency
@@ -90,5 +115,27 @@ struct HookService {
       Payloads(event: $0, Payload(bytes: request.payload, contentType: ""))
     }
     context.submit(command, call, payloads)
+  }
+}
+
+extension Module.Route {
+  fileprivate var scheme: HookScheme {
+    switch signatureScheme {
+    case .gitlabToken: .gitLabToken
+    case .standardWebhooks: .standardWebhooks
+    default: .hmac(header: signatureHeader, timestampHeader: timestampHeader)
+    }
+  }
+
+  /// Describes what a call must contain. The words "the secret" follow.
+  fileprivate var requirement: String {
+    let content =
+      timestampHeader.isEmpty ? "the body" : "the time in \(timestampHeader), a colon and the body"
+    return switch scheme {
+    case .hmac: "the header \(signatureHeader) with the HMAC-SHA256 of \(content), keyed with"
+    case .gitLabToken: "the header X-Gitlab-Token with"
+    case .standardWebhooks:
+      "the headers webhook-id, webhook-timestamp and webhook-signature, signed with"
+    }
   }
 }

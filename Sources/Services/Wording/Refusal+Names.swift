@@ -1,3 +1,4 @@
+internal import Messages
 internal import StateMachine
 
 extension Refusal {
@@ -14,10 +15,19 @@ extension Refusal {
       invalid name \(quoted(name)): use only a-z, 0-9, '.', '_' and '-', and start with a \
       letter or digit
       """
+    case .job:
+      """
+      invalid name \(quoted(name)): use only letters, digits, '.', '_' and '-', start with a \
+      letter or digit, and do not use a 13-character ID
+      """
+    case .keptHeader:
+      "the header \(quoted(name)) contains credentials, so events cannot keep it: remove it from the list"
+    case .event where ReportRules.isEventName(name):
+      "the colon in the event name \(quoted(name)) requires machine version 10: upgrade all nodes first"
     case .event:
       """
       invalid event name \(quoted(name)): use letters, digits, '_' and '-' in parts separated \
-      by dots, such as 'vm.created'
+      by dots or colons, such as 'vm.created'
       """
     case .pattern:
       """
@@ -40,7 +50,7 @@ extension Refusal {
     case .header: "invalid header name \(quoted(name)): use a name such as X-Hub-Signature-256"
     case .glob:
       """
-      invalid pattern \(quoted(name)): use letters, digits, '.', '_', '-' and '/', with '*' to \
+      invalid pattern \(quoted(name)): use letters, digits, '.', ':', '_', '-' and '/', with '*' to \
       match any text
       """
     case .address:

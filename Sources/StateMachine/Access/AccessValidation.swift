@@ -86,7 +86,7 @@ enum AccessValidation {
       // A backup contains every record, so its role cannot be narrowed.
       if message.role == .backup, !list.isEmpty { throw .exclusive(field, other: "role=backup") }
     }
-    for (index, pattern) in message.names.enumerated() where !isPattern(pattern) {
+    for (index, pattern) in message.names.enumerated() where !isPattern(pattern, at: version) {
       throw .badName("binding.names[\(index)]", kind: .glob, name: pattern)
     }
     let grant = AccessGrant(
@@ -108,10 +108,11 @@ enum AccessValidation {
     return String(decoding: plain, as: UTF8.self) + suffix
   }
 
-  private static func isPattern(_ text: String) -> Bool {
+  private static func isPattern(_ text: String, at version: UInt32) -> Bool {
     (1...Names.maximum).contains(text.utf8.count)
       && text.utf8.allSatisfy { byte in
         (0x61...0x7A).contains(byte | 0x20) || "0123456789._-/*".utf8.contains(byte)
+          || byte == UInt8(ascii: ":") && version >= .v10
       }
   }
 

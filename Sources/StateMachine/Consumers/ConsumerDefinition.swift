@@ -35,8 +35,8 @@ struct ConsumerDefinition: Sendable {
   }
 
   /// Checks the fields that users set.
-  init(validating given: Consumer) throws(Refusal) {
-    matcher = try EventMatcher(given.filter, field: "consumer.filter")
+  init(validating given: Consumer, at version: UInt32) throws(Refusal) {
+    matcher = try EventMatcher(given.filter, field: "consumer.filter", at: version)
     message = given
     try Bounds.check(text: given.description, "consumer.description")
     try Bounds.check(labels: given.labels, "consumer.labels")

@@ -127,7 +127,7 @@ extension StateMachine {
   }
 
   private func define(_ message: Consumer) throws(Refusal) -> ConsumerDefinition {
-    var definition = try ConsumerDefinition(validating: message)
+    var definition = try ConsumerDefinition(validating: message, at: version)
     if message.job.isEmpty { return definition }
     guard let slot = jobs.slot(nameOrID: message.job), !jobs[job: slot].isDeleting else {
       throw .unknownReference("consumer.job", kind: .job, name: message.job)

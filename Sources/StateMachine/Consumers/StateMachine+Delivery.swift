@@ -88,6 +88,9 @@ extension StateMachine {
       consumers[index].credit > 0, consumers[index].window.ready.contains(event.offset),
       var item = consumers[index].window[event.offset]
     else { return }
+    if event.isPing, !consumers[index].definition.matcher.asksForPings {
+      return consumers.change(index) { $0.acknowledge(item, &output) }
+    }
     var listener = Listener(
       job: consumers[index].definition.job, selecting: event,
       by: consumers[index].definition.matcher.filter.names)

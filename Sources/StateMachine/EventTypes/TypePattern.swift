@@ -4,6 +4,7 @@ import Units
 /// first: at the first part that differs, a word comes before `*`, and `*` comes before `**`.
 struct TypePattern: Sendable, Hashable, Comparable {
   private enum Part: Hashable, Comparable {
+    case dot, colon
     case word(String)
     case one
     case rest
@@ -16,10 +17,17 @@ struct TypePattern: Sendable, Hashable, Comparable {
 
   init(_ text: String) {
     self.text = text
-    parts = text.utf8.split(separator: UInt8(ascii: ".")).map { bytes in
-      let word = String(decoding: bytes, as: UTF8.self)
-      return word == "*" ? .one : word == "**" ? .rest : .word(word)
+    var parts: [Part] = []
+    for segment in text.utf8.split(separator: UInt8(ascii: ".")) {
+      let words = segment.split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
+      for (index, bytes) in words.enumerated() {
+        if !parts.isEmpty { parts.append(index == 0 ? .dot : .colon) }
+        let word = String(decoding: bytes, as: UTF8.self)
+        let isRest = word == "**" && index == words.count - 1
+        parts.append(word == "*" ? .one : isRest ? .rest : .word(word))
+      }
     }
+    self.parts = parts
   }
 
   static func < (left: TypePattern, right: TypePattern) -> Bool {

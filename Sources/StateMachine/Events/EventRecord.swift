@@ -28,8 +28,14 @@ public struct EventRecord: Hashable, Sendable {
   /// Set for the completion event of a root execution, whose `FinishedExecution` refers to the
   /// event instead of a `TraceRecord`. Such an event is stored without a root.
   var isNamedByRoot = false
+  /// Whether `headers` came from the request to a hook, so that filters ignore the case of their
+  /// names. Such an event has no chain and no delay, and is marked by storing its empty chain.
+  var hasHTTPHeaders = false
 
   public init() {}
+
+  /// Whether this is the call with which GitHub tests a new webhook.
+  var isPing: Bool { hasHTTPHeaders && headers.contains(Label(HookHeaders.gitHubEvent, "ping")) }
 
   var hasTraceRecord: Bool { root != id && !isNamedByRoot }
 
@@ -71,7 +77,9 @@ public struct EventRecord: Hashable, Sendable {
       record.text(header.value)
     }
     record.blob(payload)
-    if !chain.isEmpty || notBefore != nil { record.numbers(chain.map(\.rawValue)) }
+    if !chain.isEmpty || notBefore != nil || hasHTTPHeaders {
+      record.numbers(chain.map(\.rawValue))
+    }
     if let notBefore {
       record.time(notBefore)
       record.number(publishingEntry.rawValue)
@@ -97,7 +105,10 @@ public struct EventRecord: Hashable, Sendable {
       headers.append(Label(record.text(), record.text()))
     }
     payload = record.blob()
-    if !record.isAtEnd { chain = record.numbers().map { RecordID($0) } }
+    if !record.isAtEnd {
+      chain = record.numbers().map { RecordID($0) }
+      hasHTTPHeaders = chain.isEmpty && record.isAtEnd
+    }
     if !record.isAtEnd {
       notBefore = record.time()
       publishingEntry = LogIndex(record.number())

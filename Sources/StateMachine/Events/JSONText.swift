@@ -45,6 +45,18 @@ struct JSONText {
     bytes.append(value)
   }
 
+  mutating func object(_ name: String, _ members: [(key: String, value: String)]) {
+    self.name(name)
+    bytes.append(UInt8(ascii: "{"))
+    for (index, member) in members.enumerated() {
+      if index > 0 { bytes.append(UInt8(ascii: ",")) }
+      JSONText.quote(member.key, into: &bytes)
+      bytes.append(UInt8(ascii: ":"))
+      JSONText.quote(member.value, into: &bytes)
+    }
+    bytes.append(UInt8(ascii: "}"))
+  }
+
   mutating func list(_ name: String, _ values: [String]) {
     self.name(name)
     bytes.append(UInt8(ascii: "["))

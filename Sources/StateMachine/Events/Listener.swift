@@ -25,7 +25,8 @@ public struct Listener: Sendable, Hashable {
   }
 
   func passesFilter(_ event: EventRecord, work: inout Int) -> Bool {
-    options.matcher?.matches(event, work: &work) ?? true
+    if event.isPing, options.matcher?.asksForPings != true { return false }
+    return options.matcher?.matches(event, work: &work) ?? true
   }
 }
 

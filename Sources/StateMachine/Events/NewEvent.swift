@@ -15,6 +15,7 @@ struct NewEvent: Sendable, Hashable {
   var root = RecordID.none
   /// A time after the entry's timestamp, or nil to publish the event immediately.
   var notBefore: Instant?
+  var hasHTTPHeaders = false
 }
 
 /// The origin of a published event.
@@ -55,6 +56,7 @@ extension EventRecord {
     execution = origin.execution
     principal = origin.principal
     headers = new.headers
+    hasHTTPHeaders = new.hasHTTPHeaders
     chain = origin.chain
     isNamedByRoot = origin.isNamedByRoot
     notBefore = new.notBefore

@@ -3,7 +3,8 @@ import Units
 /// Finds the patterns that match a name, as `EventPattern.matches` does, without comparing every
 /// pattern.
 public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
-  /// The subtrees, keyed by the next part of the name or by `*`.
+  /// The subtrees, keyed by the next part of the name or by `*`. A part that follows a colon
+  /// includes that colon.
   private var parts: [String: PatternIndex] = [:]
   /// Items whose pattern ends here.
   private var items: [Item] = []
@@ -38,7 +39,8 @@ public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
   }
 
   private static func split(_ text: String) -> [String] {
-    text.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
+    let dotted = text.utf8.contains(UInt8(ascii: ":")) ? text.replacing(":", with: ".:") : text
+    return dotted.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
   }
 
   private mutating func insert(_ item: Item, _ pattern: ArraySlice<String>) {
@@ -75,8 +77,10 @@ public struct PatternIndex<Item: Hashable & Sendable>: Sendable {
       found += items
       return
     }
-    found += open
+    let followsColon = part.utf8.first == UInt8(ascii: ":")
+    found += followsColon ? parts[":**"]?.items ?? [] : open
     parts[part]?.find(name.dropFirst(), &found)
-    if part != "*" { parts["*"]?.find(name.dropFirst(), &found) }
+    let any = followsColon ? ":*" : "*"
+    if part != any { parts[any]?.find(name.dropFirst(), &found) }
   }
 }

@@ -56,7 +56,7 @@ extension StateMachine {
   {
     var new = NewExecution(job: job)
     new.origin = .listener
-    new.payload = event.envelope(isReplay: isReplay, count: count)
+    new.payload = event.envelope(isReplay: isReplay, count: count, withHeaders: version >= .v10)
     new.contentType = "application/json"
     new.cause = event.id
     new.root = event.root

@@ -71,7 +71,7 @@ extension StateMachine {
   private func refuse(
     _ new: NewEvent, _ origin: EventOrigin, at path: @autoclosure () -> String, _ needs: inout Needs
   ) -> Refusal? {
-    if let refusal = Names.refuse(event: new.name, "\(path()).name") { return refusal }
+    if let refusal = Names.refuse(event: new.name, "\(path()).name", at: version) { return refusal }
     if UInt64(new.payload.count) > settings.eventLimit {
       return .tooLarge(
         "\(path()).payload", bytes: UInt64(new.payload.count), maximum: settings.eventLimit)
@@ -220,7 +220,7 @@ extension EventRecord {
   /// Returns the payload that a listener's handler receives.
   /// - Parameter count: The number of events that the payload represents, if the listener
   ///   coalesces.
-  func envelope(isReplay: Bool = false, count: UInt64? = nil) -> Bytes {
+  func envelope(isReplay: Bool = false, count: UInt64? = nil, withHeaders: Bool = false) -> Bytes {
     var text = JSONText()
     text.member("event", name)
     text.member("id", id)
@@ -230,6 +230,7 @@ extension EventRecord {
     if !key.isEmpty { text.member("key", key) }
     if let count { text.member("count", count) }
     if isReplay { text.raw("replayed", Bytes("true".utf8)) }
+    if withHeaders, !headers.isEmpty { text.object("headers", headers.map { ($0.key, $0.value) }) }
     if isJSON {
       text.raw("payload", payload.isEmpty ? Bytes("null".utf8) : payload)
     } else {

@@ -8,6 +8,11 @@ enum EventFields {
     .init("offset", .number), .init("payload", .json),
   ]
 
+  /// Compares a name with a lower-case header name, ignoring the case of ASCII letters.
+  fileprivate static func isHeader(_ name: some Sequence<UInt8>, _ header: String) -> Bool {
+    name.elementsEqual(header.utf8) { (Names.isCapital($0) ? $0 | 0x20 : $0) == $1 }
+  }
+
   /// - Parameter term: a term of a filter whose field list begins with `all`.
   fileprivate static func value(of term: Filter.Term, in event: EventRecord, work: inout Int)
     -> Filter.Value
@@ -23,6 +28,9 @@ enum EventFields {
       // `headers.KEY`, or its older name `labels.KEY`.
       let key = term.field.utf8.dropFirst(prefix.utf8.count)
       work += event.headers.count * (1 + key.count / 16)
+      if event.hasHTTPHeaders {
+        return event.headers.first { isHeader(key, $0.key) }.map { .bytes($0.value) } ?? .none
+      }
       return event.headers.first { $0.key.utf8.elementsEqual(key) }.map { .bytes($0.value) }
         ?? .none
     }
@@ -30,6 +38,14 @@ enum EventFields {
 }
 
 extension Filter {
+  /// Whether the filter has the term `headers.x-github-event = ping`.
+  var asksForPings: Bool {
+    terms.contains {
+      !$0.isNegated && ($0.op == .equal || $0.op == .has) && $0.text == "ping"
+        && EventFields.isHeader($0.field.utf8, "headers.\(HookHeaders.gitHubEvent)")
+    }
+  }
+
   /// Returns whether the event matches. The payload is read at most once, and only if the result
   /// depends on it.
   ///

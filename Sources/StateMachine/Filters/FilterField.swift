@@ -10,6 +10,8 @@ extension Filter {
       case text, number, time, flag
       /// Long text, in which `:` ignores the case of ASCII letters.
       case prose
+      /// A job's name, in which `:` ignores case too.
+      case name
       /// A JSON payload. The field name may be followed by a path.
       case json
       /// An enumeration, compared by the names of its values.
@@ -51,7 +53,7 @@ extension Filter {
         return "the operator \(op.rawValue) requires a whole number, not \(given)"
       }
       switch kind {
-      case .text, .prose, .json: return nil
+      case .text, .prose, .name, .json: return nil
       case .number:
         return UInt64(text) == nil ? "\(name) must be a whole number, not \(given)" : nil
       case .time:

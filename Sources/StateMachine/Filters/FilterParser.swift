@@ -106,11 +106,15 @@ struct FilterParser {
     let term = Filter.Term(
       field: name, place: index, op: op, text: text, isNegated: isNegated,
       time: field.kind == .time ? Instant(rfc3339: text) : nil,
-      search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil,
+      search: (field.kind == .prose || field.kind == .name) && op == .has && text != "*"
+        ? TextSearch(text) : nil,
       exactSearch: op == .has && (comparesBytes || TextSearch.isSimple(text))
         ? TextSearch(text, ignoresCase: false) : nil)
     try add(term)
-    guard terms.count(where: { $0.search != nil }) <= Filter.maxSearches else {
+    guard
+      terms.count(where: { $0.search != nil && fields[$0.place].kind == .prose })
+        <= Filter.maxSearches
+    else {
       position = start
       throw refuse(
         """
@@ -138,9 +142,28 @@ struct FilterParser {
   func refuse(_ what: String) -> Failure {
     // UTF-8 continuation bytes do not count as characters.
     let character = bytes[..<position].count { $0 & 0xC0 != 0x80 } + 1
-    var failure = Failure.field(path, .filterSyntax, "at character \(character): \(what)")
+    var failure = Failure.field(
+      path, .filterSyntax, "at character \(character): \(what)\(hint.map { "; \($0)" } ?? "")")
     failure.metadata = [Failure.Entry("character", "\(character)")]
     return failure
+  }
+
+  /// Returns advice if the text at the current position is a habit from another language.
+  private var hint: String? {
+    let (before, rest) = (bytes[..<position], bytes[position...])
+    let word = String(decoding: rest.prefix(4).prefix(while: FilterParser.isPlain), as: UTF8.self)
+    if ["and", "or", "not"].contains(word.lowercased()), word != word.uppercased() {
+      return "write \(word.uppercased()) in capitals"
+    }
+    if rest.starts(with: "&&".utf8) { return "use AND instead of &&" }
+    if rest.starts(with: "||".utf8) { return "use OR instead of ||" }
+    if before.last == UInt8(ascii: "="), rest.first == UInt8(ascii: "=") {
+      return "use = instead of =="
+    }
+    if rest.first == UInt8(ascii: ":"), before.last.map(FilterParser.isPlain) == true {
+      return "put a value that contains a colon in quotes, as in \"vm:created\""
+    }
+    return nil
   }
 
   /// Consumes the next token if it is `keyword`, and returns whether it did.

@@ -62,8 +62,12 @@ enum FlowCheck {
     }
     var names: Set<Bytes> = []
     for (index, step) in steps.enumerated() {
-      if let refusal = Names.refuse(step.name, field(path, index, "name")) { throw refusal }
-      if let refusal = Names.refuse(step.jobName, field(path, index, "job")) { throw refusal }
+      if let refusal = Names.refuse(job: step.name, field(path, index, "name"), at: version) {
+        throw refusal
+      }
+      if let refusal = Names.refuse(job: step.jobName, field(path, index, "job"), at: version) {
+        throw refusal
+      }
       try check(step) { field(path, index, $0) }
       guard names.insert(Bytes(step.name.utf8)).inserted else {
         throw .givenTwice(field(path, index, "name"), name: step.name)

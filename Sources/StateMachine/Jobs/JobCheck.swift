@@ -19,6 +19,8 @@ public enum JobCheck {
           "a variable name must be 1 to 255 bytes long, without '=' or control characters"
         case .badName(_, .recipient, let name):
           "'\(name)' is neither an email address nor a channel name"
+        case .badName(_, .job, let name):
+          "invalid name '\(name)': use letters, digits and the characters '._-', but not an ID"
         case .badName(_, _, let name):
           "invalid name '\(name)': use lowercase letters, digits and the characters '._-'"
         case .textTooLong(_, let bytes, let max):

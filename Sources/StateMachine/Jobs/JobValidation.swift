@@ -11,7 +11,7 @@ enum JobValidation {
   static func definition(
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
-    if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
+    if let refusal = Names.refuse(job: job.name, "\(path).name", at: version) { throw refusal }
     if job.isCommand, version >= .v9 {
       guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
     } else if job.handler.isEmpty, job.steps.isEmpty || version < .v9 {

@@ -3,7 +3,8 @@ import Units
 
 extension StateMachine {
   static let jobFields: [Filter.Field] = [
-    "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
+    .init("name", .name), "module", "queue", "handler", .init("enabled", .flag),
+    .init("create_time", .time),
     "owner", "command", "user", .init("failing", .flag),
     .init("last_state", .oneOf(ExecutionState.allCases.filter(\.isTerminal).map(\.name))),
     "labels.",
@@ -33,7 +34,8 @@ extension StateMachine {
   ) throws(Failure) -> QueryStep {
     let page = try Page(
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
-      fields: StateMachine.jobFields, path: request.module)
+      fields: StateMachine.jobFields,
+      path: request.module + (request.enabled.map { " \($0)" } ?? ""))
     let module =
       modules.index(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
     // Maps a module's name to the spelling that the filter uses, which may be the module's id.
@@ -47,7 +49,12 @@ extension StateMachine {
     var reader = HealthReader(at: now)
     let selected = page.select(
       jobs.order, key: { self.jobs[job: $0].id.rawValue },
-      isShown: isShown,
+      isShown: { slot in
+        isShown(slot)
+          && (request.enabled == nil
+            || request.enabled
+              == self.jobs[version: self.jobs[job: slot].current].definition.isEnabled)
+      },
       storedBytes: { self.jobs[version: self.jobs[job: $0].current].definition.resource.count },
       { mayOnlyRun($0) ? jobForRunners($0) : reader.job($0, in: self, visibility) },
       { slot, field in

@@ -34,7 +34,7 @@ extension Manifest {
         try Manifest.check(path: job.handler, item.field("handler"))
       }
       if field.path == "name", !job.name.isEmpty,
-        let refusal = Names.refuse(job.name, item.field("name"))
+        let refusal = Names.refuse(job: job.name, item.field("name"), at: version)
       {
         throw refusal
       }

@@ -8,8 +8,9 @@ extension Manifest {
   /// handler and event.
   mutating func nameListeners(since old: [ModuleState.Subscription]) {
     var taken = Set(handlers.map(\.definition.name) + subscriptions.map(\.definition.name))
+    let version = version
     func isFree(_ name: String) -> Bool {
-      !taken.contains(name) && Names.refuse(name, "") == nil
+      !taken.contains(name) && Names.refuse(job: name, "", at: version) == nil
     }
     func assign(_ name: String, _ index: Int) {
       taken.insert(name)
@@ -40,7 +41,7 @@ extension Manifest {
 
   /// Turns an event pattern into part of a name: `vm.*` becomes `vm-any`.
   private static func words(of pattern: String) -> String {
-    pattern.lowercased().split(separator: ".")
+    pattern.lowercased().split { $0 == "." || $0 == ":" }
       .map { $0 == "*" ? "any" : $0 == "**" ? "all" : String($0) }.joined(separator: "-")
   }
 }

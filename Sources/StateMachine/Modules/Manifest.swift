@@ -53,7 +53,9 @@ struct Manifest {
       for item in try events.objects("listeners") { subscriptions.append(try subscription(item)) }
       for item in try events.objects("emitters") {
         let event = try item.text("event") ?? ""
-        if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
+        if let refusal = Names.refuse(event: event, item.field("event"), at: version) {
+          throw refusal
+        }
         emitters.append(Label(event, try item.text("description") ?? ""))
         if version >= .v9 { declarations.append(try EmitterDeclaration(item)) }
       }
@@ -70,7 +72,10 @@ struct Manifest {
   }
 
   private func handler(_ item: ManifestObject) throws(Refusal) -> ModuleState.Handler {
-    if let refusal = Names.refuse(try item.text("name") ?? "", item.field("name")) { throw refusal }
+    if let refusal = Names.refuse(job: try item.text("name") ?? "", item.field("name"), at: version)
+    {
+      throw refusal
+    }
     var job = try job(item)
     let (zone, schedules) = (job.zone, try Manifest.schedules(of: job, in: item))
     // Once a job has a schedule named `default`, the job's zone is that schedule's.
@@ -85,7 +90,9 @@ struct Manifest {
   /// gives it one.
   private func subscription(_ item: ManifestObject) throws(Refusal) -> ModuleState.Subscription {
     let pattern = try item.text("event") ?? ""
-    if let refusal = Names.refuse(pattern: pattern, item.field("event")) { throw refusal }
+    if let refusal = Names.refuse(pattern: pattern, item.field("event"), at: version) {
+      throw refusal
+    }
     let job = try job(item)
     guard job.payloadSchema.isEmpty || job.parameters != nil else {
       throw .badLaunch(

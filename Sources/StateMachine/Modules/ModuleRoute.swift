@@ -18,9 +18,18 @@ struct ModuleRoute: Sendable, Hashable {
   /// instead.
   var secret = ""
   var signatureHeader = ""
+  /// Unspecified for HMAC, the default.
+  var signatureScheme = Module.Route.SignatureScheme.unspecified
+  var timestampHeader = ""
+  /// The lower-case names of the headers to keep, in addition to `HookHeaders.alwaysKept`.
+  var headers: [String] = []
 
   /// The bit in the stored role that indicates that a secret follows.
   private static let signedBit: UInt64 = 0x100
+  /// The bit in the stored role that indicates that the fields of machine version 10 follow.
+  private static let headersBit: UInt64 = 0x200
+  private static let maxHeaders = 32
+  private static let schemes = ["hmac", "gitlab-token", "standard-webhooks"]
   private static let roles: [Access.Role] = [.publisher, .operator, .admin]
 
   static let keys = [
@@ -43,6 +52,17 @@ struct ModuleRoute: Sendable, Hashable {
     ManifestKey(
       "signatureHeader", .text(maximum: HookSignature.maxHeaderBytes),
       "`\(HookSignature.defaultHeader)`", "The HTTP header that carries the signature."),
+    ManifestKey(
+      "signatureScheme", .choice(schemes), "`hmac`",
+      "How the sender proves that it knows the secret.", since: .v10),
+    ManifestKey(
+      "timestampHeader", .text(maximum: HookSignature.maxHeaderBytes), "none",
+      "The HTTP header with the Unix time that the sender signs before a colon and the body.",
+      since: .v10),
+    ManifestKey(
+      "headers", .texts, "none",
+      "Up to \(maxHeaders) HTTP headers that the event keeps, in addition to `X-GitHub-Event` and `X-Gitlab-Event`.",
+      since: .v10),
   ]
   static let dedupKeys = [
     ManifestKey(
@@ -57,7 +77,9 @@ struct ModuleRoute: Sendable, Hashable {
     name = try item.text("name") ?? ""
     if let refusal = Names.refuse(name, item.field("name")) { throw refusal }
     event = try item.text("event") ?? ""
-    if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
+    if let refusal = Names.refuse(event: event, item.field("event"), at: item.version) {
+      throw refusal
+    }
     description = try item.text("description") ?? ""
     keyPointer = try item.text("key") ?? ""
     try IndexedLabelValidation.check(pointer: keyPointer, item.field("key"))
@@ -68,6 +90,8 @@ struct ModuleRoute: Sendable, Hashable {
       role = named
     }
     try readSignature(item)
+    try readScheme(item)
+    try readHeaders(item)
     guard let dedup = try item.object("dedup") else { return }
     dedupPointers = try dedup.pointers("by")
     dedupWindow = try dedup.duration("window", min: .milliseconds(1)) ?? .seconds(300)
@@ -76,7 +100,9 @@ struct ModuleRoute: Sendable, Hashable {
   private mutating func readSignature(_ item: ManifestObject) throws(Refusal) {
     let header = try item.text("signatureHeader")
     guard let name = try item.string("secret") else {
-      if header != nil { throw .required(item.field("secret")) }
+      if header != nil || item.gives("signatureScheme") || item.gives("timestampHeader") {
+        throw .required(item.field("secret"))
+      }
       return
     }
     if let refusal = Names.refuse(secret: name, item.field("secret")) { throw refusal }
@@ -87,12 +113,66 @@ struct ModuleRoute: Sendable, Hashable {
     }
   }
 
+  private mutating func readScheme(_ item: ManifestObject) throws(Refusal) {
+    if let name = try item.text("timestampHeader") {
+      guard HookSignature.isHeader(name) else {
+        throw .badName(item.field("timestampHeader"), kind: .header, name: name)
+      }
+      timestampHeader = name
+    }
+    switch try item.string("signatureScheme") ?? "hmac" {
+    case "hmac": return
+    case "gitlab-token":
+      (signatureScheme, signatureHeader) = (.gitlabToken, HookHeaders.gitLabToken)
+    case "standard-webhooks":
+      (signatureScheme, signatureHeader) = (.standardWebhooks, HookHeaders.standardSignature)
+    default: throw .unknownMember(item.field("signatureScheme"), allowed: ModuleRoute.schemes)
+    }
+    for key in ["signatureHeader", "timestampHeader"] where item.gives(key) {
+      throw .exclusive(item.field(key), other: "signatureScheme")
+    }
+  }
+
+  private mutating func readHeaders(_ item: ManifestObject) throws(Refusal) {
+    let names = try item.texts("headers") ?? []
+    guard names.count <= ModuleRoute.maxHeaders else {
+      throw .tooMany(item.field("headers"), count: names.count, maximum: ModuleRoute.maxHeaders)
+    }
+    // With a stored signature, anyone who can read the event could repeat the call.
+    let forbidden =
+      HookHeaders.credentials + [HookHeaders.gitLabToken, signatureHeader.lowercased()]
+    for (index, name) in names.enumerated() {
+      let field = item.field("headers/\(index)")
+      try Bounds.check(text: name, field, Bounds.labelKey)
+      guard HookSignature.isHeader(name) else { throw .badName(field, kind: .header, name: name) }
+      if forbidden.contains(name.lowercased()) {
+        throw .badName(field, kind: .keptHeader, name: name)
+      }
+      headers.append(name.lowercased())
+    }
+  }
+
+  /// Returns the headers of an event, sorted by name. A sender cannot be asked to change its
+  /// headers, so long values are truncated.
+  static func keptHeaders(_ names: [String], value: (String) -> String?) -> [Label] {
+    Set(HookHeaders.alwaysKept + names).sorted().compactMap { name in
+      value(name).map { Label(name, $0.prefix(bytes: Bounds.labelValue)) }
+    }
+  }
+
   func write(to record: inout RecordWriter) {
     for text in [name, event, description, keyPointer] { record.text(text) }
-    record.number(UInt64(role.rawValue) | (secret.isEmpty ? 0 : ModuleRoute.signedBit))
+    let hasHeaders = signatureScheme != .unspecified || !timestampHeader.isEmpty || !headers.isEmpty
+    let bits: UInt64 =
+      (secret.isEmpty ? 0 : ModuleRoute.signedBit) | (hasHeaders ? ModuleRoute.headersBit : 0)
+    record.number(UInt64(role.rawValue) | bits)
     record.texts(dedupPointers)
     record.duration(dedupWindow)
     for text in [secret, signatureHeader] where !secret.isEmpty { record.text(text) }
+    guard hasHeaders else { return }
+    record.number(UInt64(signatureScheme.rawValue))
+    record.text(timestampHeader)
+    record.texts(headers)
   }
 
   init(from record: inout RecordReader) {
@@ -101,11 +181,15 @@ struct ModuleRoute: Sendable, Hashable {
     description = record.text()
     keyPointer = record.text()
     let number = record.number()
-    role = Access.Role(rawValue: Int32(truncatingIfNeeded: number & ~ModuleRoute.signedBit))
+    role = Access.Role(rawValue: Int32(truncatingIfNeeded: number & 0xFF))
     dedupPointers = record.texts()
     dedupWindow = record.duration()
     if number & ModuleRoute.signedBit != 0 {
       (secret, signatureHeader) = (record.text(), record.text())
+    }
+    if number & ModuleRoute.headersBit != 0 {
+      signatureScheme = .init(rawValue: Int32(truncatingIfNeeded: record.number()))
+      (timestampHeader, headers) = (record.text(), record.texts())
     }
   }
 
@@ -116,7 +200,8 @@ struct ModuleRoute: Sendable, Hashable {
     Module.Route(
       route: name, event: event, role: role, description: description, keyPointer: keyPointer,
       dedupPointers: dedupPointers, dedupWindow: dedupWindow == .zero ? nil : dedupWindow,
-      secret: secret, signatureHeader: signatureHeader)
+      secret: secret, signatureHeader: signatureHeader, signatureScheme: signatureScheme,
+      timestampHeader: timestampHeader, headers: headers)
   }
 
   // MARK: Reading a body

@@ -1,5 +1,5 @@
 public import Messages
-import Units
+public import Units
 
 extension StateMachine {
   /// Publishes the event of a route, unless the route recognizes the call as a duplicate.
@@ -11,6 +11,13 @@ extension StateMachine {
     try Bounds.check(text: request.key, "key", ReportRules.maxEventKeyBytes)
     var new = NewEvent(name: route.event, payload: request.payload)
     new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key
+    if version >= .v10 {
+      // A deploy may have changed the route since `Services` selected the headers.
+      new.headers = ModuleRoute.keptHeaders(route.headers) { name in
+        request.headers.first { $0.key.utf8.elementsEqual(name.utf8) }?.value
+      }
+      new.hasHTTPHeaders = !new.headers.isEmpty
+    }
     let fingerprint = route.fingerprint(of: new, module: module.id)
     if let fingerprint {
       if let first = hookCalls.find(fingerprint, at: time) {
@@ -68,6 +75,16 @@ extension StateMachine {
   /// Returns nil if apply would reject the call.
   public func eventName(of request: CallHookRequest) -> String? {
     try? openRoute(request).route.event
+  }
+
+  /// Returns the headers that the event of a call would keep.
+  public func keptHeaders(of request: CallHookRequest, among headers: HookHeaders) -> [Label] {
+    guard version >= .v10 else { return [] }
+    // An earlier entry that is not applied yet may create or enable the route.
+    let route = modules.index(nameOrID: request.module).flatMap {
+      modules.modules[$0].routes.first { $0.name == request.route }
+    }
+    return ModuleRoute.keptHeaders(route?.headers ?? []) { headers[$0] }
   }
 
   /// The caller needs the route's role over the module, or over the event's name.

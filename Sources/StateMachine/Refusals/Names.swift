@@ -1,10 +1,11 @@
 import Messages
+import Units
 
 /// Validates the names that users choose: `[a-z0-9][a-z0-9._-]{0,127}`.
 enum Names {
   static let maximum = 128
 
-  /// Returns a refusal if `name` is not a valid name for a job, queue, schedule or module.
+  /// Returns a refusal if `name` is not a valid name for a queue, schedule or module.
   static func refuse(_ name: String, _ field: String) -> Refusal? {
     if name.isEmpty { return .badName(field, kind: .plain, name: name) }
     guard name.utf8.count <= maximum else {
@@ -21,26 +22,46 @@ enum Names {
     return nil
   }
 
-  /// Returns a refusal if `name` is not a valid event name. An event name consists of dot-separated
-  /// parts made of letters, digits, `_` and `-`.
-  static func refuse(event name: String, _ field: @autoclosure () -> String) -> Refusal? {
-    ReportRules.isEventName(name) ? nil : .badName(field(), kind: .event, name: name)
+  /// Returns a refusal if `name` is not a valid name for a job or a step. From machine version 10 on
+  /// it may contain capitals, unless it is then a printed id, which would hide the job with that id.
+  static func refuse(job name: String, _ field: String, at version: UInt32) -> Refusal? {
+    guard let refusal = refuse(name, field) else { return nil }
+    guard version >= .v10 else { return refusal }
+    let lower = String(decoding: name.utf8.map { isCapital($0) ? $0 | 0x20 : $0 }, as: UTF8.self)
+    let isValid = refuse(lower, field) == nil && RecordID(text: name)?.text != name
+    return isValid ? nil : .badName(field, kind: .job, name: name)
+  }
+
+  /// Returns a refusal if `name` is not a valid event name. Its parts consist of letters, digits, `_`
+  /// and `-`, and are separated by dots or, from machine version 10 on, by colons.
+  static func refuse(event name: String, _ field: @autoclosure () -> String, at version: UInt32)
+    -> Refusal?
+  {
+    let isValid =
+      ReportRules.isEventName(name) && (version >= .v10 || !name.utf8.contains(UInt8(ascii: ":")))
+    return isValid ? nil : .badName(field(), kind: .event, name: name)
   }
 
   /// Returns a refusal if `pattern` is not a valid event pattern. A pattern is an event name in
   /// which any part may be `*`, and the last part may be `**`.
-  static func refuse(pattern: String, _ field: String) -> Refusal? {
-    let parts = pattern.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+  static func refuse(pattern: String, _ field: String, at version: UInt32) -> Refusal? {
+    let parts = pattern.utf8.split(omittingEmptySubsequences: false) {
+      version >= .v10 ? EventPattern.isSeparator($0) : $0 == UInt8(ascii: ".")
+    }
     var plain: [String] = []
     for (index, part) in parts.enumerated() {
       let isOne = part.elementsEqual("*".utf8)
       let isRest = part.elementsEqual("**".utf8) && index == parts.count - 1
       plain.append(isOne || isRest ? "x" : String(part) ?? "?")
     }
-    guard refuse(event: plain.joined(separator: "."), field) == nil else {
+    guard refuse(event: plain.joined(separator: "."), field, at: version) == nil else {
       return .badName(field, kind: .pattern, name: pattern)
     }
     return nil
+  }
+
+  static func isCapital(_ byte: UInt8) -> Bool {
+    (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
   }
 
   static func isLetterOrDigit(_ byte: UInt8) -> Bool {

@@ -196,7 +196,7 @@ public enum Refusal: Error, Hashable, Sendable {
 
   /// Kinds of names, each with its own rules.
   public enum NameKind: UInt8, Hashable, Sendable, CaseIterable {
-    /// Names of jobs, queues, schedules and modules.
+    /// Names of queues, schedules, modules and most other resources.
     case plain = 1
     case event = 2
     /// A pattern that selects events.
@@ -215,6 +215,10 @@ public enum Refusal: Error, Hashable, Sendable {
     case address = 20
     /// An email address, or the name of a notification channel.
     case recipient = 21
+    /// The name of a job or a step, from machine version 10 on.
+    case job = 40
+    /// A header that a hook stores with its events.
+    case keptHeader = 41
   }
 
   /// The types that a member of a manifest can have.

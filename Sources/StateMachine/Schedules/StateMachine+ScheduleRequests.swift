@@ -18,7 +18,11 @@ extension StateMachine {
     if version >= .v9, message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
-    let definition = try ScheduleValidation.definition(message, settings, "schedule")
+    var definition = try ScheduleValidation.definition(message, settings, "schedule")
+    if version >= .v10, message.name.isEmpty, scheduleIndex(of: slot, definition.name) != nil {
+      message.name = name(forFurther: definition, of: slot)
+      definition = try ScheduleValidation.definition(message, settings, "schedule")
+    }
     try checkReferences(of: definition)
     guard scheduleIndex(of: slot, definition.name) == nil else {
       throw .scheduleExists(definition.name, job: jobs[job: slot].name)
@@ -30,6 +34,20 @@ extension StateMachine {
     let index = createSchedule(
       definition, job: slot, principal: command.principal, &output)
     return answer(output) { Rendering.schedule(self, index).encoded() }
+  }
+
+  /// Returns a name for an unnamed schedule of a job that already has a default one. A repeated
+  /// request gets the name of the existing schedule, so that it is rejected instead of doubling runs.
+  private func name(forFurther new: ScheduleState, of job: Int32) -> String {
+    for id in jobs[job: job].schedules {
+      guard let index = schedules.index(of: id) else { continue }
+      if schedules[index].hasSameDueTimes(as: new), schedules[index].payload == new.payload {
+        return schedules[index].name
+      }
+    }
+    var number = jobs[job: job].schedules.count + 1
+    while scheduleIndex(of: job, "schedule-\(number)") != nil { number += 1 }
+    return "schedule-\(number)"
   }
 
   mutating func updateSchedule(

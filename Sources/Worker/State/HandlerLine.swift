@@ -121,7 +121,7 @@ enum HandlerLine: Hashable, Sendable {
       throw Problem(
         """
         invalid event name '\(event.name)': use letters, digits, '_' and '-' in parts separated \
-        by dots, such as 'vm.created'
+        by dots or colons, such as 'vm.created'
         """)
     }
     event.key = try readText(line["key"], "key", maximum: ReportRules.maxEventKeyBytes)

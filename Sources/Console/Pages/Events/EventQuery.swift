@@ -27,9 +27,7 @@ struct EventQuery {
       ? search.filter(offset: bar.offset)
       : FilterText.words(search.words, in: ["name", "source", "key"])
     // System events about a job have the job's name as their key.
-    let (source, key) = (
-      FilterText.term("source", bar.jobName), FilterText.term("key", bar.jobName)
-    )
+    let (source, key) = (bar.jobTerm("source"), bar.jobTerm("key"))
     job = source.isEmpty ? "" : "\(source) OR (\(key) AND system = true)"
   }
 

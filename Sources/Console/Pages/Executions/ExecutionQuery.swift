@@ -49,7 +49,7 @@ struct ExecutionQuery {
     let view = ExecutionQuery.views.first { $0.key == state }
     terms =
       [
-        visit.moduleTerm, FilterText.term("job", bar.jobName),
+        visit.moduleTerm, bar.jobTerm("job"),
         FilterText.term("host", visit.input["host"].trimmed),
         view?.term ?? FilterText.term("state", state.uppercased()),
       ] + time.terms("create_time")
@@ -74,10 +74,21 @@ struct ExecutionQuery {
         terms.append(list.jobs.map { FilterText.term("job", $0.name) }.joined(separator: " OR "))
         namesJobs = true
       } else {
-        terms.append(FilterText.term("job", part, ":") + " OR " + inError)
+        let inNames = spellings(of: part, in: list.jobs).map { FilterText.term("job", $0, ":") }
+        terms.append((inNames + [inError]).joined(separator: " OR "))
       }
     }
     return FilterText.all(terms)
+  }
+
+  /// Returns a lower-case word, and a few ways in which the names of jobs spell it. Filters over
+  /// executions distinguish case.
+  private static func spellings(of word: String, in jobs: [Job]) -> [String] {
+    let found = jobs.compactMap { job -> String? in
+      let range = Array(job.name.lowercased().utf8).firstRange(of: Array(word.utf8))
+      return range.map { String(decoding: Array(job.name.utf8)[$0], as: UTF8.self) }
+    }
+    return [word] + Set(found).subtracting([word]).sorted().prefix(3)
   }
 
   private static func matchesNothing(_ term: String, _ visit: RequestContext) async throws -> Bool {

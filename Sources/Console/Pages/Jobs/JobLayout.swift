@@ -17,7 +17,7 @@ enum JobLayout {
     }
     let name = Field(
       "name", "Name", .text, job.name,
-      hint: "Use lower-case letters, digits, dots, dashes and underscores.")
+      hint: "Use letters, digits, dots, dashes and underscores.")
     var first = isNew ? [name.required] : []
     var folded = visit.overCluster.may(.admin) ? NewSecret.fields : []
     if !job.module.isEmpty || !job.handler.isEmpty { first += take("module") }

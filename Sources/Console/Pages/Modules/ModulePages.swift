@@ -112,6 +112,9 @@ enum ModulePages {
         route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
       let about = HTML.line(
         .excerpt(route.description),
+        route.secret.isEmpty ? nil : "signature in \(HTML.code(route.signatureHeader))",
+        route.timestampHeader.isEmpty ? nil : "timestamp in \(HTML.code(route.timestampHeader))",
+        route.headers.isEmpty ? nil : "keeps \(HTML.code(route.headers.joined(separator: ", ")))",
         route.keyPointer.isEmpty ? nil : "key from \(HTML.code(route.keyPointer))",
         route.dedupWindow.map {
           "deduplicated by \(HTML.excerpt(equal)) within \(HTML.duration($0))"

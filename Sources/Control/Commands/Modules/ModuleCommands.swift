@@ -49,6 +49,8 @@ enum ModuleText {
       route.secret.isEmpty
         ? "role \(ChoiceText.name(route.role))"
         : "signed with \(route.secret) in \(route.signatureHeader)",
+      route.timestampHeader.isEmpty ? "" : "timestamp in \(route.timestampHeader)",
+      route.headers.isEmpty ? "" : "keeps \(route.headers.joined(separator: ", "))",
       route.keyPointer.isEmpty ? "" : "key \(route.keyPointer)",
       route.dedupWindow.map { "deduplicates equal \(equal) for \(DurationText.exact($0))" } ?? "",
       route.description,

@@ -34,21 +34,62 @@ struct ModuleHook: ClusterCommand {
   @Option(
     help: .init("The HTTP header in which the route expects the signature.", valueName: "name"))
   var signatureHeader = HookSignature.defaultHeader
+  @Option(
+    help: .init(
+      "The route's signature scheme: hmac, gitlab-token or standard-webhooks.", valueName: "scheme")
+  )
+  var signatureScheme = "hmac"
+  @Option(
+    help: .init("The HTTP header in which the route expects a signed time.", valueName: "name"))
+  var timestampHeader: String?
+  @Option(help: .init("A header of the call. Can be repeated.", valueName: "name=value"))
+  var header: [String] = []
   @Flag(help: "Validate the call without publishing the event.") var dryRun = false
 
+  private static func header(from text: String) throws -> Label {
+    let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.count == 2, HookSignature.isHeader(String(parts[0])) else {
+      throw Problem("invalid --header: use NAME=VALUE, such as X-GitHub-Event=push", status: .usage)
+    }
+    return Label(String(parts[0]), String(parts[1]))
+  }
+
+  private func scheme() throws -> HookScheme {
+    switch signatureScheme {
+    case "hmac": return .hmac(header: signatureHeader, timestampHeader: timestampHeader ?? "")
+    case "gitlab-token": return .gitLabToken
+    case "standard-webhooks": return .standardWebhooks
+    default:
+      throw Problem(
+        "invalid --signature-scheme '\(signatureScheme)': use hmac, gitlab-token or standard-webhooks",
+        status: .usage)
+    }
+  }
+
   func run(on cluster: Cluster) async throws {
-    let request = CallHookRequest(
+    var request = CallHookRequest(
       module: module, route: route, payload: try Payload.read(payload == "-" ? "@-" : payload),
       key: key, validateOnly: dryRun)
+    request.headers = try header.map(ModuleHook.header(from:))
     var metadata: [String: String] = [:]
     if let signWith {
       guard HookSignature.isHeader(signatureHeader) else {
         throw Problem(
           "the value of --signature-header is not a valid HTTP header name", status: .usage)
       }
-      let signature = HookSignature(
-        header: signatureHeader, of: request.payload, secret: try SecretInput.read(signWith))
-      metadata[HookSignature.metadataKey] = HookSignature.metadata([signature])
+      var signed = HookHeaders()
+      try scheme().sign(
+        request.payload, &signed, secret: SecretInput.read(signWith), now: TimeText.now())
+      metadata[HookHeaders.metadataKey] = signed.metadata
+      // Release 0.3.0 reads the signature only from this key.
+      metadata[HookSignature.metadataKey] =
+        HookSignature(header: signatureHeader, value: signed[signatureHeader] ?? "").map {
+          HookSignature.metadata([$0])
+        } ?? HookSignature.inHeaders
+    } else if signatureScheme != "hmac" || timestampHeader != nil {
+      throw Problem(
+        "--signature-scheme and --timestamp-header have no effect without --sign-with",
+        status: .usage)
     }
     let answer: PublishEventsResponse = try await cluster.write(
       Methods.ModuleService.callHook, request, key: dryRun ? nil : idempotencyKey,
