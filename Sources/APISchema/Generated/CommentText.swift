@@ -213,6 +213,7 @@ extension Comments {
     carillon.v1.Calendar.version Output only. The version of the calendar, which increases with each change.
     carillon.v1.Calendar.windows The excluded windows, at most 16.
     carillon.v1.Calendar.zone The IANA time zone of the days and windows. The default is the zone of each schedule.
+    carillon.v1.CallHookRequest.headers The sender's headers. The event keeps those that the route selects. Over HTTP, the headers of the request are used.
     carillon.v1.CallHookRequest.key The event's key. It overrides the key that the route takes from the payload.
     carillon.v1.CallHookRequest.module The name of the module.
     carillon.v1.CallHookRequest.payload The payload of the event, as JSON.
@@ -1606,11 +1607,14 @@ extension Comments {
     carillon.v1.Module.Route.dedup_window How long after a call an equal call counts as a duplicate.
     carillon.v1.Module.Route.description A description of the hook.
     carillon.v1.Module.Route.event The name of the event that is published.
+    carillon.v1.Module.Route.headers The HTTP headers that the event keeps, in addition to `x-github-event` and `x-gitlab-event`.
     carillon.v1.Module.Route.key_pointer A JSON pointer to the event's key in the payload.
     carillon.v1.Module.Route.role The role that a caller needs.
     carillon.v1.Module.Route.route The name of the route, which is the last segment of the hook's URL.
     carillon.v1.Module.Route.secret The name of the secret with which each call must be signed. The signature then replaces `role`.
     carillon.v1.Module.Route.signature_header The HTTP header that carries the signature. The default is `X-Hub-Signature-256`.
+    carillon.v1.Module.Route.signature_scheme How calls are signed. The default is HMAC.
+    carillon.v1.Module.Route.timestamp_header The HTTP header with the Unix time that the sender signs before a colon and the body.
     carillon.v1.Module.Version An earlier version of the module.
     carillon.v1.Module.Version.apply_time When the version was applied.
     carillon.v1.Module.Version.author The principal that applied the version.
@@ -2091,7 +2095,7 @@ extension Comments {
     carillon.v1.Schedule.live_executions Output only. The number of the schedule's executions that have not ended.
     carillon.v1.Schedule.max_runs The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count.
     carillon.v1.Schedule.missed Output only. The number of scheduled runs that were missed.
-    carillon.v1.Schedule.name The name of the schedule, which is unique within its job.
+    carillon.v1.Schedule.name The name of the schedule, which is unique within its job. A schedule that is created without a name is named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on.
     carillon.v1.Schedule.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Schedule.next_run_time Output only. The time of the next scheduled run.
     carillon.v1.Schedule.overlap What happens at a scheduled time while an earlier execution is still live. The default is SKIP.

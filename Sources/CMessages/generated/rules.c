@@ -2454,6 +2454,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
+  {10, 49, 3, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {3, 0, 2, 0, 0},
   {3, 0, 2, 0, 0},
@@ -2529,6 +2532,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
+  {10, 0, 0, 17, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2562,7 +2566,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 49, 3, 0, 0},
+  {9, 50, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
@@ -2597,7 +2601,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 50, 3, 0, 0},
+  {65535, 51, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -5238,6 +5242,9 @@ const char *const carillon_field_names[] = {
   "dedup_window",
   "secret",
   "signature_header",
+  "signature_scheme",
+  "timestamp_header",
+  "headers",
   NULL,
   "version",
   "bundle",
@@ -5313,6 +5320,7 @@ const char *const carillon_field_names[] = {
   "payload",
   "key",
   "validate_only",
+  "headers",
   NULL,
   NULL,
   NULL,
@@ -5938,62 +5946,62 @@ const carillon_message_rule carillon_message_rules[] = {
   {2423, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
   {2431, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
   {2438, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2442, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2452, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2457, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2465, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2467, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2472, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2481, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2483, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2488, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2492, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2495, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2499, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2504, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2508, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2511, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2514, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2521, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2527, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2552, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2574, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2604, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2604, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2609, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2612, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2614, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2617, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2620, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2625, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2629, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2635, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2638, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2641, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2643, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2645, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2647, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2668, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2671, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2673, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2678, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2681, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2686, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2690, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2692, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2694, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2698, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2702, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2707, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2710, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2714, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2719, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2721, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2725, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2770, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2770, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2775, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2778, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2442, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2455, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2460, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2468, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2470, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2475, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2484, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2486, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2491, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2495, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2498, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2502, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2507, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2511, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2514, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2517, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2524, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2531, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2556, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2578, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2608, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2608, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2613, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2616, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2618, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2621, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2624, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2629, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2633, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2639, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2642, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2645, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2647, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2649, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2651, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2672, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2675, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2677, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2682, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2685, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2690, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2694, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2696, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2698, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2702, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2706, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2711, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2714, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2718, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2723, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2725, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2729, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2774, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2774, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2779, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2782, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6342,6 +6350,10 @@ const uint16_t carillon_value_rules[] = {
   0,
   1,
   1,
+  0,
+  10,
+  10,
+  10,
   0,
   9,
   9,
@@ -6700,6 +6712,10 @@ const char *const carillon_value_names[] = {
   "STATE_UNSPECIFIED",
   "ENABLED",
   "DISABLED",
+  "SIGNATURE_SCHEME_UNSPECIFIED",
+  "HMAC",
+  "GITLAB_TOKEN",
+  "STANDARD_WEBHOOKS",
   "FORMAT_UNSPECIFIED",
   "JSON",
   "SLACK",
@@ -6762,8 +6778,9 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {333, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
   {338, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
   {342, 3}, /* carillon.v1.Module.State */
-  {345, 3}, /* carillon.v1.NoticeChannel.Format */
-  {348, 7}, /* carillon.v1.JobNotice.State */
+  {345, 4}, /* carillon.v1.Module.Route.SignatureScheme */
+  {349, 3}, /* carillon.v1.NoticeChannel.Format */
+  {352, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6820,21 +6837,21 @@ const char *const carillon_field_deprecations[] = {
   [2413] = "Use `Job.isolation`.",
   [2418] = "Use `Job.labels`.",
   [2426] = "Use `Job.description`.",
-  [2732] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2733] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2734] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2735] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2749] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2754] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2755] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2756] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2758] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2759] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2760] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2761] = "Use `retention`.",
-  [2762] = "Use `retention`.",
-  [2766] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2781] = NULL,
+  [2736] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2737] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2738] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2739] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2753] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2758] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2759] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2760] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2762] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2763] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2764] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2765] = "Use `retention`.",
+  [2766] = "Use `retention`.",
+  [2770] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2785] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -6846,5 +6863,5 @@ const char *const carillon_value_deprecations[] = {
   [263] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
   [264] = "A lost session is deleted, and the event `worker.lost` is published.",
   [275] = "A node that is not a member is not listed.",
-  [355] = NULL,
+  [359] = NULL,
 };

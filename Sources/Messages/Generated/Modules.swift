@@ -223,6 +223,51 @@ public struct Module: WireMessage {
 
   /// A hook, which turns an HTTP request into an event.
   public struct Route: WireMessage {
+    /// How a sender proves that it knows the route's secret.
+    public enum SignatureScheme: WireEnum {
+      case unspecified
+      /// `signature_header` has the HMAC-SHA256 of the body. This is the default.
+      case hmac
+      /// The header `X-Gitlab-Token` has the secret itself.
+      case gitlabToken
+      /// The call is signed as the Standard Webhooks specification describes, with a symmetric key.
+      case standardWebhooks
+      /// A value that this build does not know. It is preserved when encoding.
+      case unrecognized(Int32)
+
+      public init(rawValue: Int32) {
+        switch rawValue {
+        case 0: self = .unspecified
+        case 1: self = .hmac
+        case 2: self = .gitlabToken
+        case 3: self = .standardWebhooks
+        default: self = .unrecognized(rawValue)
+        }
+      }
+
+      public var rawValue: Int32 {
+        switch self {
+        case .unspecified: 0
+        case .hmac: 1
+        case .gitlabToken: 2
+        case .standardWebhooks: 3
+        case .unrecognized(let value): value
+        }
+      }
+
+      public var protoName: String? {
+        switch self {
+        case .unspecified: "SIGNATURE_SCHEME_UNSPECIFIED"
+        case .hmac: "HMAC"
+        case .gitlabToken: "GITLAB_TOKEN"
+        case .standardWebhooks: "STANDARD_WEBHOOKS"
+        case .unrecognized: nil
+        }
+      }
+
+      public static let allCases: [Self] = [.unspecified, .hmac, .gitlabToken, .standardWebhooks]
+    }
+
     /// The name of the route, which is the last segment of the hook's URL.
     public var route: String = ""
     /// The name of the event that is published.
@@ -242,8 +287,14 @@ public struct Module: WireMessage {
     public var secret: String = ""
     /// The HTTP header that carries the signature. The default is `X-Hub-Signature-256`.
     public var signatureHeader: String = ""
+    /// How calls are signed. The default is HMAC.
+    public var signatureScheme: Module.Route.SignatureScheme = .unspecified
+    /// The HTTP header with the Unix time that the sender signs before a colon and the body.
+    public var timestampHeader: String = ""
+    /// The HTTP headers that the event keeps, in addition to `x-github-event` and `x-gitlab-event`.
+    public var headers: [String] = []
 
-    public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: TimeSpan? = nil, secret: String = "", signatureHeader: String = "") {
+    public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: TimeSpan? = nil, secret: String = "", signatureHeader: String = "", signatureScheme: Module.Route.SignatureScheme = .unspecified, timestampHeader: String = "", headers: [String] = []) {
       self.route = route
       self.event = event
       self.role = role
@@ -253,6 +304,9 @@ public struct Module: WireMessage {
       self.dedupWindow = dedupWindow
       self.secret = secret
       self.signatureHeader = signatureHeader
+      self.signatureScheme = signatureScheme
+      self.timestampHeader = timestampHeader
+      self.headers = headers
     }
 
     public init() {}
@@ -631,14 +685,18 @@ public struct CallHookRequest: WireMessage {
   public var payload: Bytes = []
   /// The event's key. It overrides the key that the route takes from the payload.
   public var key: String = ""
+  /// The sender's headers. The event keeps those that the route selects. Over HTTP, the headers of the
+  /// request are used.
+  public var headers: [Label] = []
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
 
-  public init(module: String = "", route: String = "", payload: Bytes = [], key: String = "", validateOnly: Bool = false) {
+  public init(module: String = "", route: String = "", payload: Bytes = [], key: String = "", headers: [Label] = [], validateOnly: Bool = false) {
     self.module = module
     self.route = route
     self.payload = payload
     self.key = key
+    self.headers = headers
     self.validateOnly = validateOnly
   }
 
@@ -1295,6 +1353,11 @@ extension Module.Route: @unsafe ProtobufCBacked {
     if unsafe c.pointee.dedup_window != nil { self.dedupWindow = try unsafe Reading.timeout(c.pointee.dedup_window, "dedup_window") }
     if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
     if unsafe c.pointee.signature_header.len > 0 { self.signatureHeader = try unsafe Reading.text(c.pointee.signature_header, "signature_header") }
+    self.signatureScheme = Module.Route.SignatureScheme(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.signature_scheme.rawValue))
+    if unsafe c.pointee.timestamp_header.len > 0 { self.timestampHeader = try unsafe Reading.text(c.pointee.timestamp_header, "timestamp_header") }
+    if unsafe c.pointee.n_headers > 0 {
+      self.headers = try unsafe Reading.texts(c.pointee.n_headers, c.pointee.headers, "headers")
+    }
   }
 
   @inline(never)
@@ -1326,6 +1389,14 @@ extension Module.Route: @unsafe ProtobufCBacked {
     if !signatureHeader.isEmpty {
       unsafe c.pointee.signature_header = Writing.bytes(signatureHeader)
     }
+    unsafe c.pointee.signature_scheme = .init(rawValue: .init(truncatingIfNeeded: signatureScheme.rawValue))
+    if !timestampHeader.isEmpty {
+      unsafe c.pointee.timestamp_header = Writing.bytes(timestampHeader)
+    }
+    if !headers.isEmpty {
+      unsafe c.pointee.n_headers = headers.count
+      unsafe c.pointee.headers = Writing.all(headers)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1339,6 +1410,9 @@ extension Module.Route: @unsafe ProtobufCBacked {
     writer.field("dedupWindow", dedupWindow)
     writer.field("secret", secret)
     writer.field("signatureHeader", signatureHeader)
+    writer.field("signatureScheme", signatureScheme)
+    writer.field("timestampHeader", timestampHeader)
+    writer.field("headers", headers)
     writer.endObject()
   }
 }
@@ -2153,6 +2227,9 @@ extension CallHookRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.route.len > 0 { self.route = try unsafe Reading.text(c.pointee.route, "route") }
     if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
     if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
+    if unsafe c.pointee.n_headers > 0 {
+      self.headers = try unsafe Reading.labels(c.pointee.n_headers, "headers") { place in unsafe (c.pointee.headers[place]?.pointee.key, c.pointee.headers[place]?.pointee.value) }
+    }
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
@@ -2171,6 +2248,14 @@ extension CallHookRequest: @unsafe ProtobufCBacked {
     if !key.isEmpty {
       unsafe c.pointee.key = Writing.bytes(key)
     }
+    if !headers.isEmpty {
+      unsafe c.pointee.n_headers = headers.count
+      unsafe c.pointee.headers = Writing.labels(headers, Carillon__V1__CallHookRequest__HeadersEntry.self) { entry, key, value in
+        unsafe carillon__v1__call_hook_request__headers_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
 
@@ -2180,6 +2265,7 @@ extension CallHookRequest: @unsafe ProtobufCBacked {
     writer.field("route", route)
     writer.field("payload", json: payload, contentType: "")
     writer.field("key", key)
+    writer.field("headers", labels: headers)
     writer.field("validateOnly", validateOnly)
     writer.endObject()
   }

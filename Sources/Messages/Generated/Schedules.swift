@@ -120,7 +120,8 @@ public struct Schedule: WireMessage {
     case atTime(Instant)
   }
 
-  /// The name of the schedule, which is unique within its job.
+  /// The name of the schedule, which is unique within its job. A schedule that is created without a name is
+  /// named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on.
   public var name: String = ""
   /// Output only. The unique ID of the schedule.
   public var id: String = ""

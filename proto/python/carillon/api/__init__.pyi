@@ -5265,6 +5265,11 @@ class Module(_Message):
             schema: _b.bytes | None = ...,
         ) -> None: ...
     class Route(_Message):
+        SignatureScheme: _Enum
+        SIGNATURE_SCHEME_UNSPECIFIED: _b.int
+        HMAC: _b.int
+        GITLAB_TOKEN: _b.int
+        STANDARD_WEBHOOKS: _b.int
         route: _b.str
         event: _b.str
         role: _b.int
@@ -5274,6 +5279,9 @@ class Module(_Message):
         dedup_window: _duration.Duration
         secret: _b.str
         signature_header: _b.str
+        signature_scheme: _b.int
+        timestamp_header: _b.str
+        headers: _containers.RepeatedScalarFieldContainer[_b.str]
         def __init__(_self, *,
             route: _b.str | None = ...,
             event: _b.str | None = ...,
@@ -5284,6 +5292,9 @@ class Module(_Message):
             dedup_window: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
             secret: _b.str | None = ...,
             signature_header: _b.str | None = ...,
+            signature_scheme: _b.int | _b.str | None = ...,
+            timestamp_header: _b.str | None = ...,
+            headers: _t.Iterable[_b.str] | None = ...,
         ) -> None: ...
     class Version(_Message):
         version: _b.str
@@ -5481,12 +5492,14 @@ class CallHookRequest(_Message):
     route: _b.str
     payload: _b.bytes
     key: _b.str
+    headers: _t.MutableMapping[_b.str, _b.str]
     validate_only: _b.bool
     def __init__(_self, *,
         module: _b.str | None = ...,
         route: _b.str | None = ...,
         payload: _b.bytes | None = ...,
         key: _b.str | None = ...,
+        headers: _t.Mapping[_b.str, _b.str] | None = ...,
         validate_only: _b.bool | None = ...,
     ) -> None: ...
 

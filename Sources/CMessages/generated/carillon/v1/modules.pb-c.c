@@ -169,6 +169,12 @@ void   carillon__v1__validate_manifest_response__init
   static const Carillon__V1__ValidateManifestResponse init_value = CARILLON__V1__VALIDATE_MANIFEST_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__call_hook_request__headers_entry__init
+                     (Carillon__V1__CallHookRequest__HeadersEntry         *message)
+{
+  static const Carillon__V1__CallHookRequest__HeadersEntry init_value = CARILLON__V1__CALL_HOOK_REQUEST__HEADERS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__call_hook_request__init
                      (Carillon__V1__CallHookRequest         *message)
 {
@@ -842,7 +848,39 @@ const ProtobufCMessageDescriptor carillon__v1__module__emitter__descriptor =
   (ProtobufCMessageInit) carillon__v1__module__emitter__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descriptors[9] =
+static const ProtobufCEnumValue carillon__v1__module__route__signature_scheme__enum_values_by_number[4] =
+{
+  { "SIGNATURE_SCHEME_UNSPECIFIED", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__SIGNATURE_SCHEME_UNSPECIFIED", 0 },
+  { "HMAC", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__HMAC", 1 },
+  { "GITLAB_TOKEN", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__GITLAB_TOKEN", 2 },
+  { "STANDARD_WEBHOOKS", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__STANDARD_WEBHOOKS", 3 },
+};
+static const ProtobufCIntRange carillon__v1__module__route__signature_scheme__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex carillon__v1__module__route__signature_scheme__enum_values_by_name[4] =
+{
+  { "GITLAB_TOKEN", 2 },
+  { "HMAC", 1 },
+  { "SIGNATURE_SCHEME_UNSPECIFIED", 0 },
+  { "STANDARD_WEBHOOKS", 3 },
+};
+const ProtobufCEnumDescriptor carillon__v1__module__route__signature_scheme__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Module.Route.SignatureScheme",
+  "SignatureScheme",
+  "Carillon__V1__Module__Route__SignatureScheme",
+  "carillon.v1",
+  4,
+  carillon__v1__module__route__signature_scheme__enum_values_by_number,
+  4,
+  carillon__v1__module__route__signature_scheme__enum_values_by_name,
+  1,
+  carillon__v1__module__route__signature_scheme__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descriptors[12] =
 {
   {
     "route",
@@ -952,22 +990,61 @@ static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "signature_scheme",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, signature_scheme),
+    &carillon__v1__module__route__signature_scheme__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "timestamp_header",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, timestamp_header),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "headers",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Module__Route, n_headers),
+    offsetof(Carillon__V1__Module__Route, headers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__module__route__field_indices_by_name[] = {
   5,   /* field[5] = dedup_pointers */
   6,   /* field[6] = dedup_window */
   3,   /* field[3] = description */
   1,   /* field[1] = event */
+  11,   /* field[11] = headers */
   4,   /* field[4] = key_pointer */
   2,   /* field[2] = role */
   0,   /* field[0] = route */
   7,   /* field[7] = secret */
   8,   /* field[8] = signature_header */
+  9,   /* field[9] = signature_scheme */
+  10,   /* field[10] = timestamp_header */
 };
 static const ProtobufCIntRange carillon__v1__module__route__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor =
 {
@@ -977,7 +1054,7 @@ const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor =
   "Carillon__V1__Module__Route",
   "carillon.v1",
   sizeof(Carillon__V1__Module__Route),
-  9,
+  12,
   carillon__v1__module__route__field_descriptors,
   carillon__v1__module__route__field_indices_by_name,
   1,  carillon__v1__module__route__number_ranges,
@@ -2428,7 +2505,58 @@ const ProtobufCMessageDescriptor carillon__v1__validate_manifest_response__descr
   (ProtobufCMessageInit) carillon__v1__validate_manifest_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__call_hook_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__call_hook_request__headers_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest__HeadersEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest__HeadersEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__call_hook_request__headers_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__call_hook_request__headers_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__call_hook_request__headers_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CallHookRequest.HeadersEntry",
+  "HeadersEntry",
+  "Carillon__V1__CallHookRequest__HeadersEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__CallHookRequest__HeadersEntry),
+  2,
+  carillon__v1__call_hook_request__headers_entry__field_descriptors,
+  carillon__v1__call_hook_request__headers_entry__field_indices_by_name,
+  1,  carillon__v1__call_hook_request__headers_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__call_hook_request__headers_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__call_hook_request__field_descriptors[6] =
 {
   {
     "module",
@@ -2490,8 +2618,21 @@ static const ProtobufCFieldDescriptor carillon__v1__call_hook_request__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "headers",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__CallHookRequest, n_headers),
+    offsetof(Carillon__V1__CallHookRequest, headers),
+    &carillon__v1__call_hook_request__headers_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__call_hook_request__field_indices_by_name[] = {
+  5,   /* field[5] = headers */
   3,   /* field[3] = key */
   0,   /* field[0] = module */
   2,   /* field[2] = payload */
@@ -2501,7 +2642,7 @@ static const unsigned carillon__v1__call_hook_request__field_indices_by_name[] =
 static const ProtobufCIntRange carillon__v1__call_hook_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__call_hook_request__descriptor =
 {
@@ -2511,7 +2652,7 @@ const ProtobufCMessageDescriptor carillon__v1__call_hook_request__descriptor =
   "Carillon__V1__CallHookRequest",
   "carillon.v1",
   sizeof(Carillon__V1__CallHookRequest),
-  5,
+  6,
   carillon__v1__call_hook_request__field_descriptors,
   carillon__v1__call_hook_request__field_indices_by_name,
   1,  carillon__v1__call_hook_request__number_ranges,

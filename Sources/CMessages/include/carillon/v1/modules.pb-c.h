@@ -50,10 +50,18 @@ typedef struct Carillon__V1__ValidateManifestRequest Carillon__V1__ValidateManif
 typedef struct Carillon__V1__ValidateManifestResponse Carillon__V1__ValidateManifestResponse;
 typedef struct Carillon__V1__ValidateManifestResponse__Problem Carillon__V1__ValidateManifestResponse__Problem;
 typedef struct Carillon__V1__CallHookRequest Carillon__V1__CallHookRequest;
+typedef struct Carillon__V1__CallHookRequest__HeadersEntry Carillon__V1__CallHookRequest__HeadersEntry;
 
 
 /* --- enums --- */
 
+typedef enum _Carillon__V1__Module__Route__SignatureScheme {
+  CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__SIGNATURE_SCHEME_UNSPECIFIED = 0,
+  CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__HMAC = 1,
+  CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__GITLAB_TOKEN = 2,
+  CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__STANDARD_WEBHOOKS = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME)
+} Carillon__V1__Module__Route__SignatureScheme;
 typedef enum _Carillon__V1__Module__State {
   CARILLON__V1__MODULE__STATE__STATE_UNSPECIFIED = 0,
   CARILLON__V1__MODULE__STATE__ENABLED = 1,
@@ -200,10 +208,14 @@ struct  Carillon__V1__Module__Route
   Google__Protobuf__Duration *dedup_window;
   ProtobufCBinaryData secret;
   ProtobufCBinaryData signature_header;
+  Carillon__V1__Module__Route__SignatureScheme signature_scheme;
+  ProtobufCBinaryData timestamp_header;
+  size_t n_headers;
+  ProtobufCBinaryData *headers;
 };
 #define CARILLON__V1__MODULE__ROUTE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__module__route__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, {0,NULL} }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, {0,NULL}, CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__SIGNATURE_SCHEME_UNSPECIFIED, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__Module__Version
@@ -452,6 +464,17 @@ struct  Carillon__V1__ValidateManifestResponse
     , 0,NULL, NULL }
 
 
+struct  Carillon__V1__CallHookRequest__HeadersEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__CALL_HOOK_REQUEST__HEADERS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__call_hook_request__headers_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__V1__CallHookRequest
 {
   ProtobufCMessage base;
@@ -459,11 +482,13 @@ struct  Carillon__V1__CallHookRequest
   ProtobufCBinaryData route;
   ProtobufCBinaryData payload;
   ProtobufCBinaryData key;
+  size_t n_headers;
+  Carillon__V1__CallHookRequest__HeadersEntry **headers;
   protobuf_c_boolean validate_only;
 };
 #define CARILLON__V1__CALL_HOOK_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__call_hook_request__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0 }
 
 
 /* Carillon__V1__Bundle methods */
@@ -547,6 +572,9 @@ void   carillon__v1__validate_manifest_response__problem__init
 /* Carillon__V1__ValidateManifestResponse methods */
 void   carillon__v1__validate_manifest_response__init
                      (Carillon__V1__ValidateManifestResponse         *message);
+/* Carillon__V1__CallHookRequest__HeadersEntry methods */
+void   carillon__v1__call_hook_request__headers_entry__init
+                     (Carillon__V1__CallHookRequest__HeadersEntry         *message);
 /* Carillon__V1__CallHookRequest methods */
 void   carillon__v1__call_hook_request__init
                      (Carillon__V1__CallHookRequest         *message);
@@ -633,6 +661,9 @@ typedef void (*Carillon__V1__ValidateManifestResponse__Problem_Closure)
 typedef void (*Carillon__V1__ValidateManifestResponse_Closure)
                  (const Carillon__V1__ValidateManifestResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__CallHookRequest__HeadersEntry_Closure)
+                 (const Carillon__V1__CallHookRequest__HeadersEntry *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__CallHookRequest_Closure)
                  (const Carillon__V1__CallHookRequest *message,
                   void *closure_data);
@@ -653,6 +684,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__module__handler__descripto
 extern const ProtobufCMessageDescriptor carillon__v1__module__listener__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__module__emitter__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__module__route__signature_scheme__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__module__version__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__module__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__module__state__descriptor;
@@ -671,6 +703,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__validate_manifest_request_
 extern const ProtobufCMessageDescriptor carillon__v1__validate_manifest_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__validate_manifest_response__problem__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__call_hook_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__call_hook_request__headers_entry__descriptor;
 
 PROTOBUF_C__END_DECLS
 
