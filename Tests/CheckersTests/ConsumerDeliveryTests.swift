@@ -12,7 +12,7 @@ import Units
 /// |---|---|
 /// | `get OFFSET TOKEN [COUNT [TIME]]` | a request and its delivery; `again` if it is replayed |
 /// | `late …` | the same for a request that was made at the start |
-/// | `ack`, `reject`, `final OFFSET TOKEN` | a confirmed reply; with `?` its answer is lost |
+/// | `ack`, `reject`, `release`, `extend`, `final OFFSET TOKEN` | a confirmed reply; with `?` its answer is lost |
 /// | `drained OFFSET ACKNOWLEDGED [LOST]` | like `gap`, `replay`, `replayed`, `dead`: the observation |
 @Suite struct ConsumerDeliveryTests {
   private static let two = "get 1 1; ack 1 1; get 2 2; ack 2 2"
@@ -21,6 +21,8 @@ import Units
     "strict; \(two); get 3 3; ack 3 3; get 4 4; ack 4 4; get 5 5; ack 5 5; drained 7 5",
     "keyed; get 3 1; get 1 2; get 5 3; get 4 4",
     "free; get 2 1; get 1 2",
+    "strict; get 1 1; release 1 1; get 1 2; extend 1 2; get 1 3 2 20",
+    "strict; get 1 1; release 1 1; get 1 3 2 10",
     "free; get 2 2; late 1 1",
     // An acknowledgement without an answer may have counted or not.
     "strict; get 1 1; ack? 1 1; get 2 2; ack? 2 2; drained 2 2",
@@ -39,6 +41,8 @@ import Units
   ]
 
   static let bad: [(steps: String, fault: String)] = [
+    ("free; get 1 1; release 1 1; get 1 2 2 9", "handed back, but counted"),
+    ("free; get 1 1; extend 1 1; get 1 2 2 19", "was in flight"),
     ("free; get 6 1", "not selected by the consumer"),
     ("free; get 7 1", "not selected by the consumer"),
     ("free; get 8 1", "no subscriber saw"),
@@ -122,7 +126,7 @@ import Units
         deadline: Instant(microseconds: Int64(numbers[3]) + 10), isReplayed: verb == "again")
       return verb == "late" ? [.delivery(delivery)] : [.fetching, .delivery(delivery)]
     case "ack?": return [.replying(.acknowledge, offset: first, token: second)]
-    case "ack", "reject", "final":
+    case "ack", "reject", "final", "release", "extend":
       let reply = ConsumerObservation.Reply(rawValue: verb) ?? .acknowledge
       return [
         .replying(reply, offset: first, token: second),

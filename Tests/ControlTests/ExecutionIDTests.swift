@@ -20,10 +20,11 @@ import Testing
     // Small letters are the end of an id only after `…`, so that a misspelled name matches no
     // execution.
     Case(text: "d80001", name: "d80001"),
-    Case(text: "0000000D80001", id: "0000000D80001"), Case(text: "D80001", end: "D80001"),
+    Case(text: "0000000D80001", id: "0000000D80001"),
+    Case(text: "D80001", name: "D80001", end: "D80001"),
     Case(text: "…240001", end: "240001"), Case(text: "...d80001", end: "D80001"),
-    Case(text: "…0000000080001", id: "0000000080001"), Case(text: "D8"), Case(text: ""),
-    Case(text: "…"), Case(text: "D8U001"),
+    Case(text: "…0000000080001", id: "0000000080001"), Case(text: "D8", name: "D8"), Case(text: ""),
+    Case(text: "…"), Case(text: "syncInventory", name: "syncInventory"), Case(text: "!"),
   ])
   func jobNameIsTriedBeforeAnID(_ expected: Case) {
     let reading = ExecutionID.Reading(expected.text)

@@ -80,7 +80,7 @@ import Units
   @Test(arguments: [
     (#""steps":[{"name":"a","comand":"x"},{"name":"b","needs":["a"]}]"#, ["steps/0/comand"]),
     (#""steps":[{"name":"a","handler":"x","when":"no"}]"#, ["steps/0/handler", "steps/0/when"]),
-    (#""steps":[{"name":"A"},{"name":"b","needs":["A"]}]"#, ["steps/0/name"]),
+    (#""steps":[{"name":"a!"},{"name":"b","needs":["a!"]}]"#, ["steps/0/name"]),
     (#""steps":[{"command":"x"},7]"#, ["steps/1", "steps/0/name"]),
     (#""steps":[{"name":"a","command":""}]"#, ["steps/0/command"]),
     (#""steps":[{"name":"a","command":"x","job":"j"}]"#, ["steps/0/command"]),

@@ -305,6 +305,16 @@ method(
     then=STATE,
 )
 method("Reject", in_flight, NAMED | REJECTION, then=STATE)
+method("ReleaseDeliveries", in_flight, NAMED | MARKS, then=STATE)
+
+
+def extended(w, request):
+    answer = w.api.send("ExtendDeliveries", request)
+    deadline = datetime.datetime.fromisoformat(answer["deadline_time"])
+    return {"hours": round((deadline.timestamp() - time.time()) / 3600)}
+
+
+method("ExtendDeliveries", in_flight, NAMED | MARKS | {"duration": Acts("7200s")}, send=extended)
 
 
 def over_stream(w, request):

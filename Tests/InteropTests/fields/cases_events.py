@@ -88,6 +88,7 @@ method(
     {
         "module": Acts(),
         "route": Acts(),
+        "headers": Acts({"X-GitHub-Event": "push"}),
         "payload": Acts(encoded("[2]")),
         "key": Acts("k"),
         "validate_only": Acts(True),

@@ -65,6 +65,11 @@ class Hooks(unittest.TestCase):
         event = self.events()[0]
         self.assertEqual((event["source"], event["creator"]), ("oncall/alerts", "alertmanager"))
 
+        alerts = [{"status": one, "labels": {"instance": one}} for one in ("firing", "resolved")]
+        (item,) = self.sender.ok("POST", HOOK, {"status": "firing", "alerts": alerts})["items"]
+        ended = self.admin.ok("GET", f"/executions/{item['executions'][0]}:await")
+        self.assertEqual(ended["result"]["hosts"], ["firing"])
+
     def test_repeats_publish_once(self):
         before = len(self.events())
         body, key = {"status": "resolved", "alerts": [1]}, {"Idempotency-Key": "k"}
