@@ -44,6 +44,7 @@ extension ProcessTests {
         [
           ([1, 2, 1], ["2 events acknowledged", "vm.resized"]),
           ([2, 2], ["no such rack", "1 of 1"]),
+          ([], ["extended the deadline of 1 event", "1 event released"]),
           ([2], [#""event":"vm.moved""#]),
           ([], ["being rebuilt", "4, 0 in flight", "will remove the oldest pending event"]),
           ([], ["created"]),

@@ -203,6 +203,7 @@ extension StateMachine {
       if let index = sessions.index(of: execution.session) {
         sessions[index].leases.append(execution.id)
       }
+      if execution.isSuspect { sessions.suspects.add(execution) }
       if !execution.options.isEmpty { countRunning(execution, 1) }
       setEndTimer(slot)
     } else {

@@ -36,7 +36,7 @@ enum LaunchCheck {
 
   static func user(_ name: String, _ field: String) throws(Refusal) {
     let isPlain = name.utf8.allSatisfy {
-      Names.isLetterOrDigit($0) || isCapital($0) || "._-@$".utf8.contains($0)
+      Names.isLetterOrDigit($0) || Names.isCapital($0) || "._-@$".utf8.contains($0)
     }
     guard isPlain, name.utf8.count <= maxUserBytes, name.utf8.first != UInt8(ascii: "-") else {
       throw .badLaunch(field, rule: .userName, text: name)
@@ -145,9 +145,5 @@ enum LaunchCheck {
     for text in texts where !seen.insert(Bytes(text.utf8)).inserted {
       throw .givenTwice(field, name: text)
     }
-  }
-
-  private static func isCapital(_ byte: UInt8) -> Bool {
-    (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
   }
 }
