@@ -45,6 +45,8 @@ extension HandlerPlan {
     (start.programRole, start.directory, start.directoryIsHome) = ("launcher", "/", false)
     start.isUnconfined = options.launchers.unconfined.contains(launch.launcher)
     start.ignoresLease = call.isStop
+    // Rootless podman leaves a process that holds the namespaces which all its containers share.
+    start.keepsBackground = call.isStop && start.isUnconfined
     let folder = start.arguments[0].split(separator: "/").dropLast().map { "/\($0)" }.joined()
     start.readable = folder.isPath(within: "/usr") ? [] : [folder]
 

@@ -8,6 +8,7 @@ import os
 import shutil
 import subprocess
 import threading
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -21,7 +22,6 @@ IMAGE = "localhost/box:1"
 # These settings work on any test machine, whatever its control groups, limits and file system.
 CONTAINERS = """
 [containers]
-cgroups = "disabled"
 netns = "none"
 default_ulimits = ["nofile=1024:1024", "nproc=1024:1024"]
 [engine]
@@ -103,7 +103,23 @@ def import_image(user):
 def containers(user="worker"):
     """Reads podman's storage, because calling podman would start its pause process."""
     storage = Path("/var/lib") if user == "root" else TOP / user / ".local/share"
-    return [path.name for path in (storage / "containers/storage/vfs-containers").iterdir() if path.is_dir()]
+    return [
+        path.name
+        for path in (storage / "containers/storage/vfs-containers").iterdir()
+        if path.is_dir()
+    ]
+
+
+def podman_groups():
+    """Returns the control groups that podman creates as root, which no namespace confines."""
+    patterns = "libpod_parent/**", "*/libpod_parent/**"
+    return {path for one in patterns for path in Path("/sys/fs/cgroup").glob(one) if path.is_dir()}
+
+
+def remove_podman_groups(earlier):
+    for group in sorted(podman_groups() - earlier, reverse=True):
+        with suppress(OSError):
+            group.rmdir()
 
 
 def command_lines():

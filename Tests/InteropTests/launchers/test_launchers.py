@@ -164,6 +164,7 @@ class Podman(Commands, Case):
         self.assertEqual((run.sleepers(), containers(user)), (set(), []))
 
     def test_root_worker_runs_containers_with_its_default_isolation(self):
+        self.addCleanup(servers.remove_podman_groups, servers.podman_groups())
         servers.import_image("root")
         self.addCleanup(start_worker("root", "root").stop)
         flags = *PODMAN, "--queue", "root", "--with", "user=1000", "--kill-grace", "100ms"
@@ -234,7 +235,9 @@ class Requests(Case):
         request = web.requests[-1]
         self.assertEqual(request.path, "/201?q=" + urllib.parse.quote(AWKWARD, safe=""))
         self.assertEqual(request.headers["Authorization"], f"Bearer {SECRET}")
-        self.assertEqual(json.loads(request.body), {"text": '"' + AWKWARD, "n": 1, "raw": "${text}"})
+        self.assertEqual(
+            json.loads(request.body), {"text": '"' + AWKWARD, "n": 1, "raw": "${text}"}
+        )
         self.assertIn("the response", run.log())
 
     def test_retry_after_replaces_the_backoff_and_the_key_stays_the_same(self):
