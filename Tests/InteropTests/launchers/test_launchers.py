@@ -123,7 +123,7 @@ class Commands:
         self.assert_gone(run)
 
     def test_cancellation_sends_sigterm_and_leaves_nothing(self):
-        command = "trap 'echo tidied; exit 1' TERM; setsid SLEEP & SLEEP & wait"
+        command = "trap 'sleep 0.5; echo tidied; exit 1' TERM; setsid SLEEP & SLEEP & wait"
         run = Run(command, *self.via(), "--secret", "token=TOKEN")
         run.asleep(2)
         self.assert_no_secret_in_arguments()
