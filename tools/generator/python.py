@@ -32,6 +32,22 @@ HEAD = [
 OPTIONS = {"message": None, "field": 8, "enum": 3, "value": 3}
 PARTS = {"message": {2: "field", 3: "message", 4: "enum"}, "enum": {2: "value"}}
 TYPE_NAME = 6
+# The messages that the library builds from keyword arguments, and the fields that it takes otherwise.
+KEYWORDS = {
+    "Job": {"name"},
+    "Consumer": {"name"},
+    "EnqueueRequest": {"job", "payload"},
+    "EventDraft": {"name", "payload", "key"},
+    "ListExecutionsRequest": {"filter"},
+}
+# The values that the library's `_messages.py` accepts in place of a message.
+SHORTHANDS = {
+    "Duration": "float | _datetime.timedelta | dict[str, int]",
+    "Timestamp": "_datetime.datetime | dict[str, int]",
+    "Concurrency": "int",
+    "EventFilter": "str",
+    "SecretReference": "str",
+}
 
 
 def moved(raw, kind):
@@ -142,9 +158,60 @@ def stubs(files):
     yield from services(files, lambda _, types: f": _Method[{types}]")
 
 
+def dictionary_name(full_name):
+    return class_name(full_name, "").replace(".", "") + "Fields"
+
+
+def keyword_type(field, messages, needed):
+    """Returns the type of a keyword argument, and appends the messages that it uses to `needed`."""
+    inner = messages.get(field.type_name)
+    if inner and inner.is_map_entry:
+        return f"_t.Mapping[str, {keyword_type(inner.fields[1], messages, needed)}]"
+    if field.type == MESSAGE:
+        forms = [
+            class_name(field.type_name, "_api."),
+            SHORTHANDS.get(field.type_name.split(".")[-1]),
+        ]
+        if inner:
+            forms.append(dictionary_name(inner.full_name))
+            if inner not in needed:
+                needed.append(inner)
+        taken = " | ".join(filter(None, forms))
+    else:
+        taken = {**SCALARS, BYTES: "_t.Any", ENUM: "int | str"}.get(field.type, "int")
+    return f"_t.Iterable[{taken}]" if field.is_repeated else taken
+
+
+def keywords(files):
+    """Declares the `TypedDict`s with which a type checker finds a misspelled option at any depth."""
+    messages = {
+        one.full_name: one for file in files for top in file.messages for one in top.everything()
+    }
+    needed = []
+
+    def declaration(name, message, omitted=()):
+        yield f'{name} = _t.TypedDict("{name}", {{'
+        for field in message.fields:
+            if not (field.is_deprecated or field.is_output_only or field.name in omitted):
+                yield f'    "{field.name}": "{keyword_type(field, messages, needed)} | None",'
+        yield "}, total=False)"
+
+    yield from HEAD
+    yield from [
+        "import datetime as _datetime",
+        "import typing as _t",
+        "import carillon.api as _api",
+    ]
+    for name, omitted in KEYWORDS.items():
+        yield from declaration(f"{name}Keywords", messages[f"carillon.v1.{name}"], omitted)
+    for message in needed:  # The list grows during the loop.
+        yield from declaration(dictionary_name(message.full_name), message)
+
+
 def outputs(files):
     files = [file for file in files if file.package in SOURCES]
     return {
         "proto/python/carillon/api/__init__.py": "\n".join(module(files)) + "\n",
         "proto/python/carillon/api/__init__.pyi": "\n".join(stubs(files)) + "\n",
+        "proto/python/carillon/api/fields.pyi": "\n".join(keywords(files)) + "\n",
     }

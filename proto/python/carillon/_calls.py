@@ -8,7 +8,7 @@ import math
 import random
 import time
 import uuid
-from collections.abc import Generator, Sequence
+from collections.abc import Callable, Generator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, Union
 
 import grpc
@@ -16,6 +16,7 @@ import grpc
 from ._errors import error_of_call, trailers
 from ._method import Method, Request, Response
 from ._nodes import Credentials, Nodes
+from ._values import Seconds, to_seconds
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -43,22 +44,26 @@ class Caller:
         self,
         endpoints: str | Sequence[str] | None = None,
         *,
-        timeout: float = 30,
+        timeout: Seconds = 30,
         **credentials: Unpack[Credentials],
     ) -> None:
         """Creates a client. It connects on the first call.
 
         `endpoints` lists the nodes as HOST:PORT, and defaults to `CARILLON_ENDPOINTS`.
-        `timeout` is the number of seconds for which each call is retried.
+        `timeout` is the time for which each call is retried, unless the call has a `call_timeout`.
         """
-        if not 0 < timeout < math.inf:
-            raise ValueError(f"timeout must be a positive number of seconds, not {timeout!r}")
+        self._timeout = _positive(timeout, "timeout")
         self._nodes = Nodes(endpoints, credentials)
-        self._timeout = timeout
 
-    def close(self) -> None:
-        """Closes all connections. The client cannot be used afterwards."""
-        self._nodes.close()
+    def _seconds(self, call_timeout: Seconds | None) -> float:
+        return self._timeout if call_timeout is None else _positive(call_timeout, "call_timeout")
+
+
+def _positive(timeout: Seconds, name: str) -> float:
+    seconds = to_seconds(timeout, name)
+    if not 0 < seconds < math.inf:
+        raise ValueError(f"{name} must be a positive number of seconds, not {timeout!r}")
+    return seconds
 
 
 def retried(
@@ -68,6 +73,7 @@ def retried(
     timeout: float,
     key: str | None = None,
     patience: float = FIRST_PATIENCE,
+    on_outage: Callable[[Exception], None] | None = None,
 ) -> Steps[Response]:
     # Requests with the same idempotency key must have identical bytes, even across processes.
     body = request.SerializeToString(deterministic=True)
@@ -96,6 +102,8 @@ def retried(
         error = error_of_call(call)
         if error.is_outage:
             nodes.avoid(address, error)
+            if on_outage:
+                on_outage(error)
         elif error.retry_after is None:
             raise error
         if error.code == grpc.StatusCode.DEADLINE_EXCEEDED:

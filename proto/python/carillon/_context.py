@@ -2,15 +2,36 @@ from __future__ import annotations
 
 import base64
 import re
-from datetime import datetime, timezone
-from typing import Any
+from dataclasses import replace
+from datetime import datetime, timedelta, timezone
+from typing import TYPE_CHECKING, Any, Generic
+from uuid import UUID
 
 from google.protobuf.duration_pb2 import Duration
 
 from . import api
-from ._values import Child, Event, decode, duration, encode, sendable, time_of, timestamp
+from ._json import convert
+from ._messages import with_payload
+from ._values import (
+    Child,
+    Config,
+    Event,
+    Payload,
+    decode,
+    duration,
+    encode,
+    sendable,
+    time_of,
+    timestamp,
+)
 from ._work.attempt import Attempt
 
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+    from ._options import EnqueueOptions
+
+_MAX_FOLLOW_UPS = 1000
 _MAX_EVENTS = 1000
 _MAX_EVENT_BYTES = 4 << 20
 _MAX_DELAY = 31 * 24 * 3600
@@ -18,11 +39,19 @@ _MAX_DELAY = 31 * 24 * 3600
 _EVENT_ORIGINS = (api.Execution.EVENT, api.Execution.REQUEUE)
 
 
-class Context:
+class Context(Generic[Payload, Config]):
     """Gives a handler its inputs, and lets it log, report progress and emit events.
 
-    Functions in a module receive a context with the same interface.
+    If a handler's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the worker
+    converts the JSON to those types. Functions in a module receive a context with the same interface,
+    except for `labels` and `enqueue`.
     """
+
+    if not TYPE_CHECKING:
+
+        def __class_getitem__(cls, types):
+            # Before Python 3.13, a type variable has no default at run time.
+            return super().__class_getitem__(types if isinstance(types, tuple) else (types, Any))
 
     def __init__(
         self,
@@ -34,17 +63,20 @@ class Context:
         lease = attempt.lease
         self._attempt, self._secrets = attempt, secrets
         self._events: list[api.EventDraft] = []
+        self._enqueues: list[api.EnqueueRequest] = []
         self._event_bytes = 0
         self._retry: dict[str, Any] = {}
         #: The payload: `{}` if there is none, or bytes if it is not JSON. A listener gets the
         #: payload of its event.
-        self.payload: Any = decode(lease.payload, lease.content_type, {})
+        self.payload: Payload = decode(lease.payload, lease.content_type, {})
         #: The event that started a listener, or None for other jobs.
-        self.event = _event(self.payload) if lease.origin in _EVENT_ORIGINS else None
+        self.event: Event[Payload] | None = (
+            _event(self.payload) if lease.origin in _EVENT_ORIGINS else None
+        )
         if self.event:
             self.payload = self.event.payload
         #: The job's config, or `{}` if there is none.
-        self.config: Any = decode(lease.config, "", {})
+        self.config: Config = decode(lease.config, "", {})
         self.execution = lease.execution
         self.job = lease.job
         #: The ID of the parent execution if this is a step, a per-host run or a child; otherwise None.
@@ -62,6 +94,12 @@ class Context:
         #: The attempt number, starting at 1.
         self.attempt = lease.attempt
         self.max_attempts = lease.max_attempts
+        #: The error of the previous attempt, or "" if there is none.
+        self.last_error = lease.last_error
+        #: The W3C trace context, or "" if there is none.
+        self.traceparent = lease.trace.traceparent
+        #: The execution's labels.
+        self.labels = dict(lease.labels)
         #: The fencing token.
         self.token = lease.token
         #: A `threading.Event` that is set when the handler should stop: on cancellation, on a
@@ -104,21 +142,26 @@ class Context:
             )
 
     def emit(
-        self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
+        self,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | int | UUID = "",
+        not_before: datetime | None = None,
     ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes no events."""
         masker = self._attempt.masker
         if not isinstance(name, str) or not re.fullmatch(
-            r"[\w-]+(\.[\w-]+)*", masker.secrets(name), re.ASCII
+            r"[\w-]+([.:][\w-]+)*", masker.secrets(name), re.ASCII
         ):
             raise ValueError(
-                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots"
+                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots or colons"
             )
         event = api.EventDraft(
             name=name,
             payload=masker.json(encode(payload, f"the payload of {name}")),
             key=masker.secrets(str(key)),
-            not_before_time=timestamp(not_before),
+            not_before_time=timestamp(not_before, "not_before"),
         )
         size = self._event_bytes + event.ByteSize()
         if len(self._events) >= _MAX_EVENTS or size > _MAX_EVENT_BYTES:
@@ -127,7 +170,21 @@ class Context:
         self._event_bytes = size
         self._events.append(event)
 
-    def retry_after(self, seconds: float) -> None:
+    def enqueue(self, job: str, payload: Any = None, **options: Unpack[EnqueueOptions]) -> None:
+        """Enqueues a follow-up execution when the attempt completes. A failed attempt enqueues none."""
+        request = with_payload(api.EnqueueRequest, payload, {"job": job, **options})
+        if not isinstance(payload, bytes):
+            request.payload = self._attempt.masker.json(request.payload)
+        size = self._event_bytes + request.ByteSize()
+        if len(self._enqueues) >= _MAX_FOLLOW_UPS or size > _MAX_EVENT_BYTES:
+            raise ValueError(
+                f"an attempt can enqueue at most {_MAX_FOLLOW_UPS} executions, or 4 MiB in total"
+            )
+        self._attempt.activity += 1
+        self._event_bytes = size
+        self._enqueues.append(request)
+
+    def retry_after(self, seconds: float | timedelta) -> None:
         """If this attempt fails, waits at least `seconds` before the next attempt."""
         self._retry = {"retry_after": _delay(seconds, 0)}
 
@@ -135,11 +192,11 @@ class Context:
         """If this attempt fails, does not retry the execution."""
         self._retry = {"final": True}
 
-    def snooze(self, seconds: float) -> None:
+    def snooze(self, seconds: float | timedelta) -> None:
         """Runs the execution again after `seconds`. This attempt does not count as a retry."""
         self._retry = {"snooze": _delay(seconds, 1)}
 
-    def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: float | timedelta, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also delays other executions for the same time.
 
         `scope` selects those with the same "key", "job", "queue" or "pool".
@@ -149,8 +206,16 @@ class Context:
         name = self._attempt.masker.secrets(str(name))
         self._retry = {"hold": api.Hold(scope=scope.upper(), name=name, span=_delay(seconds, 1))}
 
+    def _convert(self, payload: type[Payload], config: type[Config]) -> None:
+        self.payload = convert(self.payload, payload, "payload")
+        self.config = convert(self.config, config, "config")
+        if self.event:
+            self.event = replace(self.event, payload=self.payload)
 
-def _delay(seconds: float, min_seconds: float) -> Duration | None:
+
+def _delay(seconds: float | timedelta, min_seconds: float) -> Duration | None:
+    if isinstance(seconds, timedelta):
+        seconds = seconds.total_seconds()
     if not isinstance(seconds, (int, float)) or not 0 <= seconds <= _MAX_DELAY:
         raise ValueError(
             f"invalid delay {seconds!r}: use a number of seconds from 0 to {_MAX_DELAY}"
@@ -203,4 +268,5 @@ def _event(payload: Any) -> Event | None:
         payload={} if inner is None else inner,
         count=payload.get("count", 1),
         replayed=payload.get("replayed", False),
+        headers=payload.get("headers", {}),
     )

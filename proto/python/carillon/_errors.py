@@ -47,6 +47,64 @@ class Error(Exception):
         )
 
 
+class InvalidArgument(Error):
+    """The request is invalid, for example because its payload does not satisfy the job's schema."""
+
+
+class NotFound(Error):
+    """The job, execution, consumer or other resource does not exist."""
+
+
+class InvalidID(NotFound, InvalidArgument):
+    """The ID is malformed, so no resource can have it."""
+
+
+class AlreadyExists(Error):
+    """The name or the key is already in use."""
+
+
+class FailedPrecondition(Error):
+    """The current state does not allow the call, for example because the job is disabled."""
+
+
+class Aborted(Error):
+    """The call conflicts with another change."""
+
+
+class Unauthenticated(Error):
+    """The token or certificate is missing or invalid."""
+
+
+class PermissionDenied(Error):
+    """The caller's role does not allow the call."""
+
+
+class ResourceExhausted(Error):
+    """A queue is full, or another limit has been reached."""
+
+
+class Unimplemented(Error):
+    """The cluster does not support the request, or not until its upgrade is complete."""
+
+
+class Unavailable(Error):
+    """The cluster could not serve the call in time. A write may still have taken effect."""
+
+
+_CLASSES = {
+    StatusCode.INVALID_ARGUMENT: InvalidArgument,
+    StatusCode.NOT_FOUND: NotFound,
+    StatusCode.ALREADY_EXISTS: AlreadyExists,
+    StatusCode.FAILED_PRECONDITION: FailedPrecondition,
+    StatusCode.ABORTED: Aborted,
+    StatusCode.UNAUTHENTICATED: Unauthenticated,
+    StatusCode.PERMISSION_DENIED: PermissionDenied,
+    StatusCode.RESOURCE_EXHAUSTED: ResourceExhausted,
+    StatusCode.UNIMPLEMENTED: Unimplemented,
+    StatusCode.OUT_OF_RANGE: InvalidArgument,
+}
+
+
 class ExecutionFailed(Exception):
     """Raised when an execution ends in any state other than COMPLETED."""
 
@@ -79,7 +137,10 @@ def error_of_status(code: int, call: Any) -> Error:
         elif detail.type_url.endswith(".BadRequest"):
             violations = api.BadRequest.FromString(detail.value).field_violations
             error.field = violations[0].field if violations else ""
-    return error
+    cls = Unavailable if error.is_outage else _CLASSES.get(error.code, Error)
+    if error.reason == "ID_INVALID":
+        cls = InvalidID
+    return cls(error.code, error.message, error.reason, error.field, error.retry_after)
 
 
 def error_of_item(item: api.ItemError) -> Error:

@@ -10,7 +10,7 @@ import threading
 import time
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TypedDict
+from typing import Any, TypedDict
 
 import grpc
 
@@ -53,7 +53,7 @@ class Nodes:
         self._token = _checked(
             Path(self._token_file).read_text()
             if self._token_file
-            else given.get("token") or os.environ.get("CARILLON_TOKEN", "")
+            else given.get("token") or _token_of_environment()
         )
         if (
             (self._token or self._token_file)
@@ -64,7 +64,8 @@ class Nodes:
                 "sending a token to a remote node requires TLS: pass the CA certificate as authority="
             )
         self._channels: dict[str, grpc.Channel] = {}
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()  # A signal handler may close the client.
+        self.users: set[Any] = set()
         self._is_closed = False
         self._warned: dict[str, float] = {}
 
@@ -88,7 +89,7 @@ class Nodes:
 
     def channel(self, address: str) -> grpc.Channel:
         with self._lock:
-            if self._is_closed:
+            if self._is_closed and not self.users:
                 raise ValueError("the client is closed")
             if address not in self._channels:
                 try:
@@ -96,9 +97,9 @@ class Nodes:
                 except OSError:
                     pass  # The files may be being replaced, so keep the previous credentials.
                 self._channels[address] = (
-                    grpc.secure_channel(address, self._tls, _OPTIONS)
+                    grpc.secure_channel(address, self._tls, _options(address))
                     if self._tls
-                    else grpc.insecure_channel(address, _OPTIONS)
+                    else grpc.insecure_channel(address, _options(address))
                 )
             return self._channels[address]
 
@@ -118,10 +119,23 @@ class Nodes:
             if not error.reason:
                 self._channels.pop(address, None)
 
+    def retain(self, user: object) -> None:
+        """Postpones `close` until `release`, so that a loop can finish its current delivery."""
+        with self._lock:
+            if self._is_closed:
+                raise ValueError("the client is closed")
+            self.users.add(user)
+
+    def release(self, user: object) -> None:
+        with self._lock:
+            self.users.discard(user)
+            if self._is_closed:
+                self.close()
+
     def close(self) -> None:
         with self._lock:
             self._is_closed = True
-            while self._channels:
+            while self._channels and not self.users:
                 self._channels.popitem()[1].close()
 
     def _read_tls(self) -> grpc.ChannelCredentials | None:
@@ -144,6 +158,18 @@ def _addresses(endpoints: str | Sequence[str]) -> list[str]:
         if not found or not 0 < int(found[1]) < 65536:
             raise ValueError(f"invalid address {address!r}: use HOST:PORT")
     return addresses
+
+
+def _options(address: str) -> list[tuple[str, int]]:
+    """Keeps grpcio from using `http_proxy` and `https_proxy`, which are meant for the web."""
+    uses_proxy = bool(os.environ.get("grpc_proxy")) and not _is_loopback(address)
+    return [*_OPTIONS, ("grpc.enable_http_proxy", int(uses_proxy))]
+
+
+def _token_of_environment() -> str:
+    token = os.environ.get("CARILLON_TOKEN", "")
+    # Inside a handler, this variable holds the fencing token, which is a number.
+    return "" if token.isdecimal() else token
 
 
 def _checked(token: str) -> str:

@@ -3,18 +3,30 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
-from datetime import datetime, timezone
-from typing import Any
+import math
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta, timezone
+from typing import TYPE_CHECKING, Any, Generic, SupportsFloat, TypeVar, Union
 
 from google.protobuf.duration_pb2 import Duration
 from google.protobuf.timestamp_pb2 import Timestamp
 
-_ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
+from ._json import dumps
+
+if TYPE_CHECKING:
+    import typing_extensions
+
+    Payload = typing_extensions.TypeVar("Payload", default=Any)
+    Config = typing_extensions.TypeVar("Config", default=Any)
+else:
+    Payload, Config = TypeVar("Payload"), TypeVar("Config")
+
+#: A duration: a number of seconds, or a `timedelta`.
+Seconds = Union[float, timedelta]
 
 
 @dataclass(frozen=True)
-class Event:
+class Event(Generic[Payload]):
     """An event that started a listener, or that a consumer delivers."""
 
     name: str
@@ -23,21 +35,36 @@ class Event:
     time: datetime
     source: str
     key: str
-    payload: Any
+    payload: Payload
     #: The number of events that this one represents. More than 1 only if a listener coalesces events.
     count: int = 1
     replayed: bool = False
+    headers: dict[str, str] = field(default_factory=dict, hash=False)
 
 
 @dataclass(frozen=True)
-class Delivery:
+class Delivery(Generic[Payload]):
     """An event delivered to a consumer. It is delivered again unless you acknowledge it."""
 
     consumer: str
-    event: Event
+    event: Event[Payload]
     token: int
     #: The number of times that the event has been delivered, starting at 1.
     count: int
+    #: When the delivery times out unless it is extended.
+    deadline: datetime = datetime.max.replace(tzinfo=timezone.utc)
+
+
+@dataclass(frozen=True)
+class Submission:
+    """The cluster's response to a request for an execution."""
+
+    #: The ID of the new execution, or of the existing one that holds the deduplication key.
+    execution: str
+    #: Whether the request created an execution.
+    created: bool
+    #: CREATED, KEPT, REPLACED, AFTER, THROTTLED or DEBOUNCED.
+    disposition: str
 
 
 @dataclass(frozen=True)
@@ -59,8 +86,8 @@ class Child:
 
 def encode(value: Any, what: str) -> bytes:
     try:
-        return b"" if value is None else _ENCODER.encode(value).encode()
-    except (TypeError, ValueError, RecursionError) as error:
+        return b"" if value is None else dumps(value)
+    except Exception as error:  # A registered encoder may raise anything.
         raise TypeError(f"{what} cannot be encoded as JSON: {error}") from None
 
 
@@ -79,17 +106,30 @@ def seconds(span: Duration | Timestamp) -> float:
     return span.seconds + span.nanos / 1e9
 
 
-def duration(span: float | None) -> Duration | None:
-    return (
-        None if span is None else Duration(seconds=int(span), nanos=int((span - int(span)) * 1e9))
-    )
+def to_seconds(value: Seconds, name: str) -> float:
+    if isinstance(value, timedelta):
+        return value.total_seconds()
+    if not isinstance(value, (int, float, SupportsFloat)) or math.isnan(value):
+        raise TypeError(f"invalid {name} {value!r}: use a number of seconds or a timedelta")
+    return float(value)
 
 
-def timestamp(time: datetime | None) -> Timestamp | None:
+def duration(value: Seconds | None, name: str = "duration") -> Duration | None:
+    if value is None:
+        return None
+    result = Duration()
+    try:
+        result.FromMicroseconds(round(to_seconds(value, name) * 1e6))
+    except (OverflowError, ValueError):
+        raise ValueError(f"invalid {name} {value!r}: use a shorter duration") from None
+    return result
+
+
+def timestamp(time: datetime | None, name: str = "the time") -> Timestamp | None:
     if time is None:
         return None
     if not isinstance(time, datetime):
-        raise TypeError(f"expected a datetime, not {time!r}")
+        raise TypeError(f"{name} must be a datetime, not {time!r}")
     return Timestamp(seconds=int(time.timestamp() // 1), nanos=time.microsecond * 1000)
 
 

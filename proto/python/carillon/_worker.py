@@ -1,21 +1,20 @@
 from __future__ import annotations
 
-import asyncio
 import contextlib
-import inspect
 import os
-import queue
-import signal
 import socket
-import threading
 from collections.abc import Callable, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, TypeVar
 
 from . import api
+from ._context import Context
+from ._json import declared_types
 from ._nodes import Credentials, Nodes
+from ._service import Service
+from ._values import Seconds
 from ._version import __version__
-from ._work import output, signals
+from ._work import output, records
+from ._work.coroutines import Coroutines
 from ._work.loop import Loop
 from ._work.runner import Handler, Runner
 
@@ -25,7 +24,7 @@ if TYPE_CHECKING:
 H = TypeVar("H", bound=Handler)
 
 
-class Worker:
+class Worker(Service[Context]):
     """Runs functions in this program as handlers for a cluster's jobs."""
 
     def __init__(
@@ -35,17 +34,20 @@ class Worker:
         name: str = "",
         queues: Sequence[str] = (),
         labels: Mapping[str, str] | None = None,
-        drain_time: float = 30,
+        drain_time: Seconds = 30,
         capture_output: bool = True,
+        share_loop: bool = True,
         **credentials: Unpack[Credentials],
     ) -> None:
         """Creates a worker for the given `queues`, or by default for all queues.
 
         When the worker is stopped, running attempts get `drain_time` seconds to finish. With
-        `capture_output`, anything that a handler prints goes to its attempt's log.
+        `capture_output`, anything that a handler prints or logs goes to its attempt's log.
+        Without `share_loop`, `run` gives each attempt of an `async` handler its own event loop.
         """
+        super().__init__(drain_time, share_loop)
         self._nodes = Nodes(endpoints, credentials)
-        self._drain_time, self._captures_output = drain_time, capture_output
+        self._captures_output = capture_output
         host = socket.gethostname()
         self._hello = api.Hello(
             name=name,
@@ -55,8 +57,6 @@ class Worker:
             queues=[queues] if isinstance(queues, str) else queues,
         )
         self._handlers: dict[tuple[str, str], Handler] = {}
-        self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()
-        self._running = threading.Lock()
 
     def handler(self, name: str, *, module: str = "") -> Callable[[H], H]:
         """Returns a decorator that registers a regular or `async` function as the named handler."""
@@ -64,56 +64,13 @@ class Worker:
             raise TypeError('missing handler name: use @worker.handler("NAME")')
 
         def register(function: H) -> H:
-            if self._running.locked():
-                raise RuntimeError(f"cannot register handler {name!r} while the worker is running")
-            if (module, name) in self._handlers:
-                raise ValueError(f"handler {name!r} is already registered")
-            try:
-                with contextlib.suppress(ValueError):  # It has no signature to check.
-                    inspect.signature(function).bind(None)
-            except TypeError:
-                raise TypeError(f"handler {name!r} must take one argument, the context") from None
+            self._check_handler(name, function, (module, name) in self._handlers, "context")
             self._handlers[module, name] = function
             return function
 
         return register
 
-    def run(self, concurrency: int = 4) -> None:
-        """Runs the worker until `stop` is called or, in the main thread, until SIGTERM or SIGINT.
-
-        Waits for the cluster if it is unreachable. Raises `Error` if the cluster rejects the
-        worker's first session.
-        """
-        with signals.handled(self._signalled, signal.SIGTERM, signal.SIGINT):
-            self._work(concurrency, None)
-
-    async def serve(self, concurrency: int = 4) -> None:
-        """Like `run`, but runs `async` handlers on the caller's event loop.
-
-        The worker drains when this task is cancelled. It also drains on SIGTERM, unless the
-        program has its own handler for that signal.
-        """
-        loop, thread = asyncio.get_running_loop(), ThreadPoolExecutor(1)
-        work = loop.run_in_executor(thread, self._work, concurrency, loop)
-        thread.shutdown(wait=False)
-        numbers = [signal.SIGTERM] if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL else []
-        cancellation = None
-        with signals.handled(self._signalled, *numbers):
-            while not work.done():
-                try:
-                    await asyncio.wait([work])
-                except asyncio.CancelledError as error:
-                    self.stop(0 if cancellation else None)
-                    cancellation = error
-        work.result()
-        if cancellation:
-            raise cancellation
-
-    def stop(self, drain_time: float | None = None) -> None:
-        """Stops accepting work, and returns at once. Safe to call from any thread or signal handler."""
-        self._stops.put(self._drain_time if drain_time is None else drain_time)
-
-    def _work(self, concurrency: int, loop: asyncio.AbstractEventLoop | None) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
         if not self._handlers:
             raise ValueError('the worker has no handlers: add one with @worker.handler("NAME")')
         if not 1 <= concurrency <= 10_000:
@@ -126,15 +83,9 @@ class Worker:
         )
         hello.MergeFrom(self._hello)
         host = hello.labels["host"] or hello.host
-        runner = Runner(self._nodes, self._handlers, loop, self._captures_output, host)
-        if not self._running.acquire(blocking=False):
-            raise RuntimeError("the worker is already running")
-        try:
-            with output.captured() if self._captures_output else contextlib.nullcontext():
-                Loop(self._nodes, hello, runner.perform, self._stops).run()
-        finally:
-            self._stops = queue.SimpleQueue()
-            self._running.release()
-
-    def _signalled(self, is_repeat: bool) -> None:
-        self.stop(0 if is_repeat else None)
+        handlers = {key: (one, declared_types(one, Context)) for key, one in self._handlers.items()}
+        runner = Runner(self._nodes, handlers, self._call, coroutines, self._captures_output, host)
+        if self._captures_output:
+            records.install()
+        with output.captured() if self._captures_output else contextlib.nullcontext():
+            Loop(self._nodes, hello, runner.perform, self._stops).run()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import logging
 import os
 import sys
 import threading
@@ -14,6 +15,10 @@ from .. import api
 from .attempt import Attempt
 
 current: ContextVar[Attempt | None] = ContextVar("carillon_attempt", default=None)
+#: Set while `logging` handles a record, which `records.py` copies to the log. It collects the texts.
+formatted: ContextVar[list[tuple[logging.LogRecord, str]] | None] = ContextVar(
+    "carillon_formatted", default=None
+)
 _STREAMS = {"stdout": api.LogLine.STDOUT, "stderr": api.LogLine.STDERR}
 _lock = threading.Lock()
 _workers = 0
@@ -33,7 +38,7 @@ class _Output:
         attempt = current.get()
         if attempt is None:
             return self.original.write(text)
-        if attempt.end is None:
+        if attempt.end is None and formatted.get() is None:
             attempt.write(text, self._stream)
         else:
             self.original.write(attempt.masker.text(text))

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-import contextlib
 import inspect
 import os
 import traceback
@@ -21,9 +19,11 @@ from .._nodes import Nodes
 from .._values import encode
 from . import output
 from .attempt import Attempt
+from .coroutines import Coroutines
 
 Handler = Callable[[Context], Any]
 
+_LIBRARY = os.path.dirname(os.path.dirname(__file__)) + os.sep
 _MAX_RESULT_BYTES = 1 << 20
 _MAX_REPORT_BYTES = (4 << 20) - 1024
 _MAX_CHILDREN_BYTES = 64 << 20
@@ -32,10 +32,11 @@ _MAX_CHILDREN_BYTES = 64 << 20
 @dataclass
 class Runner:
     nodes: Nodes
-    #: Maps a module and a handler name to the function.
-    handlers: dict[tuple[str, str], Handler]
-    #: The event loop for `async` handlers. If it is None, each attempt gets its own loop.
-    loop: asyncio.AbstractEventLoop | None
+    #: Maps a module and a handler name to the function, and to the types of its payload and config.
+    handlers: dict[tuple[str, str], tuple[Handler, tuple[Any, ...]]]
+    #: Calls a function inside the worker's hooks.
+    call: Callable[[Handler, Context, Callable[[Awaitable[Any]], Any]], Any]
+    coroutines: Coroutines
     captures_output: bool
     #: The worker's `host` label.
     host: str
@@ -43,7 +44,7 @@ class Runner:
     def perform(self, attempt: Attempt) -> api.WorkRequest:
         lease = attempt.lease
         try:
-            function = self.handlers.get((lease.module, lease.handler))
+            function, types = self.handlers.get((lease.module, lease.handler), (None, ()))
             if function is None:
                 raise LookupError(f"this worker has no handler {lease.handler!r}")
             secrets = self._secrets(attempt)
@@ -58,9 +59,9 @@ class Runner:
         if self.captures_output:
             output.current.set(attempt)
         try:
-            value = function(context)
-            if value is not None and inspect.isawaitable(value):
-                value = self._wait(value, attempt)
+            if types:
+                context._convert(*types)
+            value = self.call(function, context, lambda awaitable: self._wait(awaitable, attempt))
             end = _completion(attempt, context, value, function)
         except BaseException as error:
             end = attempt.failure("FAILED", _describe(error, attempt), **context._retry)
@@ -73,30 +74,12 @@ class Runner:
         return attempt.log_failure() or end
 
     def _wait(self, awaitable: Awaitable[Any], attempt: Attempt) -> Any:
-        async def guarded() -> tuple[Any, BaseException | None]:
-            loop, task = asyncio.get_running_loop(), asyncio.current_task()
-            assert task
-
-            def cancel() -> None:
-                with contextlib.suppress(RuntimeError):  # The loop is closed.
-                    loop.call_soon_threadsafe(task.cancel)
-
+        def started(cancel: Callable[[], None]) -> None:
             attempt.cancel_task = cancel
             if attempt.signal.is_set():
                 cancel()
-            try:
-                return await awaitable, None
-            except (Exception, SystemExit, asyncio.CancelledError) as error:
-                # A SystemExit that left the task would end the program's loop.
-                return None, error
 
-        if self.loop:
-            value, error = asyncio.run_coroutine_threadsafe(guarded(), self.loop).result()
-        else:
-            value, error = asyncio.run(guarded())
-        if error is not None:
-            raise error
-        return value
+        return self.coroutines.wait(awaitable, started)
 
     def _secrets(self, attempt: Attempt) -> dict[str, bytes]:
         if not attempt.lease.secrets:
@@ -148,9 +131,8 @@ def _completion(
     def wrong(problem: str, reason: str) -> api.WorkRequest:
         code = getattr(inspect.unwrap(function), "__code__", None)
         place = f"{os.path.basename(code.co_filename)}:{code.co_firstlineno}: " if code else ""
-        return attempt.failure(
-            "FAILED", attempt.masker.text(place + problem), reason, **context._retry
-        )
+        # The handler has done its work, which a retry would repeat.
+        return attempt.failure("FAILED", attempt.masker.text(place + problem), reason, final=True)
 
     try:
         result = attempt.masker.json(encode(value, "the result"))
@@ -164,11 +146,12 @@ def _completion(
     end = api.WorkRequest()
     complete = end.complete
     complete.execution, complete.token, complete.result = context.execution, attempt.token, result
-    if context._events:
+    if context._events or context._enqueues:
+        complete.enqueues.extend(context._enqueues)
         complete.events.extend(context._events)
         if end.ByteSize() > _MAX_REPORT_BYTES:
             return wrong(
-                "the result and the emitted events exceed the combined limit of 4 MiB",
+                "the result, the events and the follow-ups exceed the combined limit of 4 MiB",
                 "RESULT_TOO_LARGE",
             )
     return end
@@ -177,7 +160,7 @@ def _completion(
 def _describe(error: BaseException, attempt: Attempt) -> str:
     """Logs the stack, and returns the attempt's error."""
     trace = error.__traceback__
-    while trace and trace.tb_frame.f_code.co_filename == __file__:
+    while trace and trace.tb_frame.f_code.co_filename.startswith(_LIBRARY):
         trace = trace.tb_next
     try:
         attempt.write(

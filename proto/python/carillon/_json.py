@@ -1,0 +1,203 @@
+"""Converts between Python objects and JSON.
+
+The functions of modules use this file too, as `carillon_json`. It must therefore run on Python 3.8,
+import nothing from the library, and load quickly.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import enum
+import inspect
+import json
+import re
+import typing
+from collections import abc
+from datetime import date, time, timedelta
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+
+_registered: dict[type, tuple[abc.Callable[[Any], Any], abc.Callable[[Any], Any] | None]] = {}
+_ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
+
+
+def register_type(
+    cls: type[T], encode: abc.Callable[[T], Any], decode: abc.Callable[[Any], T] | None = None
+) -> None:
+    """Allows instances of `cls` in payloads and results.
+
+    `encode` returns a JSON value for an instance. `decode` does the reverse where an annotation names `cls`.
+    """
+    _registered[cls] = encode, decode
+
+
+def dumps(value: Any) -> bytes:
+    try:
+        # The standard encoder would not ask about a registered subclass of a JSON type.
+        if not _registered:
+            return _ENCODER.encode(value).encode()
+    except TypeError:
+        pass
+    return _ENCODER.encode(_plain(value)).encode()
+
+
+def _plain(value: Any) -> Any:
+    for cls in type(value).__mro__:
+        if cls in _registered:
+            return _plain(_registered[cls][0](value))
+    if isinstance(value, enum.Enum):
+        return _plain(value.value)
+    if value is None or isinstance(value, (str, int, float)):
+        return value
+    if isinstance(value, abc.Mapping):
+        return {_plain(key): _plain(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_plain(item) for item in value]
+    if isinstance(value, (date, time)):
+        return value.isoformat()
+    if isinstance(value, timedelta):
+        return value.total_seconds()
+    if _is_written_as_text(type(value)):
+        return str(value)
+    if hasattr(type(value), "model_dump"):
+        return value.model_dump(mode="json", by_alias=True)
+    if dataclasses.is_dataclass(type(value)):
+        return {one.name: _plain(getattr(value, one.name)) for one in dataclasses.fields(value)}
+    raise TypeError(
+        f"Object of type {type(value).__name__} is not supported: convert it, or call register_type"
+    )
+
+
+def _is_written_as_text(cls: type) -> bool:
+    """Compares names, because importing these classes would slow down the start of every function."""
+    names = {f"{base.__module__}.{base.__name__}" for base in cls.__mro__}
+    return bool(names & {"decimal.Decimal", "uuid.UUID"})
+
+
+class _Mismatch(ValueError):
+    """An error whose message already has the path of the value."""
+
+
+def convert(value: Any, cls: type[T], name: str = "value") -> T:
+    """Converts parsed JSON to `cls`. Raises a `ValueError` that begins with `name` if it does not fit."""
+    try:
+        return typing.cast(T, _typed(value, cls, name))
+    except _Mismatch:
+        raise
+    except (TypeError, ValueError, ArithmeticError, LookupError) as error:
+        raise _Mismatch(f"{name} is not a valid {getattr(cls, '__name__', cls)}: {error}") from None
+
+
+def _typed(value: Any, hint: Any, path: str) -> Any:
+    cls: Any = typing.get_origin(hint) or hint
+    arguments = typing.get_args(hint)
+    if hint in (Any, object) or isinstance(hint, TypeVar):
+        return value
+    if hasattr(hint, "__metadata__"):  # Annotated
+        return convert(value, arguments[0], path)
+    if cls is typing.Union or getattr(cls, "__name__", "") == "UnionType":
+        return _alternative(value, arguments, path)
+    if cls is typing.Literal:
+        if value not in arguments:
+            raise ValueError(f"use one of {', '.join(map(repr, arguments))}")
+        return value
+    if not isinstance(cls, type):  # A NewType, or an alias from a `type` statement
+        meaning: Any = getattr(cls, "__supertype__", getattr(cls, "__value__", Any))
+        return convert(value, meaning, path)
+    return _instance(value, cls, arguments, path)
+
+
+def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
+    if type(value) in hints:
+        return value
+    problems = []
+    for hint in hints:
+        try:
+            if hint is not type(None):
+                return convert(value, hint, path)
+        except _Mismatch as error:
+            problems.append(str(error))
+    raise _Mismatch("; ".join(problems))
+
+
+def _instance(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> Any:
+    if cls in _registered and (decode := _registered[cls][1]):
+        return decode(value)
+    if hasattr(cls, "model_validate_json"):
+        # A strict model accepts a time or a UUID as a string only if it reads the JSON itself.
+        return cls.model_validate_json(dumps(value))
+    if issubclass(cls, enum.Enum):
+        return cls(value)
+    if issubclass(cls, (date, time)):
+        return cls.fromisoformat(re.sub("Z$", "+00:00", _expect(value, str)))
+    if cls is timedelta:
+        return timedelta(seconds=_expect(value, int, float))
+    if cls is float:
+        return float(_expect(value, int, float))
+    if _is_written_as_text(cls):
+        return cls(str(_expect(value, str, int, float)))
+    if cls is type(None) and value == {}:  # A missing payload
+        return None
+    if cls in (str, int, bool, bytes, type(None)):
+        return _expect(value, cls)
+    return _container(value, cls, arguments, path)
+
+
+def _container(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> Any:
+    if hasattr(cls, "__dataclass_fields__"):
+        # Unknown members are ignored, so that a sender can be upgraded before its receivers.
+        hints, members = typing.get_type_hints(cls), _expect(value, dict)
+        names = [one.name for one in dataclasses.fields(cls) if one.init and one.name in members]
+        return cls(**{key: convert(members[key], hints[key], f"{path}.{key}") for key in names})
+    if issubclass(cls, abc.Mapping):
+        keys, items = arguments or (Any, Any)
+        hints = typing.get_type_hints(cls)  # Only a TypedDict has any.
+        return {
+            _key(key, keys, path): convert(item, hints.get(key, items), f"{path}.{key}")
+            for key, item in _expect(value, dict).items()
+        }
+    if cls in (list, abc.Sequence, abc.Iterable) or issubclass(cls, tuple):
+        types = arguments or tuple(typing.get_type_hints(cls).values()) or (Any, ...)
+        count = len(_expect(value, list))
+        if not issubclass(cls, tuple) or types[-1] is ...:
+            types = types[:1] * count
+        if len(types) != count:
+            raise ValueError(f"expected {len(types)} items, but found {count}")
+        found = [convert(value[n], types[n], f"{path}[{n}]") for n in range(count)]
+        return getattr(cls, "_make", cls)(found) if issubclass(cls, tuple) else found
+    raise TypeError("the type is not supported: pass a decoder to register_type")
+
+
+def _key(key: str, hint: Any, path: str) -> Any:
+    is_number = isinstance(hint, type) and issubclass(hint, (int, float))
+    return convert(json.loads(key) if is_number else key, hint, f"a key of {path}")
+
+
+def _expect(value: Any, *types: type) -> Any:
+    if type(value) not in types:
+        raise TypeError(f"found a value of type {type(value).__name__}")
+    return value
+
+
+def declared_types(function: Any, generic: type) -> tuple[Any, ...]:
+    """Returns `(A, B)` if the function's first parameter is annotated as `generic[A, B]`, or else `()`."""
+    try:
+        hint = next(iter(inspect.signature(function).parameters.values())).annotation
+    except (ValueError, StopIteration):  # The function has no signature.
+        return ()
+
+    def holder() -> None:
+        """Has only this annotation, since the others may use names that only type checkers know."""
+
+    holder.__annotations__ = {"hint": hint}
+    source = inspect.unwrap(getattr(function, "func", function))
+    names = getattr(source if inspect.isroutine(source) else source.__call__, "__globals__", {})
+    try:
+        hint = typing.get_type_hints(holder, names)["hint"]
+    except Exception as error:
+        if f"{generic.__name__}[" in str(hint):
+            raise TypeError(
+                f"cannot resolve the annotation {hint}: {error}; import its types at the top of the file"
+            ) from None
+    return typing.get_args(hint) if typing.get_origin(hint) is generic else ()

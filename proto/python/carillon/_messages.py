@@ -1,0 +1,162 @@
+"""Builds API messages from keyword arguments, and compares them with those that the cluster returns."""
+
+from __future__ import annotations
+
+import difflib
+import json
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+from uuid import UUID
+
+from google.protobuf.message import Message
+
+from ._method import Request
+from ._values import duration, encode, timestamp
+
+_ATTEMPT_NAMES = {
+    "retries": "retry.retries",
+    "timeout": "timeouts.attempt",
+    "total_timeout": "timeouts.total",
+    "progress_timeout": "timeouts.progress",
+    "start_within": "timeouts.start_within",
+    "finish_within": "timeouts.finish_within",
+    "kill_grace": "timeouts.kill_grace",
+    "without_contact": "timeouts.without_contact",
+}
+#: For each message, the names of the manifest and the paths of the fields that they stand for.
+ALIASES = {
+    "Job": {
+        **_ATTEMPT_NAMES,
+        "timezone": "zone",
+        "concurrency_per_key": "concurrency.limit_per_key",
+        "concurrency_pointer": "concurrency.key_pointer",
+    },
+    "EnqueueRequest": {**_ATTEMPT_NAMES, "not_before": "not_before_time"},
+    "EventDraft": {"not_before": "not_before_time"},
+}
+#: The field that is meant if a single value stands in place of a message.
+_MAIN_FIELDS = {"Concurrency": "limit", "EventFilter": "predicate", "SecretReference": "name"}
+
+
+def build(cls: type[Request], fields: Mapping[str, Any]) -> Request:
+    message = cls()
+    _fill(message, fields, "")
+    return message
+
+
+def _fill(message: Any, fields: Mapping[str, Any], prefix: str) -> None:
+    known = message.DESCRIPTOR.fields_by_name
+    aliases = ALIASES.get(message.DESCRIPTOR.name, {})
+    for name in sorted(fields, key=aliases.__contains__):
+        if name not in known and name not in aliases:
+            similar = difflib.get_close_matches(name, [*aliases, *known], 1)
+            hint = f": did you mean {similar[0]!r}?" if similar else ""
+            raise TypeError(f"unknown option {prefix + name!r}{hint}")
+        if fields[name] is None:
+            continue
+        outer, _, inner = aliases.get(name, name).rpartition(".")
+        target = getattr(message, outer) if outer else message
+        if name in aliases and any(field.name == inner for field, _ in target.ListFields()):
+            raise TypeError(
+                f"{prefix}{name} and {aliases[name]} are the same option: pass only one"
+            )
+        _set(target, target.DESCRIPTOR.fields_by_name[inner], fields[name], prefix + name)
+
+
+def _set(message: Any, field: Any, value: Any, path: str) -> None:
+    target = getattr(message, field.name)
+    if isinstance(target, Message):
+        _merge(target, value, path)
+    elif isinstance(target, Mapping):
+        if not isinstance(value, Mapping):
+            raise TypeError(f"{path} must be a dict, not {type(value).__name__}")
+        items = field.message_type.fields_by_name["value"]
+        for key, item in value.items():
+            if items.message_type:
+                _merge(target[key], item, f"{path}.{key}")
+            else:
+                getattr(message, field.name)[str(key)] = _scalar(items, item, f"{path}.{key}")
+    elif hasattr(target, "extend"):
+        is_single = isinstance(value, (str, Mapping)) or not isinstance(value, Iterable)
+        for index, item in enumerate([value] if is_single else value):
+            if field.message_type:
+                _merge(target.add(), item, f"{path}[{index}]")
+            else:
+                target.append(_scalar(field, item, f"{path}[{index}]"))
+    else:
+        scalar = _scalar(field, value, path)
+        try:
+            setattr(message, field.name, scalar)
+        except (TypeError, ValueError) as error:
+            kind = TypeError if isinstance(error, TypeError) else ValueError
+            raise kind(f"invalid {path} {value!r:.80}: {error}") from None
+
+
+def _merge(target: Any, value: Any, path: str) -> None:
+    name = target.DESCRIPTOR.name
+    target.SetInParent()
+    if isinstance(value, type(target)):
+        target.MergeFrom(value)
+    elif isinstance(value, Mapping):
+        _fill(target, value, f"{path}.")
+    elif name == "Duration":
+        target.MergeFrom(duration(value, path))
+    elif name == "Timestamp":
+        target.MergeFrom(timestamp(value, path))
+    elif name in _MAIN_FIELDS:
+        _set(target, target.DESCRIPTOR.fields_by_name[_MAIN_FIELDS[name]], value, path)
+    else:
+        raise TypeError(f"{path} must be a dict or an api.{name}, not {type(value).__name__}")
+
+
+def _scalar(field: Any, value: Any, path: str) -> Any:
+    if field.enum_type and isinstance(value, str):
+        numbers = {one.name.lower(): one.number for one in field.enum_type.values}
+        word = value.lower().replace("-", "_")
+        if word not in numbers:
+            raise ValueError(f"invalid {path} {value!r}: use one of {', '.join([*numbers][1:])}")
+        return numbers[word]
+    if field.type == field.TYPE_BYTES and not isinstance(value, bytes):
+        return encode(value, f"the {path}")
+    if field.type == field.TYPE_STRING and not isinstance(value, (str, bytes)):
+        if isinstance(value, bool) or not isinstance(value, (int, UUID)):
+            raise TypeError(f"{path} must be a string, not {type(value).__name__}")
+        return str(value)
+    return value
+
+
+def differences(wanted: Message, found: Message) -> Iterator[str]:
+    """Yields the names of the fields that `wanted` sets, and that have another value in `found`."""
+    for field, value in wanted.ListFields():
+        other = getattr(found, field.name)
+        is_missing = field.containing_oneof and not found.HasField(field.name)
+        if (is_missing and not value) or not _agrees(value, other):
+            yield field.name
+
+
+def _agrees(wanted: Any, found: Any) -> bool:
+    if wanted == found:
+        return True
+    if isinstance(wanted, Message):
+        is_time = wanted.DESCRIPTOR.name in ("Duration", "Timestamp")
+        return not is_time and not any(differences(wanted, found))
+    if isinstance(wanted, bytes):
+        try:
+            return bool(json.loads(wanted) == json.loads(found))
+        except ValueError:
+            return False
+    if hasattr(wanted, "extend") and len(wanted) == len(found):
+        return all(any(_agrees(item, other) for other in found) for item in wanted)
+    return False
+
+
+def with_payload(cls: type[Request], payload: Any, fields: Mapping[str, Any]) -> Request:
+    """Builds an `EnqueueRequest` or an `EventDraft`."""
+    message: Any = build(cls, fields)
+    if not isinstance(payload, bytes):
+        payload = encode(payload, "the payload")
+    elif "content_type" not in fields:
+        message.content_type = "application/octet-stream"
+    message.payload = payload
+    built: Request = message
+    return built
