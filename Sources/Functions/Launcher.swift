@@ -28,7 +28,7 @@ public enum Launcher {
   ) throws(HostFiles.Failure) -> [String] {
     let arguments = [root, function.file, function.name]
     guard function.runtime != .python else {
-      try write(["launch.py", "carillon_handler.py"], into: folder)
+      try write(["launch.py", "carillon_handler.py", "carillon_json.py"], into: folder)
       return python("\(folder)/launch.py") + arguments
     }
     try write(["launch.mjs", "context.mjs", "compile.mjs"], into: folder)

@@ -16,6 +16,7 @@ declare module "carillon-handler" {
     count: number;
     /** Whether the event is being delivered again by a replay. */
     replayed: boolean;
+    headers: Record<string, string>;
     payload: Payload;
   }
 
@@ -67,6 +68,10 @@ declare module "carillon-handler" {
     /** The attempt number, starting at 1. */
     attempt: number;
     maxAttempts: number;
+    /** The error of the previous attempt, or empty if there is none. */
+    lastError: string;
+    /** The W3C trace context, or empty if there is none. */
+    traceparent: string;
     /** The fencing token of this attempt, a 64-bit number in decimal. */
     token: string;
     /** The scheduled time or, without a schedule, the time at which the execution was requested. */

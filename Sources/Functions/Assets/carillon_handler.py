@@ -11,20 +11,32 @@ editors and type checkers.
 from __future__ import annotations
 
 import base64
+import importlib
 import json
 import os
 import re
 import threading
-from dataclasses import dataclass
-from datetime import datetime, timezone
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any, Callable, Generic, TypeVar
+
+if TYPE_CHECKING:
+    from uuid import UUID
+
+    import typing_extensions
+
+    Payload = typing_extensions.TypeVar("Payload", default=Any)
+    Config = typing_extensions.TypeVar("Config", default=Any)
+else:
+    Payload, Config = TypeVar("Payload"), TypeVar("Config")
+T = TypeVar("T")
 
 _reporting = threading.Lock()
 
 
 @dataclass(frozen=True)
-class Event:
+class Event(Generic[Payload]):
     """The event that started a listener."""
 
     name: str
@@ -33,11 +45,12 @@ class Event:
     time: datetime
     source: str
     key: str
-    payload: Any
+    payload: Payload
     #: The number of events that this one represents. Above 1 only if the listener coalesces events.
     count: int = 1
     #: Whether the event is being delivered again by a replay.
     replayed: bool = False
+    headers: dict[str, str] = field(default_factory=dict, hash=False)
 
 
 @dataclass(frozen=True)
@@ -59,22 +72,30 @@ class Child:
     item_number: int = 0
 
 
-class Context:
-    """Provides a handler's input, and the methods with which it reports to the cluster."""
+class Context(Generic[Payload, Config]):
+    """Provides a handler's input, and the methods with which it reports to the cluster.
+
+    If the function's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the
+    JSON is converted to those types.
+    """
+
+    if not TYPE_CHECKING:
+
+        def __class_getitem__(cls, types):
+            # Before Python 3.13, a type variable has no default at run time.
+            return super().__class_getitem__(types if isinstance(types, tuple) else (types, Any))
 
     def __init__(self) -> None:
         env = os.environ
         #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
         #: is the event's payload.
-        self.payload: Any = Path(env["CARILLON_PAYLOAD"]).read_bytes()
-        if env.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json":
-            self.payload = json.loads(self.payload or b"{}")
+        self.payload: Payload = _payload()
         #: The event that started a listener. None for other jobs.
-        self.event = _event(self.payload)
+        self.event: Event[Payload] | None = _event(self.payload)
         if self.event:
             self.payload = self.event.payload
         #: The job's config, or `{}` if there is none.
-        self.config: Any = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
+        self.config: Config = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
@@ -92,6 +113,10 @@ class Context:
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
+        #: The error of the previous attempt, or "" if there is none.
+        self.last_error = env.get("CARILLON_LAST_ERROR", "")
+        #: The W3C trace context, or "" if there is none.
+        self.traceparent = env.get("TRACEPARENT", "")
         #: The fencing token of this attempt.
         self.token = int(env["CARILLON_TOKEN"])
         #: The scheduled time or, without a schedule, the time at which the execution was requested.
@@ -121,12 +146,17 @@ class Context:
         _report({"progress": percent, "message": str(message)})
 
     def emit(
-        self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
+        self,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | int | UUID = "",
+        not_before: datetime | None = None,
     ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes no events."""
-        if not isinstance(name, str) or not re.fullmatch(r"[\w-]+(\.[\w-]+)*", name, re.ASCII):
+        if not isinstance(name, str) or not re.fullmatch(r"[\w-]+([.:][\w-]+)*", name, re.ASCII):
             raise ValueError(
-                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots"
+                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots or colons"
             )
         line = {"name": name, "key": str(key)}
         if not_before is not None:
@@ -138,7 +168,7 @@ class Context:
         except (TypeError, ValueError) as error:
             raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
-    def retry_after(self, seconds: float) -> None:
+    def retry_after(self, seconds: float | timedelta) -> None:
         """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
@@ -146,20 +176,43 @@ class Context:
         """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
-    def snooze(self, seconds: float) -> None:
+    def snooze(self, seconds: float | timedelta) -> None:
         """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
-    def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: float | timedelta, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
 
         `scope` is "key", "job", "queue" or "pool".
         """
         _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
 
+    def _convert(self, payload: type[Payload], config: type[Config]) -> None:
+        self.payload = _json().convert(self.payload, payload, "payload")
+        self.config = _json().convert(self.config, config, "config")
+        if self.event:
+            self.event = replace(self.event, payload=self.payload)
 
-def _encode(value: Any) -> bytes:
-    return json.dumps(value, allow_nan=False, ensure_ascii=False, separators=(",", ":")).encode()
+
+def register_type(
+    cls: type[T], encode: Callable[[T], Any], decode: Callable[[Any], T] | None = None
+) -> None:
+    """Allows instances of `cls` in payloads and results.
+
+    `encode` returns a JSON value for an instance. `decode` does the reverse where an annotation names `cls`.
+    """
+    _json().register_type(cls, encode, decode)
+
+
+def _json() -> Any:
+    """Imports the worker's converter late, because a copy of this file does not come with it."""
+    return importlib.import_module("carillon_json")
+
+
+def _payload() -> Any:
+    data = Path(os.environ["CARILLON_PAYLOAD"]).read_bytes()
+    is_json = os.environ.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json"
+    return json.loads(data or b"{}") if is_json else data
 
 
 def _write(descriptor: int, data: bytes) -> None:
@@ -168,7 +221,7 @@ def _write(descriptor: int, data: bytes) -> None:
 
 
 def _report(line: dict[str, Any]) -> None:
-    _write(4, _encode(line) + b"\n")
+    _write(4, _json().dumps(line) + b"\n")
 
 
 def _time(text: str) -> datetime:
@@ -223,4 +276,5 @@ def _event(payload: Any) -> Event | None:
         payload={} if inner is None else inner,
         count=payload.get("count", 1),
         replayed=payload.get("replayed", False),
+        headers=payload.get("headers", {}),
     )

@@ -88,6 +88,8 @@ def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) 
         names = [alias.name for alias in node.names]
         for name in names if isinstance(node, ast.Import) else [node.module or ""]:
             found, top = find(name, within), name.split(".")[0]
+            if found == path and not level and is_installed(top):
+                continue  # In `email.py`, the name `email` refers to Python's own module.
             if found:
                 if (
                     isinstance(node, ast.ImportFrom)

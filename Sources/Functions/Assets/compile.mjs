@@ -42,16 +42,18 @@ const PRELUDE = `
     const dirname = filename.slice(0, filename.lastIndexOf("/"));
     return { url, filename, dirname, resolve, require, module: { exports: {} } };
   }`.replace(/\n */g, " ");
+const REQUIRE_HELPER = /^var (__require\d*) = .*typeof require\b/m;
 const MAX_MISTAKES = 5;
 const MAX_OPTIONAL_PACKAGES = 200;
 
-function esbuild(root, file, out, externals) {
+function esbuild(root, file, out, externals, extraFlags) {
   const flags = [
     `./${file}`, "--bundle", "--platform=node", "--format=esm", `--target=node${process.versions.node}`,
     "--keep-names", "--sourcemap", "--sources-content=false", "--log-level=error", "--log-limit=0",
     "--color=false", `--outfile=${out}/handler.mjs`, `--metafile=${out}/meta.json`,
     ...["*.node", ...externals].map((name) => `--external:${name}`),
     ...DEFINES.map((define) => `--define:${define}`),
+    ...extraFlags,
   ];
   const run = spawnSync("esbuild", flags, { cwd: root, encoding: "utf8", maxBuffer: 64 << 20 });
   if (run.error) throw new Error(`cannot run esbuild: ${run.error.message}`);
@@ -71,11 +73,11 @@ function isOptional(mistake) {
   return mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
 }
 
-function bundle(root, file, out) {
-  let mistakes = esbuild(root, file, out, []);
+function bundle(root, file, out, extraFlags = []) {
+  let mistakes = esbuild(root, file, out, [], extraFlags);
   if (mistakes.length > 0 && mistakes.every(isOptional)) {
     const optional = [...new Set(mistakes.map((mistake) => mistake.missing))];
-    mistakes = esbuild(root, file, out, optional.slice(0, MAX_OPTIONAL_PACKAGES));
+    mistakes = esbuild(root, file, out, optional.slice(0, MAX_OPTIONAL_PACKAGES), extraFlags);
   }
   if (mistakes.length === 0) return;
   const own = mistakes.filter((mistake) => !isOptional(mistake));
@@ -111,17 +113,33 @@ export function locationOf(root, file, isMatch) {
   return `${file}:${Math.max(line, 1)}`;
 }
 
+/**
+ * `relocate` finds esbuild's helper for `require` by its name, which must therefore not occur in any source,
+ * not even as a property or in a string. esbuild chooses another name if a global variable has the usual one.
+ */
+function avoidNameClashes(root, file, out, inputs) {
+  const sources = Object.keys(inputs).map((input) => path.join(root, input)).filter((one) => fs.existsSync(one));
+  const used = new Set(sources.flatMap((one) => fs.readFileSync(one, "latin1").match(/\b__require\d*\b/g) ?? []));
+  if (used.size === 0) return;
+  const reserved = `${out}/reserved.mjs`;
+  fs.writeFileSync(reserved, `globalThis.__carillon_undefined?.(${[...used].join(", ")});`);
+  bundle(root, file, out, [`--inject:${reserved}`]);
+  fs.rmSync(reserved);
+}
+
 /** Gives `import.meta`, `__dirname` and `require` the values that they have in their source files. */
 function relocate(code, map, entry) {
   const decoded = new SourceMap(map);
   const numbers = new Map([[entry, 0]]);
+  const helper = REQUIRE_HELPER.exec(code)?.[1] ?? LOCATION;
+  const pattern = new RegExp(`(?<![\\w$])(${LOCATION}|${helper})(?![\\w$])`, "g");
   const lines = code.split("\n").map((line, row) =>
-    line.replace(/\b(__carillon_00000|__require)\b/g, (name, _, column) => {
+    line.replace(pattern, (name, _, column) => {
       const { originalSource: source, generatedLine } = decoded.findEntry(row, column);
       // esbuild's own helpers have no source.
       if (generatedLine !== row) return name;
       if (!numbers.has(source)) numbers.set(source, numbers.size);
-      return names(numbers.get(source))[name === LOCATION ? 0 : 1];
+      return names(numbers.get(source))[name === LOCATION ? 0 : 1].padEnd(name.length);
     }),
   );
   const declarations = [...numbers].map(([source, number]) => {
@@ -146,6 +164,7 @@ export function compile(root, file, out) {
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
   const meta = JSON.parse(read("meta.json"));
   checkImports(root, meta.inputs, file.endsWith(".mjs"));
+  if (REQUIRE_HELPER.test(read("handler.mjs"))) avoidNameClashes(root, file, out, meta.inputs);
   const map = JSON.parse(read("handler.mjs.map"));
   map.sources = map.sources.map((source) => sourceURL(out, source));
   const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);

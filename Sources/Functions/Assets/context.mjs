@@ -4,7 +4,7 @@ import fs from "node:fs";
 import { format } from "node:util";
 
 const { env } = process;
-const EVENT_NAME = /^[\w-]+(\.[\w-]+)*$/;
+const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 
 /** Writes the whole text, and waits if the pipe is currently full. */
 export function write(descriptor, text) {
@@ -59,8 +59,8 @@ function readInput() {
   if (!isEvent) return { payload };
   const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;
   const inner = base64 === undefined ? (payload.payload ?? {}) : Buffer.from(base64, "base64");
-  const { count = 1, replayed = false } = payload;
-  const event = { name, id, offset, time: new Date(time), source, key, count, replayed, payload: inner };
+  const { count = 1, replayed = false, headers = {} } = payload;
+  const event = { name, id, offset, time: new Date(time), source, key, count, replayed, headers, payload: inner };
   return { payload: inner, event };
 }
 
@@ -125,6 +125,8 @@ export function makeContext(signal) {
     job: env.CARILLON_JOB,
     attempt: Number(env.CARILLON_ATTEMPT),
     maxAttempts: Number(env.CARILLON_MAX_ATTEMPTS),
+    lastError: env.CARILLON_LAST_ERROR ?? "",
+    traceparent: env.TRACEPARENT ?? "",
     token: env.CARILLON_TOKEN,
     due: date(env.CARILLON_DUE),
     deadline: date(env.CARILLON_DEADLINE),
@@ -141,7 +143,7 @@ export function makeContext(signal) {
     emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
         throw new TypeError(
-          `invalid event name ${format("%o", name)}: use letters, digits, '_' and '-', separated by dots`,
+          `invalid event name ${format("%o", name)}: use letters, digits, '_' and '-', separated by dots or colons`,
         );
       }
       if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {

@@ -137,6 +137,8 @@ async function run() {
   try {
     result = toJSON(value, "the result");
   } catch (error) {
+    // The function has done its work, which a retry would repeat.
+    report({ final: true });
     const text = messageOf(error).split("\n")[0];
     throw mistake(text.startsWith("the result") ? text : `the result is not JSON serializable: ${text}`);
   }

@@ -6,6 +6,7 @@ python3 launch.py ROOT FILE NAME
 from __future__ import annotations
 
 import atexit
+import builtins
 import importlib.machinery
 import importlib.util
 import inspect
@@ -18,11 +19,15 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any, NoReturn
 
-from carillon_handler import Context, _encode, _report, _write
+from carillon_handler import Context, _report, _write
+from carillon_json import declared_types, dumps
 
 # The module's directory is imported under this name, so that relative imports work.
 PACKAGE = "_carillon_module"
 ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
+FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
+# No file of a module can replace the modules that are already loaded.
+PRELOADED = set(sys.modules)
 
 
 class SourceError(Exception):
@@ -35,11 +40,50 @@ def add_package(root: str) -> None:
     sys.modules[PACKAGE] = importlib.util.module_from_spec(spec)
 
 
+def protect_standard_library(root: Path, folder: Path) -> None:
+    """Keeps a file such as `email.py` from replacing Python's own module for the whole process.
+
+    Only the other files in and below its directory still get that file from `import email`.
+    """
+    home = os.path.dirname(os.__file__)
+    standard = [path for path in sys.path if path == home or path.endswith("lib-dynload")]
+    shadows = {
+        path.stem: path
+        for directory in (root, folder)
+        for path in directory.iterdir()
+        if path.stem.isidentifier()
+        and path.stem not in PRELOADED
+        and importlib.machinery.PathFinder.find_spec(path.stem, standard)
+        and (path.suffix == ".py" or (path / "__init__.py").exists())
+    }
+    if not shadows:
+        return
+    sys.path[:] = dict.fromkeys([*standard, *sys.path])
+    original = builtins.__import__
+
+    def import_module(
+        name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0
+    ) -> ModuleType:
+        shadow = None if level else shadows.get(name.partition(".")[0])
+        if shadow:
+            importer = Path((globals or {}).get("__file__") or "")
+            target = shadow.parent.joinpath(*name.split("."))
+            exists = target.is_dir() or target.with_suffix(".py").exists()
+            if exists and importer != shadow and shadow.parent in importer.parents:
+                package = ".".join([PACKAGE, *shadow.parent.relative_to(root).parts])
+                return original(name, {"__package__": package}, None, fromlist, 1)
+        return original(name, globals, locals, fromlist, level)
+
+    builtins.__import__ = import_module
+
+
 def load(root: Path, file: str) -> ModuleType:
     own = sys.path.pop(0)
     sys.path[:] = dict.fromkeys([str((root / file).parent), str(root), *sys.path, own])
     os.environ[ROOT_VARIABLE] = str(root)
+    os.environ[FOLDER_VARIABLE] = str((root / file).parent)
     add_package(str(root))
+    protect_standard_library(root, (root / file).parent)
     name = ".".join([PACKAGE, *(part.replace(".", "_") for part in Path(file[:-3]).parts)])
     found = importlib.util.spec_from_file_location(name, root / file)
     assert found and found.loader
@@ -102,6 +146,8 @@ def call(root: Path, file: str, name: str) -> None:
         raise SourceError(f"{location}: '{name}' must take one argument, the context") from None
     except ValueError:
         pass  # The function has no signature to check.
+    if types := declared_types(function, Context):
+        context._convert(*types)
     try:
         value = function(context)
         if inspect.isawaitable(value):
@@ -115,8 +161,10 @@ def call(root: Path, file: str, name: str) -> None:
         # An interrupted function has no valid result, whoever sent the signal.
         raise SourceError("the attempt was stopped")
     try:
-        result = b"" if value is None else _encode(value)
-    except (TypeError, ValueError, RecursionError) as error:
+        result = b"" if value is None else dumps(value)
+    except Exception as error:
+        # The function has done its work, which a retry would repeat.
+        _report({"final": True})
         raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
     _write(3, result)
     _report({"unfinished": False})
@@ -173,3 +221,4 @@ if __name__ == "__main__":
 elif __name__ == "__mp_main__":
     # A process spawned by `multiprocessing` looks up its function by the package's name.
     add_package(os.environ[ROOT_VARIABLE])
+    protect_standard_library(Path(os.environ[ROOT_VARIABLE]), Path(os.environ[FOLDER_VARIABLE]))

@@ -1,6 +1,8 @@
 """What a function gets, what it may import, and how it ends; through `module run`."""
 
-from modules import Case
+import json
+
+from modules import Case, ctl, manifest, write
 
 
 class ContextTests(Case):
@@ -34,6 +36,31 @@ class ContextTests(Case):
                 return {name: getattr(c, name) for name in names} | {"due": c.due.isoformat()}
             """
         self.check(self.attempt("a.py#go", {"a.py": source}, *self.FLAGS, config={"a": 1}))
+
+    def test_python_converts_annotated_types(self):
+        source = """
+            from __future__ import annotations
+            import dataclasses, datetime, fractions
+            from carillon_handler import Context, register_type
+            register_type(fractions.Fraction, str)
+            @dataclasses.dataclass
+            class Order:
+                day: datetime.date
+            def go(c: Context[Order]):
+                c.emit("order:seen", c.payload)
+                return [c.payload, fractions.Fraction(1, c.payload.day.day)]
+            """
+        result = self.result("a.py#go", {"a.py": source}, "--payload", '{"day": "2027-01-02"}')
+        self.assertEqual(result, [{"day": "2027-01-02"}, "1/2"])
+
+    def test_an_event_must_satisfy_its_emitters_schema(self):
+        module = json.loads(manifest({"pay": "a.py#f"}))
+        emitter = {"event": "paid", "schema": {"properties": {"n": {"type": "number"}}}}
+        module["capabilities"]["events"]["emitters"] = [emitter]
+        files = {"a.py": "def f(c): c.emit('paid', c.payload)", "module.json": json.dumps(module)}
+        command = "module", "run", write(self.folder / "m", files), "--payload"
+        ctl(*command, '{"n": 1}')
+        self.assertIn("schema: payload/n", ctl(*command, '{"n": "1"}', status=1).stdout)
 
     def test_spellings(self):
         for handler, source in {
@@ -149,6 +176,34 @@ class ImportTests(Case):
         self.assertEqual(
             self.result("a.ts", files), ["sloppy/index.js", "node:fs", "x/y", 1, "\ufffd"]
         )
+
+    def test_typescript_keeps_names_that_resemble_the_compilers(self):
+        files = {
+            "a.ts": 'import all from "rolled"; export default () => all',
+            "node_modules/rolled/part.js": "exports.__require = () => 1; exports.__require2 = 2",
+            "node_modules/rolled/late.js": "module.exports = 3",
+            "node_modules/rolled/index.js": """
+                const { __require, __require2 } = require("./part.js");
+                const late = require(["./", "late"].reverse().reverse().join(""));
+                module.exports = [__require(), __require2, late, "__require()"];
+                """,
+        }
+        self.assertEqual(self.result("a.ts", files), [1, 2, 3, "__require()"])
+
+    def test_a_python_file_does_not_replace_a_standard_module(self):
+        files = {
+            "jobs/email.py": "from email import message_from_string\nN = 1",
+            "queue.py": "N = 2",
+            "jobs/a.py": """
+                import multiprocessing, urllib.request, email, queue
+                from email.utils import quote
+                def numbers(): return [email.N, queue.N]
+                async def run(context):
+                    with multiprocessing.get_context("spawn").Pool(1) as pool:
+                        return numbers() + pool.apply(numbers)
+                """,
+        }
+        self.assertEqual(self.result("jobs/a.py#run", files), [1, 2, 1, 2])
 
     def test_python_can_spawn_a_pool(self):
         source = """

@@ -1,6 +1,6 @@
 """A function with a mistake never completes, and its error has the file and the line."""
 
-from modules import NodeCase, manifest, write
+from modules import PATH, NodeCase, manifest, write
 
 # handler, its source, other files, the start of the error, a part of it, what an apply does
 MISTAKES = [
@@ -67,6 +67,16 @@ class MistakeTests(NodeCase):
                         "accepts": "^$",
                     }
                     self.assertRegex(said, kind[apply])
+
+    def test_a_result_that_is_not_json_is_not_retried(self):
+        jobs = {"py": "a.py#f", "js": "a.mjs"}
+        files = {"a.py": "def f(c): return {1}", "a.mjs": "export default () => 1n"}
+        files["module.json"] = manifest(jobs, retries=3)
+        self.ctl("module", "apply", write(self.folder / "m", files))
+        self.worker("w", "--worker-path", PATH)
+        for job in jobs:
+            ended = self.ended(self.execute(job))
+            self.assertEqual((ended["state"], ended["attempt"]), ("FAILED", 1))
 
     def test_javascript_that_only_node_reads_is_applied(self):
         files = {
