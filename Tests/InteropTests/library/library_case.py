@@ -12,10 +12,11 @@ from nodes import BIN, LOCAL_CONFIG, ROOT, Cluster, eventually
 
 import carillon
 
-#: The guide's code blocks, keyed by the comment in their first line.
-GUIDE = dict(
-    re.findall(r"(?s)```\w+\n# (\S+)\n(.*?)```", (ROOT / "docs/guides/libraries.md").read_text())
-)
+
+def guide(page):
+    """Returns a guide's code blocks, keyed by the comment in their first line."""
+    text = (ROOT / f"docs/guides/{page}.md").read_text()
+    return dict(re.findall(r"(?s)```\w+\n(?:#|//) (\S+)\n(.*?)```", text))
 
 
 def run(*command, **options):
@@ -29,7 +30,7 @@ def run(*command, **options):
 class LibraryCluster(Cluster):
     def __init__(self, tls=False, programs=BIN):
         flags = "--config", LOCAL_CONFIG, "--workers", 0
-        super().__init__(3, *flags, key=True, tls=tls, programs=programs)
+        super().__init__(3, *flags, key=True, console=not tls, tls=tls, programs=programs)
 
     def leader(self):
         """Finds the leader with the library, which is faster than clusterctl."""
@@ -68,6 +69,10 @@ class Case(unittest.TestCase):
             self.assertFalse(thread.is_alive())
 
         self.addCleanup(stop)
+
+    def write(self, files):
+        for name, text in files.items():
+            (self.folder / name).write_text(text)
 
     def spawn(self, *command, **options):
         process = subprocess.Popen(

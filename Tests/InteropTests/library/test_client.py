@@ -1,5 +1,9 @@
 import asyncio
+import contextlib
+import os
 import pickle
+from datetime import timedelta
+from unittest import mock
 
 from library_case import Case
 from nodes import free_port
@@ -42,6 +46,67 @@ class Calls(Case):
             "one argument": lambda: worker.handler("a")(lambda: 1),
         }.items():
             self.assertRaisesRegex(Exception, words, mistake)
+
+    def test_errors_have_classes(self):
+        absent = carillon.Client(f"127.0.0.1:{free_port()}", timeout=3600)
+        for cls, mistake in [
+            (carillon.NotFound, lambda: self.client.enqueue("never-created")),
+            (carillon.NotFound, lambda: self.client.execution("not an ID")),
+            (carillon.NotFound, lambda: self.client.result("not an ID")),
+            (carillon.NotFound, lambda: self.client.cancel("not an ID")),
+            (carillon.NotFound, lambda: next(self.client.consume("never-created"))),
+            (carillon.InvalidArgument, lambda: self.client.apply_job("a", schedule="often")),
+            (carillon.Unavailable, lambda: absent.enqueue("a", call_timeout=0.2)),
+        ]:
+            self.assertRaises(cls, mistake)
+
+    def test_ensure_warns_of_a_difference_and_apply_removes_it(self):
+        client = self.client
+        job = {"schedule": "0 3 1 1 *", "timezone": "UTC", "timeout": 1.5, "config": {"a": 1}}
+        job |= {"concurrency": 2, "retry": {"backoff": "fixed"}, "queue": "default"}
+        consumer = {"mode": "keyed", "start_offset": 1, "acknowledge_timeout": 30}
+        for check in contextlib.nullcontext(), self.assertNoLogs("carillon"):
+            with check:
+                client.ensure_job("changing", retries=5, **job)
+                client.ensure_consumer("changing", "z.z", **consumer)
+        with self.assertLogs("carillon") as logs:
+            self.assertEqual(client.ensure_job("changing", retries=0, **job).retry.retries, 5)
+            client.ensure_consumer("changing", "z.z", "y.y", **consumer)
+        self.assertRegex(str(logs.output), r"\(retry\).*apply_job.*\(filter\).*apply_consumer")
+        self.cluster.ctl("job", "disable", "changing")
+        found, again = (client.apply_job("changing", retries=1) for _ in range(2))
+        self.assertEqual((found.retry.retries, found.schedule, found.enabled), (1, "", False))
+        self.assertEqual(found.version, again.version)
+        found = client.apply_consumer("changing", ["z.z", "y.y"], **consumer)
+        self.assertCountEqual(found.filter.names, ["z.z", "y.y"])
+
+    def test_equal_dicts_make_equal_requests(self):
+        self.client.ensure_job("sorted")
+        for send in self.client.enqueue, self.client.enqueue_many, self.client.publish:
+            first = send("sorted", [{"b": 1, 2: 2}], idempotency_key="new")
+            self.assertEqual(send("sorted", [{2: 2, "b": 1}], idempotency_key="new"), first)
+            self.assertRaises(
+                carillon.Error, send, "sorted", [{"b": 1, 2: 3}], idempotency_key="new"
+            )
+        unsorted = api.EnqueueRequest(job="sorted", payload=b'{"b":1,"a":2}')
+        old = self.client.call(api.ExecutionService.Enqueue, unsorted, idempotency_key="old")
+        again = self.client.enqueue("sorted", {"b": 1, "a": 2}, idempotency_key="old")
+        self.assertEqual(again, old.execution)
+
+    def test_an_event_keeps_its_options(self):
+        self.client.apply_consumer("options", "disk:added")
+        self.client.publish("disk:added", "late", delay=timedelta(hours=1))
+        self.client.publish("disk:added", key=7, headers={"a": "b"})
+        [event] = [one.event for one in self.client.consume("options", idle_timeout=1)]
+        self.assertEqual((event.key, event.headers), ("7", {"a": "b"}))
+
+    def test_a_web_proxy_and_a_fencing_token_are_ignored(self):
+        proxy = f"http://127.0.0.1:{free_port()}"
+        variables = dict.fromkeys(["http_proxy", "https_proxy", "grpc_proxy"], proxy)
+        with mock.patch.dict(os.environ, variables, no_proxy="", CARILLON_TOKEN="42"):
+            with carillon.Client(self.cluster.addresses) as client:
+                client.ensure_job("idle")
+                self.assertEqual(client._nodes.metadata(), ())
 
     def test_asyncio(self):
         async def main():

@@ -1,10 +1,10 @@
-"""The programs of docs/guides/libraries.md, with the library as pip installs it."""
+"""The programs of docs/guides/python.md, with the library as pip installs it."""
 
 import re
 import shutil
 import sys
 
-from library_case import GUIDE, Case, run
+from library_case import Case, guide, run
 from nodes import ROOT
 
 import carillon
@@ -33,11 +33,11 @@ class Guide(Case):
         env = self.install(*self.folder.glob("carillon-*.whl"))
         programs = {
             name: text.replace("127.0.0.1:7601", self.cluster.addresses[0])
-            for name, text in GUIDE.items()
+            for name, text in guide("python").items()
             if name.endswith(".py")
         }
         worker = self.spawn(sys.executable, "-c", programs.pop("worker.py"), env=env)
-        self.assertEqual(len(programs), 3)
+        self.assertEqual(len(programs), 5)
         for text in programs.values():
             self.assertEqual(
                 run(sys.executable, "-c", text, env=env).splitlines(), re.findall("  # (.*)", text)

@@ -1,6 +1,6 @@
 """Builds the examples in Go and Java with the guide's commands, and kills the leader under each."""
 
-from library_case import GUIDE, Case, run
+from library_case import Case, guide, run
 from nodes import ROOT
 
 
@@ -21,7 +21,7 @@ class Languages(Case):
             "CARILLON": str(ROOT),
             "CARILLON_ENDPOINTS": ",".join(self.cluster.leader_first()),
         }
-        printed = run("bash", "-ec", GUIDE[language], cwd=self.folder, env=env)
+        printed = run("bash", "-ec", guide("libraries")[language], cwd=self.folder, env=env)
         self.assertEqual(seen, list(range(1, 101)))
         self.assertEqual(printed.splitlines(), [f"COMPLETED {n}" for n in seen])
         self.assertFalse(all(node.is_running() for node in self.cluster.nodes.values()))

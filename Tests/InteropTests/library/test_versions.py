@@ -28,6 +28,8 @@ class Versions(unittest.TestCase):
                 "test_client",
                 "test_worker",
                 "test_faults",
+                "test_programs",
+                "test_consumers",
                 env=env,
             )
 

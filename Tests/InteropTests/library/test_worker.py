@@ -16,7 +16,8 @@ from carillon_handler import Child, Context, Event
 
 def run(context: Context):
     print("printed")
-    members = {name: getattr(context, name) for name in dir(context) if name[0] != "_"}
+    shared = set(dir(context)) - {"labels", "enqueue"}
+    members = {name: getattr(context, name) for name in shared if name[0] != "_"}
     members.update(Child=Child, Event=Event)
     shape = {k: str(inspect.signature(v)) if callable(v) else type(v).__name__ for k, v in members.items()}
     return [context.payload, context.config, context.attempt, context.due.year > 2000, shape]
@@ -179,6 +180,24 @@ class Handlers(Case):
             )
             self.assertEqual(api.Attempt.Outcome.Name(found.attempts[0].outcome), outcome)
             self.assertGreater(found.waiting.until_time.seconds - found.create_time.seconds, 590)
+
+    def test_an_unusable_result_is_not_retried(self):
+        self.work({"unusable": lambda c: "x" * (2 << 20) if c.payload else {1}})
+        for is_large in False, True:
+            ended = self.ended(self.begin("unusable", is_large, retry={"retries": 3}))
+            self.assertEqual((ended.state, ended.attempt), (ended.FAILED, 1))
+
+    def test_only_a_completed_attempt_creates_its_follow_ups(self):
+        def first(context):
+            context.enqueue("second", [context.last_error, context.labels], priority=2)
+            return context.attempt > 1 or throw(OSError("busy"))
+
+        self.work({"first": first, "second": lambda c: c.payload})
+        self.client.apply_job("first", retries=1, retry={"delay": 0.01})
+        self.client.apply_job("second")
+        self.client.result(self.client.enqueue("first", labels={"a": "b"}), 30)
+        [second] = self.client.executions(job="second")
+        self.assertEqual(self.client.result(second.id, 30), ["busy", {"a": "b"}])
 
     def test_a_hold(self):
         self.work({"spare": lambda context: context.hold(600, "job")})
