@@ -23,6 +23,7 @@ declare module "carillon-handler" {
     count: number;
     /** Whether the event is being delivered again by a replay. */
     replayed: boolean;
+    headers: Record<string, string>;
     payload: Payload;
   }
 
@@ -74,6 +75,10 @@ declare module "carillon-handler" {
     /** The attempt number, starting at 1. */
     attempt: number;
     maxAttempts: number;
+    /** The error of the previous attempt, or empty if there is none. */
+    lastError: string;
+    /** The W3C trace context, or empty if there is none. */
+    traceparent: string;
     /** The fencing token of this attempt, a 64-bit number in decimal. */
     token: string;
     /** The scheduled time or, without a schedule, the time at which the execution was requested. */
@@ -120,20 +125,32 @@ editors and type checkers.
 from __future__ import annotations
 
 import base64
+import importlib
 import json
 import os
 import re
 import threading
-from dataclasses import dataclass
-from datetime import datetime, timezone
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any, Callable, Generic, TypeVar
+
+if TYPE_CHECKING:
+    from uuid import UUID
+
+    import typing_extensions
+
+    Payload = typing_extensions.TypeVar("Payload", default=Any)
+    Config = typing_extensions.TypeVar("Config", default=Any)
+else:
+    Payload, Config = TypeVar("Payload"), TypeVar("Config")
+T = TypeVar("T")
 
 _reporting = threading.Lock()
 
 
 @dataclass(frozen=True)
-class Event:
+class Event(Generic[Payload]):
     """The event that started a listener."""
 
     name: str
@@ -142,11 +159,12 @@ class Event:
     time: datetime
     source: str
     key: str
-    payload: Any
+    payload: Payload
     #: The number of events that this one represents. Above 1 only if the listener coalesces events.
     count: int = 1
     #: Whether the event is being delivered again by a replay.
     replayed: bool = False
+    headers: dict[str, str] = field(default_factory=dict, hash=False)
 
 
 @dataclass(frozen=True)
@@ -168,22 +186,30 @@ class Child:
     item_number: int = 0
 
 
-class Context:
-    """Provides a handler's input, and the methods with which it reports to the cluster."""
+class Context(Generic[Payload, Config]):
+    """Provides a handler's input, and the methods with which it reports to the cluster.
+
+    If the function's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the
+    JSON is converted to those types.
+    """
+
+    if not TYPE_CHECKING:
+
+        def __class_getitem__(cls, types):
+            # Before Python 3.13, a type variable has no default at run time.
+            return super().__class_getitem__(types if isinstance(types, tuple) else (types, Any))
 
     def __init__(self) -> None:
         env = os.environ
         #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
         #: is the event's payload.
-        self.payload: Any = Path(env["CARILLON_PAYLOAD"]).read_bytes()
-        if env.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json":
-            self.payload = json.loads(self.payload or b"{}")
+        self.payload: Payload = _payload()
         #: The event that started a listener. None for other jobs.
-        self.event = _event(self.payload)
+        self.event: Event[Payload] | None = _event(self.payload)
         if self.event:
             self.payload = self.event.payload
         #: The job's config, or `{}` if there is none.
-        self.config: Any = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
+        self.config: Config = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
@@ -201,6 +227,10 @@ class Context:
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
+        #: The error of the previous attempt, or "" if there is none.
+        self.last_error = env.get("CARILLON_LAST_ERROR", "")
+        #: The W3C trace context, or "" if there is none.
+        self.traceparent = env.get("TRACEPARENT", "")
         #: The fencing token of this attempt.
         self.token = int(env["CARILLON_TOKEN"])
         #: The scheduled time or, without a schedule, the time at which the execution was requested.
@@ -230,12 +260,17 @@ class Context:
         _report({"progress": percent, "message": str(message)})
 
     def emit(
-        self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
+        self,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | int | UUID = "",
+        not_before: datetime | None = None,
     ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes no events."""
-        if not isinstance(name, str) or not re.fullmatch(r"[\w-]+(\.[\w-]+)*", name, re.ASCII):
+        if not isinstance(name, str) or not re.fullmatch(r"[\w-]+([.:][\w-]+)*", name, re.ASCII):
             raise ValueError(
-                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots"
+                f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots or colons"
             )
         line = {"name": name, "key": str(key)}
         if not_before is not None:
@@ -247,7 +282,7 @@ class Context:
         except (TypeError, ValueError) as error:
             raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
-    def retry_after(self, seconds: float) -> None:
+    def retry_after(self, seconds: float | timedelta) -> None:
         """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
@@ -255,20 +290,43 @@ class Context:
         """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
-    def snooze(self, seconds: float) -> None:
+    def snooze(self, seconds: float | timedelta) -> None:
         """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
-    def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: float | timedelta, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
 
         `scope` is "key", "job", "queue" or "pool".
         """
         _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
 
+    def _convert(self, payload: type[Payload], config: type[Config]) -> None:
+        self.payload = _json().convert(self.payload, payload, "payload")
+        self.config = _json().convert(self.config, config, "config")
+        if self.event:
+            self.event = replace(self.event, payload=self.payload)
 
-def _encode(value: Any) -> bytes:
-    return json.dumps(value, allow_nan=False, ensure_ascii=False, separators=(",", ":")).encode()
+
+def register_type(
+    cls: type[T], encode: Callable[[T], Any], decode: Callable[[Any], T] | None = None
+) -> None:
+    """Allows instances of `cls` in payloads and results.
+
+    `encode` returns a JSON value for an instance. `decode` does the reverse where an annotation names `cls`.
+    """
+    _json().register_type(cls, encode, decode)
+
+
+def _json() -> Any:
+    """Imports the worker's converter late, because a copy of this file does not come with it."""
+    return importlib.import_module("carillon_json")
+
+
+def _payload() -> Any:
+    data = Path(os.environ["CARILLON_PAYLOAD"]).read_bytes()
+    is_json = os.environ.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json"
+    return json.loads(data or b"{}") if is_json else data
 
 
 def _write(descriptor: int, data: bytes) -> None:
@@ -277,7 +335,7 @@ def _write(descriptor: int, data: bytes) -> None:
 
 
 def _report(line: dict[str, Any]) -> None:
-    _write(4, _encode(line) + b"\n")
+    _write(4, _json().dumps(line) + b"\n")
 
 
 def _time(text: str) -> datetime:
@@ -332,7 +390,214 @@ def _event(payload: Any) -> Event | None:
         payload={} if inner is None else inner,
         count=payload.get("count", 1),
         replayed=payload.get("replayed", False),
+        headers=payload.get("headers", {}),
     )
+
+"""###),
+("carillon_json.py", ###"""
+"""Converts between Python objects and JSON.
+
+The functions of modules use this file too, as `carillon_json`. It must therefore run on Python 3.8,
+import nothing from the library, and load quickly.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import enum
+import inspect
+import json
+import re
+import typing
+from collections import abc
+from datetime import date, time, timedelta
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+
+_registered: dict[type, tuple[abc.Callable[[Any], Any], abc.Callable[[Any], Any] | None]] = {}
+_ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
+
+
+def register_type(
+    cls: type[T], encode: abc.Callable[[T], Any], decode: abc.Callable[[Any], T] | None = None
+) -> None:
+    """Allows instances of `cls` in payloads and results.
+
+    `encode` returns a JSON value for an instance. `decode` does the reverse where an annotation names `cls`.
+    """
+    _registered[cls] = encode, decode
+
+
+def dumps(value: Any) -> bytes:
+    try:
+        # The standard encoder would not ask about a registered subclass of a JSON type.
+        if not _registered:
+            return _ENCODER.encode(value).encode()
+    except TypeError:
+        pass
+    return _ENCODER.encode(_plain(value)).encode()
+
+
+def _plain(value: Any) -> Any:
+    for cls in type(value).__mro__:
+        if cls in _registered:
+            return _plain(_registered[cls][0](value))
+    if isinstance(value, enum.Enum):
+        return _plain(value.value)
+    if value is None or isinstance(value, (str, int, float)):
+        return value
+    if isinstance(value, abc.Mapping):
+        return {_plain(key): _plain(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_plain(item) for item in value]
+    if isinstance(value, (date, time)):
+        return value.isoformat()
+    if isinstance(value, timedelta):
+        return value.total_seconds()
+    if _is_written_as_text(type(value)):
+        return str(value)
+    if hasattr(type(value), "model_dump"):
+        return value.model_dump(mode="json", by_alias=True)
+    if dataclasses.is_dataclass(type(value)):
+        return {one.name: _plain(getattr(value, one.name)) for one in dataclasses.fields(value)}
+    raise TypeError(
+        f"Object of type {type(value).__name__} is not supported: convert it, or call register_type"
+    )
+
+
+def _is_written_as_text(cls: type) -> bool:
+    """Compares names, because importing these classes would slow down the start of every function."""
+    names = {f"{base.__module__}.{base.__name__}" for base in cls.__mro__}
+    return bool(names & {"decimal.Decimal", "uuid.UUID"})
+
+
+class _Mismatch(ValueError):
+    """An error whose message already has the path of the value."""
+
+
+def convert(value: Any, cls: type[T], name: str = "value") -> T:
+    """Converts parsed JSON to `cls`. Raises a `ValueError` that begins with `name` if it does not fit."""
+    try:
+        return typing.cast(T, _typed(value, cls, name))
+    except _Mismatch:
+        raise
+    except (TypeError, ValueError, ArithmeticError, LookupError) as error:
+        raise _Mismatch(f"{name} is not a valid {getattr(cls, '__name__', cls)}: {error}") from None
+
+
+def _typed(value: Any, hint: Any, path: str) -> Any:
+    cls: Any = typing.get_origin(hint) or hint
+    arguments = typing.get_args(hint)
+    if hint in (Any, object) or isinstance(hint, TypeVar):
+        return value
+    if hasattr(hint, "__metadata__"):  # Annotated
+        return convert(value, arguments[0], path)
+    if cls is typing.Union or getattr(cls, "__name__", "") == "UnionType":
+        return _alternative(value, arguments, path)
+    if cls is typing.Literal:
+        if value not in arguments:
+            raise ValueError(f"use one of {', '.join(map(repr, arguments))}")
+        return value
+    if not isinstance(cls, type):  # A NewType, or an alias from a `type` statement
+        meaning: Any = getattr(cls, "__supertype__", getattr(cls, "__value__", Any))
+        return convert(value, meaning, path)
+    return _instance(value, cls, arguments, path)
+
+
+def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
+    if type(value) in hints:
+        return value
+    problems = []
+    for hint in hints:
+        try:
+            if hint is not type(None):
+                return convert(value, hint, path)
+        except _Mismatch as error:
+            problems.append(str(error))
+    raise _Mismatch("; ".join(problems))
+
+
+def _instance(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> Any:
+    if cls in _registered and (decode := _registered[cls][1]):
+        return decode(value)
+    if hasattr(cls, "model_validate_json"):
+        # A strict model accepts a time or a UUID as a string only if it reads the JSON itself.
+        return cls.model_validate_json(dumps(value))
+    if issubclass(cls, enum.Enum):
+        return cls(value)
+    if issubclass(cls, (date, time)):
+        return cls.fromisoformat(re.sub("Z$", "+00:00", _expect(value, str)))
+    if cls is timedelta:
+        return timedelta(seconds=_expect(value, int, float))
+    if cls is float:
+        return float(_expect(value, int, float))
+    if _is_written_as_text(cls):
+        return cls(str(_expect(value, str, int, float)))
+    if cls is type(None) and value == {}:  # A missing payload
+        return None
+    if cls in (str, int, bool, bytes, type(None)):
+        return _expect(value, cls)
+    return _container(value, cls, arguments, path)
+
+
+def _container(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> Any:
+    if hasattr(cls, "__dataclass_fields__"):
+        # Unknown members are ignored, so that a sender can be upgraded before its receivers.
+        hints, members = typing.get_type_hints(cls), _expect(value, dict)
+        names = [one.name for one in dataclasses.fields(cls) if one.init and one.name in members]
+        return cls(**{key: convert(members[key], hints[key], f"{path}.{key}") for key in names})
+    if issubclass(cls, abc.Mapping):
+        keys, items = arguments or (Any, Any)
+        hints = typing.get_type_hints(cls)  # Only a TypedDict has any.
+        return {
+            _key(key, keys, path): convert(item, hints.get(key, items), f"{path}.{key}")
+            for key, item in _expect(value, dict).items()
+        }
+    if cls in (list, abc.Sequence, abc.Iterable) or issubclass(cls, tuple):
+        types = arguments or tuple(typing.get_type_hints(cls).values()) or (Any, ...)
+        count = len(_expect(value, list))
+        if not issubclass(cls, tuple) or types[-1] is ...:
+            types = types[:1] * count
+        if len(types) != count:
+            raise ValueError(f"expected {len(types)} items, but found {count}")
+        found = [convert(value[n], types[n], f"{path}[{n}]") for n in range(count)]
+        return getattr(cls, "_make", cls)(found) if issubclass(cls, tuple) else found
+    raise TypeError("the type is not supported: pass a decoder to register_type")
+
+
+def _key(key: str, hint: Any, path: str) -> Any:
+    is_number = isinstance(hint, type) and issubclass(hint, (int, float))
+    return convert(json.loads(key) if is_number else key, hint, f"a key of {path}")
+
+
+def _expect(value: Any, *types: type) -> Any:
+    if type(value) not in types:
+        raise TypeError(f"found a value of type {type(value).__name__}")
+    return value
+
+
+def declared_types(function: Any, generic: type) -> tuple[Any, ...]:
+    """Returns `(A, B)` if the function's first parameter is annotated as `generic[A, B]`, or else `()`."""
+    try:
+        hint = next(iter(inspect.signature(function).parameters.values())).annotation
+    except (ValueError, StopIteration):  # The function has no signature.
+        return ()
+
+    def holder() -> None:
+        """Has only this annotation, since the others may use names that only type checkers know."""
+
+    holder.__annotations__ = {"hint": hint}
+    source = inspect.unwrap(getattr(function, "func", function))
+    names = getattr(source if inspect.isroutine(source) else source.__call__, "__globals__", {})
+    try:
+        hint = typing.get_type_hints(holder, names)["hint"]
+    except Exception as error:
+        if f"{generic.__name__}[" in str(hint):
+            raise TypeError(
+                f"cannot resolve the annotation {hint}: {error}; import its types at the top of the file"
+            ) from None
+    return typing.get_args(hint) if typing.get_origin(hint) is generic else ()
 
 """###),
 ("check.py", ###"""
@@ -426,6 +691,8 @@ def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) 
         names = [alias.name for alias in node.names]
         for name in names if isinstance(node, ast.Import) else [node.module or ""]:
             found, top = find(name, within), name.split(".")[0]
+            if found == path and not level and is_installed(top):
+                continue  # In `email.py`, the name `email` refers to Python's own module.
             if found:
                 if (
                     isinstance(node, ast.ImportFrom)
@@ -506,16 +773,18 @@ const PRELUDE = `
     const dirname = filename.slice(0, filename.lastIndexOf("/"));
     return { url, filename, dirname, resolve, require, module: { exports: {} } };
   }`.replace(/\n */g, " ");
+const REQUIRE_HELPER = /^var (__require\d*) = .*typeof require\b/m;
 const MAX_MISTAKES = 5;
 const MAX_OPTIONAL_PACKAGES = 200;
 
-function esbuild(root, file, out, externals) {
+function esbuild(root, file, out, externals, extraFlags) {
   const flags = [
     `./${file}`, "--bundle", "--platform=node", "--format=esm", `--target=node${process.versions.node}`,
     "--keep-names", "--sourcemap", "--sources-content=false", "--log-level=error", "--log-limit=0",
     "--color=false", `--outfile=${out}/handler.mjs`, `--metafile=${out}/meta.json`,
     ...["*.node", ...externals].map((name) => `--external:${name}`),
     ...DEFINES.map((define) => `--define:${define}`),
+    ...extraFlags,
   ];
   const run = spawnSync("esbuild", flags, { cwd: root, encoding: "utf8", maxBuffer: 64 << 20 });
   if (run.error) throw new Error(`cannot run esbuild: ${run.error.message}`);
@@ -535,11 +804,11 @@ function isOptional(mistake) {
   return mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
 }
 
-function bundle(root, file, out) {
-  let mistakes = esbuild(root, file, out, []);
+function bundle(root, file, out, extraFlags = []) {
+  let mistakes = esbuild(root, file, out, [], extraFlags);
   if (mistakes.length > 0 && mistakes.every(isOptional)) {
     const optional = [...new Set(mistakes.map((mistake) => mistake.missing))];
-    mistakes = esbuild(root, file, out, optional.slice(0, MAX_OPTIONAL_PACKAGES));
+    mistakes = esbuild(root, file, out, optional.slice(0, MAX_OPTIONAL_PACKAGES), extraFlags);
   }
   if (mistakes.length === 0) return;
   const own = mistakes.filter((mistake) => !isOptional(mistake));
@@ -575,17 +844,33 @@ export function locationOf(root, file, isMatch) {
   return `${file}:${Math.max(line, 1)}`;
 }
 
+/**
+ * `relocate` finds esbuild's helper for `require` by its name, which must therefore not occur in any source,
+ * not even as a property or in a string. esbuild chooses another name if a global variable has the usual one.
+ */
+function avoidNameClashes(root, file, out, inputs) {
+  const sources = Object.keys(inputs).map((input) => path.join(root, input)).filter((one) => fs.existsSync(one));
+  const used = new Set(sources.flatMap((one) => fs.readFileSync(one, "latin1").match(/\b__require\d*\b/g) ?? []));
+  if (used.size === 0) return;
+  const reserved = `${out}/reserved.mjs`;
+  fs.writeFileSync(reserved, `globalThis.__carillon_undefined?.(${[...used].join(", ")});`);
+  bundle(root, file, out, [`--inject:${reserved}`]);
+  fs.rmSync(reserved);
+}
+
 /** Gives `import.meta`, `__dirname` and `require` the values that they have in their source files. */
 function relocate(code, map, entry) {
   const decoded = new SourceMap(map);
   const numbers = new Map([[entry, 0]]);
+  const helper = REQUIRE_HELPER.exec(code)?.[1] ?? LOCATION;
+  const pattern = new RegExp(`(?<![\\w$])(${LOCATION}|${helper})(?![\\w$])`, "g");
   const lines = code.split("\n").map((line, row) =>
-    line.replace(/\b(__carillon_00000|__require)\b/g, (name, _, column) => {
+    line.replace(pattern, (name, _, column) => {
       const { originalSource: source, generatedLine } = decoded.findEntry(row, column);
       // esbuild's own helpers have no source.
       if (generatedLine !== row) return name;
       if (!numbers.has(source)) numbers.set(source, numbers.size);
-      return names(numbers.get(source))[name === LOCATION ? 0 : 1];
+      return names(numbers.get(source))[name === LOCATION ? 0 : 1].padEnd(name.length);
     }),
   );
   const declarations = [...numbers].map(([source, number]) => {
@@ -610,6 +895,7 @@ export function compile(root, file, out) {
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
   const meta = JSON.parse(read("meta.json"));
   checkImports(root, meta.inputs, file.endsWith(".mjs"));
+  if (REQUIRE_HELPER.test(read("handler.mjs"))) avoidNameClashes(root, file, out, meta.inputs);
   const map = JSON.parse(read("handler.mjs.map"));
   map.sources = map.sources.map((source) => sourceURL(out, source));
   const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);
@@ -671,7 +957,7 @@ import fs from "node:fs";
 import { format } from "node:util";
 
 const { env } = process;
-const EVENT_NAME = /^[\w-]+(\.[\w-]+)*$/;
+const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 
 /** Writes the whole text, and waits if the pipe is currently full. */
 export function write(descriptor, text) {
@@ -726,8 +1012,8 @@ function readInput() {
   if (!isEvent) return { payload };
   const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;
   const inner = base64 === undefined ? (payload.payload ?? {}) : Buffer.from(base64, "base64");
-  const { count = 1, replayed = false } = payload;
-  const event = { name, id, offset, time: new Date(time), source, key, count, replayed, payload: inner };
+  const { count = 1, replayed = false, headers = {} } = payload;
+  const event = { name, id, offset, time: new Date(time), source, key, count, replayed, headers, payload: inner };
   return { payload: inner, event };
 }
 
@@ -792,6 +1078,8 @@ export function makeContext(signal) {
     job: env.CARILLON_JOB,
     attempt: Number(env.CARILLON_ATTEMPT),
     maxAttempts: Number(env.CARILLON_MAX_ATTEMPTS),
+    lastError: env.CARILLON_LAST_ERROR ?? "",
+    traceparent: env.TRACEPARENT ?? "",
     token: env.CARILLON_TOKEN,
     due: date(env.CARILLON_DUE),
     deadline: date(env.CARILLON_DEADLINE),
@@ -808,7 +1096,7 @@ export function makeContext(signal) {
     emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
         throw new TypeError(
-          `invalid event name ${format("%o", name)}: use letters, digits, '_' and '-', separated by dots`,
+          `invalid event name ${format("%o", name)}: use letters, digits, '_' and '-', separated by dots or colons`,
         );
       }
       if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {
@@ -971,6 +1259,8 @@ async function run() {
   try {
     result = toJSON(value, "the result");
   } catch (error) {
+    // The function has done its work, which a retry would repeat.
+    report({ final: true });
     const text = messageOf(error).split("\n")[0];
     throw mistake(text.startsWith("the result") ? text : `the result is not JSON serializable: ${text}`);
   }
@@ -1003,6 +1293,7 @@ python3 launch.py ROOT FILE NAME
 from __future__ import annotations
 
 import atexit
+import builtins
 import importlib.machinery
 import importlib.util
 import inspect
@@ -1015,11 +1306,15 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any, NoReturn
 
-from carillon_handler import Context, _encode, _report, _write
+from carillon_handler import Context, _report, _write
+from carillon_json import declared_types, dumps
 
 # The module's directory is imported under this name, so that relative imports work.
 PACKAGE = "_carillon_module"
 ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
+FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
+# No file of a module can replace the modules that are already loaded.
+PRELOADED = set(sys.modules)
 
 
 class SourceError(Exception):
@@ -1032,11 +1327,50 @@ def add_package(root: str) -> None:
     sys.modules[PACKAGE] = importlib.util.module_from_spec(spec)
 
 
+def protect_standard_library(root: Path, folder: Path) -> None:
+    """Keeps a file such as `email.py` from replacing Python's own module for the whole process.
+
+    Only the other files in and below its directory still get that file from `import email`.
+    """
+    home = os.path.dirname(os.__file__)
+    standard = [path for path in sys.path if path == home or path.endswith("lib-dynload")]
+    shadows = {
+        path.stem: path
+        for directory in (root, folder)
+        for path in directory.iterdir()
+        if path.stem.isidentifier()
+        and path.stem not in PRELOADED
+        and importlib.machinery.PathFinder.find_spec(path.stem, standard)
+        and (path.suffix == ".py" or (path / "__init__.py").exists())
+    }
+    if not shadows:
+        return
+    sys.path[:] = dict.fromkeys([*standard, *sys.path])
+    original = builtins.__import__
+
+    def import_module(
+        name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0
+    ) -> ModuleType:
+        shadow = None if level else shadows.get(name.partition(".")[0])
+        if shadow:
+            importer = Path((globals or {}).get("__file__") or "")
+            target = shadow.parent.joinpath(*name.split("."))
+            exists = target.is_dir() or target.with_suffix(".py").exists()
+            if exists and importer != shadow and shadow.parent in importer.parents:
+                package = ".".join([PACKAGE, *shadow.parent.relative_to(root).parts])
+                return original(name, {"__package__": package}, None, fromlist, 1)
+        return original(name, globals, locals, fromlist, level)
+
+    builtins.__import__ = import_module
+
+
 def load(root: Path, file: str) -> ModuleType:
     own = sys.path.pop(0)
     sys.path[:] = dict.fromkeys([str((root / file).parent), str(root), *sys.path, own])
     os.environ[ROOT_VARIABLE] = str(root)
+    os.environ[FOLDER_VARIABLE] = str((root / file).parent)
     add_package(str(root))
+    protect_standard_library(root, (root / file).parent)
     name = ".".join([PACKAGE, *(part.replace(".", "_") for part in Path(file[:-3]).parts)])
     found = importlib.util.spec_from_file_location(name, root / file)
     assert found and found.loader
@@ -1099,6 +1433,8 @@ def call(root: Path, file: str, name: str) -> None:
         raise SourceError(f"{location}: '{name}' must take one argument, the context") from None
     except ValueError:
         pass  # The function has no signature to check.
+    if types := declared_types(function, Context):
+        context._convert(*types)
     try:
         value = function(context)
         if inspect.isawaitable(value):
@@ -1112,8 +1448,10 @@ def call(root: Path, file: str, name: str) -> None:
         # An interrupted function has no valid result, whoever sent the signal.
         raise SourceError("the attempt was stopped")
     try:
-        result = b"" if value is None else _encode(value)
-    except (TypeError, ValueError, RecursionError) as error:
+        result = b"" if value is None else dumps(value)
+    except Exception as error:
+        # The function has done its work, which a retry would repeat.
+        _report({"final": True})
         raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
     _write(3, result)
     _report({"unfinished": False})
@@ -1170,6 +1508,7 @@ if __name__ == "__main__":
 elif __name__ == "__mp_main__":
     # A process spawned by `multiprocessing` looks up its function by the package's name.
     add_package(os.environ[ROOT_VARIABLE])
+    protect_standard_library(Path(os.environ[ROOT_VARIABLE]), Path(os.environ[FOLDER_VARIABLE]))
 
 """###),
   ]
