@@ -12,6 +12,7 @@ watched_paths=(
   'py-library: '{proto/python,Tests/InteropTests/library}
   'rest: '{Sources/{Gateway,APISchema,YAML,Control/JobFiles},cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/{Functions,Worker,Sandbox,CLinux},Tests/InteropTests/handlers}
+  'launchers: '{cluster/launchers,Sources/Worker/Launchers,Tests/InteropTests/launchers}
   'notices: '{Sources/Notices,Tests/InteropTests/notices}
   'console: '{Sources/{Console,OpenID},Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}

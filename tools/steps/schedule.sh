@@ -25,7 +25,7 @@ run_schedule() {
   # At most two of these steps run at a time. The order keeps the expensive ones apart: fault injection, the browser
   # and the emulator.
   side_by_side 'failpoints power-cuts processes console' 'commands notices handlers python package'
-  side_by_side hosts 'rest fuzz'
+  side_by_side hosts 'rest launchers fuzz'
   for kit in "${kits[@]}"; do
     if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi
   done

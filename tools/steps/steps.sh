@@ -182,6 +182,12 @@ step_rest() { python_tests rest; }
 describe handlers slow clients "handlers in TypeScript, JavaScript and Python on real nodes"
 step_handlers() { python_tests handlers; }
 
+describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running"
+step_launchers() {
+  is_root || { echo "skipping the launcher tests, which require root"; return; }
+  python_tests launchers
+}
+
 describe notices slow clients "notifications from three nodes to a real SMTP server and to webhooks"
 step_notices() { python_tests notices; }
 
