@@ -229,8 +229,11 @@ final class LauncherStops {
 
 extension CallError {
   fileprivate var isLeaseOver: Bool {
-    isFromServer
-      && WorkerInput.Refusal(code: 0, reason: Failure(status).reason.rawValue, message: "").isOver
+    guard isFromServer, let details = try? Google.Status(decoding: status.details) else {
+      return false
+    }
+    return WorkerInput.Refusal(code: 0, reason: Failure(details).reason.rawValue, message: "")
+      .isOver
   }
 
   /// Whether repeating the request would not help.
