@@ -5,7 +5,7 @@ public import Units
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
     consumers,
-    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts
+    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts, suspects
 
   static let ordered = allCases
 }
@@ -58,6 +58,7 @@ extension StateMachine {
       freezes.makingUp != nil && heldSince == nil ? time + StateMachine.pauseBetweenSteps : nil
     case .queuePauses: queues.pauseEnds.first?.time
     case .hosts: hosts.soonestExpiry
+    case .suspects: sessions.suspects.ends.first?.when
     }
   }
 
@@ -88,6 +89,7 @@ extension StateMachine {
       case .makeUp: advanceMakeUp(&output)
       case .queuePauses: endQueuePauses(&output)
       case .hosts: hosts.unlistExpired(at: time, &output)
+      case .suspects: clearSuspects(&output)
       }
     }
   }

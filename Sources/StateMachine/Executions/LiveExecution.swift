@@ -42,6 +42,9 @@ struct LiveExecution: Sendable, Hashable {
   var used: UInt16 = 0
   /// The number of consecutive LOST and MEMORY outcomes.
   var lost: UInt8 = 0
+  /// Whether the execution may be crashing its workers (see `RunningSuspects`). It must not change
+  /// while the execution is waiting. Stored in the highest bit of `lost`.
+  var isSuspect = false
   /// The number of times that the handler asked to be called again later.
   var snoozes: UInt16 = 0
 
@@ -176,7 +179,7 @@ struct LiveExecution: Sendable, Hashable {
     record.signed((notBefore - due).microseconds)
     record.number(UInt64(attempt))
     record.number(UInt64(used))
-    record.byte(lost)
+    record.byte(isSuspect ? lost | 0x80 : lost)
     record.number(UInt64(snoozes))
   }
 
@@ -257,7 +260,8 @@ struct LiveExecution: Sendable, Hashable {
     live.notBefore = live.due + record.duration()
     live.attempt = UInt16(truncatingIfNeeded: record.number())
     live.used = UInt16(truncatingIfNeeded: record.number())
-    live.lost = record.byte()
+    let lost = record.byte()
+    (live.lost, live.isSuspect) = (lost & 0x7F, lost & 0x80 != 0)
     live.snoozes = UInt16(truncatingIfNeeded: record.number())
     live.root = record.id()
     let mask = record.byte()

@@ -64,6 +64,7 @@ extension StateMachine {
     {
       sessions[index].leases.remove(at: lease)
     }
+    sessions.suspects.remove(execution)
     queues[execution.queue].running -= 1
     counts.running -= 1
     jobs[job: execution.job].running -= 1
@@ -78,6 +79,7 @@ extension StateMachine {
   ) {
     if hasStarted, version >= .v10 { executions[slot].startBy = .epoch }
     releaseLease(executions[slot])
+    if executions[slot].lost == 0 { executions[slot].isSuspect = false }
     executions[slot].phase = .waiting
     executions[slot].token = .none
     executions[slot].session = .none
@@ -164,14 +166,23 @@ extension StateMachine {
   /// Handles LOST and MEMORY. The execution returns to the queue, but fails after too many such
   /// outcomes in a row. If a worker reported the end, a random backoff separates the retry from
   /// those of other attempts that it brought down.
+  ///
+  /// - Parameter isShared: whether other attempts were lost at the same time. Any of them may be the
+  ///   cause, so the execution may exceed its limit until they have become suspects too.
   mutating func endLost(
-    _ slot: Int32, _ attempt: AttemptRecord, waits: Bool, _ output: inout ApplyOutput
+    _ slot: Int32, _ attempt: AttemptRecord, waits: Bool, isShared: Bool = false,
+    _ output: inout ApplyOutput
   ) {
     if failIfNotRepeatable(slot, attempt, &output) { return }
     executions[slot].lost += 1
-    guard executions[slot].lost < rules(of: slot).policy.lostLimit else {
+    let limit = rules(of: slot).policy.lostLimit
+    let extra = version >= .v10 && isShared && limit > 1 ? RunningSuspects.losses : 0
+    guard executions[slot].lost < limit + extra else {
       finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
+    }
+    if version >= .v10, attempt.outcome == .lost, !mutations.contains(.retriesTogether) {
+      executions[slot].isSuspect = executions[slot].lost >= min(RunningSuspects.losses, limit - 1)
     }
     var wait = TimeSpan.zero
     if waits {

@@ -85,7 +85,7 @@ extension StateMachine {
       if executions[slot].cancelling != nil {
         endCancelled(slot, attempt, &output)
       } else if outcome == .lost {
-        endLost(slot, attempt, waits: false, &output)
+        endLost(slot, attempt, waits: false, isShared: session.leases.count > 1, &output)
       } else if !failIfNotRepeatable(slot, attempt, &output) {
         output.insert(Keys.attempt(id, attempt.number), attempt.encoded())
         returnToQueue(slot, notBefore: time, &output)

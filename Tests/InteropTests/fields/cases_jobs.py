@@ -264,7 +264,7 @@ method("GetJob", lambda w: {"job": w.job}, {"job": Acts()}, reads=True)
 method(
     "ListJobs",
     lambda w: w.job and w.other_job and {},
-    pages("ListJobs") | {"module": Acts(lambda w: w.module)},
+    pages("ListJobs") | {"module": Acts(lambda w: w.module), "enabled": Acts(False)},
     reads=True,
 )
 
