@@ -1136,7 +1136,7 @@ extension Comments {
     carillon.v1.Job.logs How much log output each attempt keeps.
     carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
     carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job uses each new version of the module, does not run while the module is disabled, and is deleted when the module is deleted.
-    carillon.v1.Job.name The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
+    carillon.v1.Job.name The job's name: letters, digits, dots, dashes and underscores. Required.
     carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Job.next_run_time Output only. The time of the job's next scheduled run.
     carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
@@ -1435,6 +1435,7 @@ extension Comments {
     carillon.v1.ListJobVersionsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
     carillon.v1.ListJobVersionsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListJobVersionsResponse.versions The versions in this page, newest first.
+    carillon.v1.ListJobsRequest.enabled Lists only the jobs that are enabled, or only those that are disabled. By default, both are listed.
     carillon.v1.ListJobsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListJobsRequest.module Lists only the jobs of this module, given by name or ID.
     carillon.v1.ListJobsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
@@ -1971,7 +1972,7 @@ extension Comments {
     carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
     carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
     carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter.
-    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.	Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED.
+    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.	Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED. Unless the limit is 1, an execution that is lost together with others gets up to two more attempts.
     carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
     carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
     carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.	Such attempts end as LOST, INTERRUPTED or MEMORY.

@@ -2226,6 +2226,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 320, 4, 1, 0},
   {65535, 0, 2, 0, 0},
@@ -5014,6 +5015,7 @@ const char *const carillon_field_names[] = {
   "filter",
   "order_by",
   "module",
+  "enabled",
   NULL,
   "jobs",
   "next_page_token",
@@ -5909,99 +5911,99 @@ const carillon_message_rule carillon_message_rules[] = {
   {2210, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
   {2213, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
   {2216, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2218, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2224, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2229, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2237, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2242, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2266, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2271, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2274, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2277, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2285, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2290, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2295, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2298, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2302, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2314, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2319, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2321, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2327, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2332, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2335, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2339, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2353, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2358, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2360, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2367, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2371, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2373, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2376, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2382, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2388, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2390, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2392, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2395, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2400, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2423, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2431, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2438, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2442, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2455, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2460, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2468, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2470, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2475, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2484, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2486, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2491, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2495, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2498, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2502, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2507, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2511, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2514, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2517, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2524, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2531, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2556, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2578, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2608, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2608, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2613, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2616, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2618, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2621, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2624, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2629, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2633, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2639, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2642, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2645, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2647, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2649, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2651, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2672, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2675, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2677, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2682, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2685, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2690, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2694, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2696, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2698, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2702, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2706, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2711, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2714, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2718, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2723, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2725, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2729, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2774, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2774, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2779, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2782, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2218, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2225, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2230, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2238, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2243, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2267, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2272, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2275, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2278, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2286, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2291, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2296, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2299, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2303, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2315, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2320, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2322, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2328, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2333, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2336, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2340, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2354, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2359, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2361, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2368, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2372, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2374, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2377, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2383, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2389, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2391, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2393, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2396, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2401, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2424, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2432, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2439, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2443, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2456, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2461, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2469, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2471, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2476, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2485, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2487, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2492, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2496, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2499, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2503, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2508, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2512, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2515, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2518, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2525, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2532, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2557, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2579, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2609, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2609, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2614, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2617, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2619, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2622, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2625, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2630, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2634, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2640, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2643, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2646, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2648, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2650, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2652, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2673, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2676, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2678, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2683, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2686, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2691, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2695, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2697, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2699, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2703, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2707, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2712, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2715, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2719, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2724, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2726, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2730, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2775, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2775, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2780, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2783, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6834,24 +6836,24 @@ const char *const carillon_field_deprecations[] = {
   [1612] = "A cluster has no name. Use its ID in `cluster`.",
   [1719] = "Use the time of the event `zones.updated`.",
   [1740] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2413] = "Use `Job.isolation`.",
-  [2418] = "Use `Job.labels`.",
-  [2426] = "Use `Job.description`.",
-  [2736] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2414] = "Use `Job.isolation`.",
+  [2419] = "Use `Job.labels`.",
+  [2427] = "Use `Job.description`.",
   [2737] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2738] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2738] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [2739] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2753] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2758] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2740] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2754] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [2759] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2760] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2762] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2763] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2764] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2765] = "Use `retention`.",
+  [2760] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2761] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2763] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2764] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2765] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [2766] = "Use `retention`.",
-  [2770] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2785] = NULL,
+  [2767] = "Use `retention`.",
+  [2771] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2786] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

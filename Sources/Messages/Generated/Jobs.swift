@@ -11,7 +11,7 @@ public import Units
 /// newest version. Neither exception applies once a run is fixed, which happens when it is approved or
 /// when its first step, host or child can start.
 public struct Job: WireMessage {
-  /// The job's name: lower-case letters, digits, dots, dashes and underscores. Required.
+  /// The job's name: letters, digits, dots, dashes and underscores. Required.
   public var name: String = ""
   /// Output only. The unique ID of the job.
   public var id: String = ""
@@ -620,13 +620,15 @@ public struct ListJobsRequest: WireMessage {
   public var orderBy: String = ""
   /// Lists only the jobs of this module, given by name or ID.
   public var module: String = ""
+  public var enabled: Bool?
 
-  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", module: String = "") {
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", module: String = "", enabled: Bool? = nil) {
     self.pageSize = pageSize
     self.pageToken = pageToken
     self.filter = filter
     self.orderBy = orderBy
     self.module = module
+    self.enabled = enabled
   }
 
   public init() {}
@@ -2121,6 +2123,9 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+    if unsafe c.pointee.enabled_presence_case.rawValue == 6 {
+      self.enabled = unsafe c.pointee.enabled != 0
+    }
   }
 
   @inline(never)
@@ -2139,6 +2144,10 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
     if !module.isEmpty {
       unsafe c.pointee.module = Writing.bytes(module)
     }
+    if let enabled {
+      unsafe c.pointee.enabled_presence_case = .init(rawValue: 6)
+      unsafe c.pointee.enabled = enabled ? 1 : 0
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2148,6 +2157,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
     writer.field("filter", filter)
     writer.field("orderBy", orderBy)
     writer.field("module", module)
+    if let enabled { writer.present("enabled", enabled) }
     writer.endObject()
   }
 }

@@ -410,7 +410,8 @@ public struct RetryPolicy: WireMessage {
   /// Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of
   /// memory. Default: 3.
   ///
-  /// Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED.
+  /// Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED. Unless the
+  /// limit is 1, an execution that is lost together with others gets up to two more attempts.
   public var lostLimit: UInt32 = 0
   /// Exit codes from 1 to 255 after which the execution is not retried.
   public var finalExitCodes: [Int32] = []

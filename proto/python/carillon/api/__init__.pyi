@@ -4813,12 +4813,14 @@ class ListJobsRequest(_Message):
     filter: _b.str
     order_by: _b.str
     module: _b.str
+    enabled: _b.bool
     def __init__(_self, *,
         page_size: _b.int | None = ...,
         page_token: _b.str | None = ...,
         filter: _b.str | None = ...,
         order_by: _b.str | None = ...,
         module: _b.str | None = ...,
+        enabled: _b.bool | None = ...,
     ) -> None: ...
 class ListJobsResponse(_Message):
     jobs: _containers.RepeatedCompositeFieldContainer[_api.Job]

@@ -2078,7 +2078,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_jobs_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__list_jobs_request__field_descriptors[6] =
 {
   {
     "page_size",
@@ -2140,8 +2140,21 @@ static const ProtobufCFieldDescriptor carillon__v1__list_jobs_request__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "enabled",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__ListJobsRequest, enabled_presence_case),
+    offsetof(Carillon__V1__ListJobsRequest, enabled),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_jobs_request__field_indices_by_name[] = {
+  5,   /* field[5] = enabled */
   2,   /* field[2] = filter */
   4,   /* field[4] = module */
   3,   /* field[3] = order_by */
@@ -2151,7 +2164,7 @@ static const unsigned carillon__v1__list_jobs_request__field_indices_by_name[] =
 static const ProtobufCIntRange carillon__v1__list_jobs_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_jobs_request__descriptor =
 {
@@ -2161,7 +2174,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_jobs_request__descriptor =
   "Carillon__V1__ListJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ListJobsRequest),
-  5,
+  6,
   carillon__v1__list_jobs_request__field_descriptors,
   carillon__v1__list_jobs_request__field_indices_by_name,
   1,  carillon__v1__list_jobs_request__number_ranges,

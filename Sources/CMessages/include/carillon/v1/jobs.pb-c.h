@@ -367,6 +367,12 @@ struct  Carillon__V1__GetJobRequest
     , {0,NULL} }
 
 
+typedef enum {
+  CARILLON__V1__LIST_JOBS_REQUEST__ENABLED_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__LIST_JOBS_REQUEST__ENABLED_PRESENCE_ENABLED = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__LIST_JOBS_REQUEST__ENABLED_PRESENCE__CASE)
+} Carillon__V1__ListJobsRequest__EnabledPresenceCase;
+
 struct  Carillon__V1__ListJobsRequest
 {
   ProtobufCMessage base;
@@ -375,10 +381,14 @@ struct  Carillon__V1__ListJobsRequest
   ProtobufCBinaryData filter;
   ProtobufCBinaryData order_by;
   ProtobufCBinaryData module;
+  Carillon__V1__ListJobsRequest__EnabledPresenceCase enabled_presence_case;
+  union {
+    protobuf_c_boolean enabled;
+  };
 };
 #define CARILLON__V1__LIST_JOBS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_jobs_request__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__LIST_JOBS_REQUEST__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__ListJobsResponse
