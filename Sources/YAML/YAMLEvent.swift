@@ -20,7 +20,7 @@ struct YAMLEvent {
     try source.check()
     // The parser keeps pointers to itself and to its input, so both have fixed addresses until this
     // function returns. Every event is copied before it is freed.
-    let parser = unsafe UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
+    let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
     defer { unsafe parser.deallocate() }
     let input = UnsafeMutablePointer<UInt8>.allocate(capacity: source.bytes.count + 1)
     defer { unsafe input.deallocate() }

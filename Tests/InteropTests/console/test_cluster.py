@@ -130,7 +130,7 @@ class Cluster(ConsoleTest):
     def test_forms_warn_that_an_apply_overwrites_an_owned_job(self):
         file = "name: filed\ncommand: date\nschedule: '@yearly'"
         self.site.ctl("job", "apply", "-f", "-", "--owner", "git", stdin=file)
-        for path in "/jobs/filed/edit", "/jobs/filed/schedules/default/edit":
+        for path in "/jobs/filed/edit", "/schedules/filed/default/edit":
             self.open(path)
             self.sees("overwrites changes that you make here", "the owner git")
 
