@@ -23,7 +23,7 @@ async def run(context):
 worker.run()
 """
 CONFIGURATIONS = [
-    "pass",
+    "from threading import Thread; t = Thread(None, log.error, args=[context.secret('logged')]); t.start(); t.join()",
     "logging.basicConfig(force=True, format='%(message)s %(more)s')",
     "logging.root.handlers.clear()",
     "log.handlers = [Unformatted()]",

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from . import api
 from ._calls import Caller, Steps
-from ._errors import AlreadyExists, Error
+from ._errors import AlreadyExists
 from ._messages import build, differences
 from ._operations import call
 from ._values import Seconds
@@ -47,15 +46,12 @@ def ensure_job(
     except AlreadyExists:
         query = api.GetJobRequest(job=name)
     found = yield from call(self, _Jobs.GetJob, query, call_timeout=call_timeout)
-    fields = list(differences(wanted, found))
-    if fields:
-        # Only the cluster knows which values mean the same, such as "UTC" and no time zone.
-        trial = api.ApplyJobsRequest(jobs=[request.job], validate_only=True)
-        with contextlib.suppress(Error):
-            answer = yield from call(self, _Jobs.ApplyJobs, trial, call_timeout=call_timeout)
-            changed = {path.partition(".")[0] for path in answer.items[0].changed_fields}
-            fields = [field for field in fields if field in changed]
-    _warn(self, "job", name, fields)
+    # The cluster returns these two values in another form.
+    if wanted.schedule == "@reboot":
+        wanted.schedule, wanted.at_boot = "", True
+    if wanted.zone == "UTC" and not found.zone:
+        wanted.zone = ""
+    _warn(self, "job", name, differences(wanted, found))
     return found
 
 

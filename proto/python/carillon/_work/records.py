@@ -14,22 +14,30 @@ from typing import Any
 
 from .. import api
 from . import output
+from .attempt import Attempt
 
 _FORMATTER = logging.Formatter(logging.BASIC_FORMAT)
 #: The last record that was copied, because several of the program's handlers may receive it.
 _copied: ContextVar[logging.LogRecord | None] = ContextVar("carillon_copied", default=None)
+#: The running attempts that have secrets, with the values of those secrets.
+with_secrets: dict[Attempt, frozenset[bytes]] = {}
 _installed = threading.Lock()
 
 
 def install() -> None:
-    """The wrappers have no effect outside an attempt, so they are never removed."""
+    """The wrappers have no effect while no attempt is running, so they are never removed."""
     if not _installed.acquire(blocking=False):
         return
     original_handle, original_format = logging.Handler.handle, logging.Handler.format
 
     def format(self: logging.Handler, record: logging.LogRecord) -> str:
         text, attempt = original_format(self, record), output.current.get()
-        if attempt is None or not isinstance(text, str):
+        if not isinstance(text, str):
+            return text
+        if attempt is None:
+            # The record may come from a thread that a handler has started.
+            for one in {values: one for one, values in with_secrets.copy().items()}.values():
+                text = one.masker.secrets(text)
             return text
         if (texts := output.formatted.get()) is not None:
             texts.append((record, text))

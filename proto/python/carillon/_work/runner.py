@@ -17,7 +17,7 @@ from .._masking import Masker
 from .._method import Method, Request, Response
 from .._nodes import Nodes
 from .._values import encode
-from . import output
+from . import output, records
 from .attempt import Attempt
 from .coroutines import Coroutines
 
@@ -58,6 +58,8 @@ class Runner:
             return attempt.stop
         if self.captures_output:
             output.current.set(attempt)
+            if secrets:
+                records.with_secrets[attempt] = frozenset(secrets.values())
         try:
             if types:
                 context._convert(*types)
@@ -65,6 +67,7 @@ class Runner:
             end = _completion(attempt, context, value, function)
         except BaseException as error:
             end = attempt.failure("FAILED", _describe(error, attempt), **context._retry)
+        records.with_secrets.pop(attempt, None)
         if attempt.log:
             attempt.log.flush(is_cut=attempt.stop is not None)
         if "snooze" in context._retry or "hold" in context._retry:
