@@ -219,7 +219,7 @@ enum TraceText {
         if let late = execution.lateness { text += ", \(TimeText.duration(late)) late" }
         text += ")"
       }
-      return text + (execution.failureText.isEmpty ? "" : "  \(execution.failureText)")
+      return text + (execution.error.isEmpty ? "" : "  \(execution.error)")
     case .stopped(let why): return "stopped: \(why)"
     case nil: return node.id
     }
