@@ -48,7 +48,7 @@ import Units
     #expect(node.finished(culprit)?.reason == "POISONED")
   }
 
-  @Test(arguments: [(UInt32(9), [4, 4, 4, 0]), (10, [4, 4, 1, 1])])
+  @Test(arguments: [(UInt32(9), [4, 4, 4, 0]), (UInt32(10), [4, 4, 1, 1])])
   mutating func oneLossDelaysNothing(version: UInt32, granted: [Int]) {
     node = SingleNode(version: version)
     _ = enqueue(4)
@@ -56,7 +56,7 @@ import Units
     #expect(counts == granted)
   }
 
-  @Test(arguments: [(UInt32(1), 1), (3, 5)])
+  @Test(arguments: [(UInt32(1), 1), (UInt32(3), 5)])
   mutating func culpritThatIsNeverAloneFailsToo(lostLimit: UInt32, crashes: Int) {
     let culprit = enqueue(1, lostLimit: lostLimit)[0]
     for _ in 0..<crashes {
