@@ -101,7 +101,7 @@ import Units
 
   @Test mutating func deduplicationGivesARunnerNoAccessToOtherRuns() throws {
     node.edit("restart", "deduplication") {
-      $0.deduplication = Deduplication(keyPointer: "/key", conflict: .replace)
+      $0.deduplication = Deduplication(conflict: .replace, keyPointer: "/key")
     }
     let request = ExecuteJobRequest(job: "restart", payload: Bytes(#"{"key":1}"#.utf8))
     let results = ["desk", "desk", "ci", "ann", "desk"].map {
