@@ -75,6 +75,18 @@ import Units
     #expect(node.rolloutJob.health?.step == "two")
   }
 
+  @Test(arguments: [false, true])
+  func flowInterruptsASeriesOfMissedRunsOnlyIfAStepStarts(_ starts: Bool) throws {
+    var node = SingleNode.rollingOut(.commandSteps) { $0.schedule = "0 3 * * *" }
+    var output = ApplyOutput(wantsAnswers: false)
+    node.send(.triggerSchedule, TriggerScheduleRequest(schedule: "f"))
+    if starts { _ = try node.startPart() } else { try node.settleFlows() }
+    node.machine.noteMissedRuns(2, .missed, isMadeUp: true, of: 0, &output)
+    node.machine.noteScheduledRun(of: 0, delayedBy: nil, &output)
+    node.machine.noteSkip(.overlap, count: 1, of: 0, &output)
+    #expect((node.rolloutJob.health?.reason == .runsSkipped) != starts)
+  }
+
   @Test func cleanupThatBlocksANightlyScheduleIsReportedAtOnce() throws {
     var node = SingleNode.rollingOut(.commandSteps) {
       ($0.schedule, $0.steps[1].when) = ("0 3 * * *", .always)

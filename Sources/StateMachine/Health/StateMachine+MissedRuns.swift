@@ -51,8 +51,14 @@ extension StateMachine {
     checkHealth(of: job, policy, &output)
   }
 
+  /// Returns whether a worker has started the execution or one of its parts. A flow begins without a
+  /// worker, so its beginning does not show that the job can run.
   private func hasStarted(_ live: LiveExecution) -> Bool {
-    live.attempt > 0 || hasBegunFlow(live.id)
+    guard live.attempt == 0, let flow = flows[live.id] else { return live.attempt > 0 }
+    return flow.members.contains { member in
+      if let slot = executions.slot(of: member.execution) { return hasStarted(executions[slot]) }
+      return member.status == .ended && member.state != .cancelled && member.state != .expired
+    }
   }
 
   /// Returns why the schedule's previous run counts as missed now that another one is due, or nil
