@@ -9,7 +9,7 @@ watched_paths=(
   'load processes: '{Sources/Node,Tests/ProcessTests}
   'commands: '{Sources/{Control,clusterd},Tests/ProcessTests}
   'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
-  'py-library: '{proto/python,Tests/InteropTests/library}
+  'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
   'rest: '{Sources/{Gateway,APISchema,YAML,Control/JobFiles},cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/{Functions,Worker,Sandbox,CLinux},Tests/InteropTests/handlers}
   'launchers: '{cluster/launchers,Sources/Worker/Launchers,Tests/InteropTests/launchers}
