@@ -39,17 +39,26 @@ public struct ParameterSchema: Sendable {
   }
 
   private func defaultProblem(of parameter: JobParameter, _ budget: inout WorkBudget) -> String? {
-    guard let value = parameter.defaultValue,
-      let rule = schema.rules[0].properties[Bytes(parameter.name.utf8)]
-    else { return nil }
-    var validator = Validator(rules: schema.rules, maximum: 1, budget: budget)
-    defer { budget = validator.budget }
+    guard let value = parameter.defaultValue else { return nil }
     let subject = "the default of parameter '\(parameter.name)'"
-    guard (try? validator.check(value, rule)) != nil else {
+    guard let found = try? mismatches(ofSome: [JSON.Member(parameter.name, value)], budget: &budget)
+    else {
       return "\(subject) takes too long to validate: simplify the schema"
     }
-    let found = validator.mismatches + variableMismatches(of: [JSON.Member(parameter.name, value)])
     return found.first.map { "\(subject) \($0.message)" }
+  }
+
+  /// Validates each member against its own property, without the rules for the payload as a whole.
+  public func mismatches(ofSome members: [JSON.Member], budget: inout WorkBudget)
+    throws(WorkBudget.Exceeded) -> [Mismatch]
+  {
+    var validator = Validator(rules: schema.rules, maximum: 10, budget: budget)
+    defer { budget = validator.budget }
+    for member in members where validator.mismatches.isEmpty {
+      guard let rule = schema.rules[0].properties[Bytes(member.key.utf8)] else { continue }
+      _ = try validator.check(member.value, rule, at: .member(member.key))
+    }
+    return validator.mismatches + variableMismatches(of: members)
   }
 
   /// Validates the members of a payload together with the defaults.

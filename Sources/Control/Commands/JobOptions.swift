@@ -283,6 +283,7 @@ struct JobUpdate: ClusterCommand {
     let stored: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
     let changed = try await cluster.update(request(for: stored))
     Terminal.warn(warnings(from: stored, to: changed))
+    if !param.isEmpty { Terminal.warn(ParameterFlags.warnings(from: stored, to: changed)) }
     let fields = paths.joined(separator: ", ")
     Printer(format: cluster.output).object(changed, name: changed.name) {
       if dryRun { return ["job \(changed.name) would be updated: \(fields)"] }

@@ -60,6 +60,21 @@ enum ParameterFlags {
     }
   }
 
+  /// Warns about parameters that have lost their choices or their type, which happens when `--param` was
+  /// meant to change only a default.
+  static func warnings(from old: Job, to new: Job) -> [String] {
+    let before = old.parameters?.all ?? []
+    return (new.parameters?.all ?? []).compactMap { now in
+      guard now.choices.isEmpty, let was = before.first(where: { $0.name == now.name }),
+        !was.choices.isEmpty || was.type != "string" && now.type == "string"
+      else { return nil }
+      return """
+        '\(now.text)' accepts more values than '\(was.text)', which it replaces; to change only the \
+        default, repeat the type and the choices, as in NAME:integer=1|*2
+        """
+    }
+  }
+
   /// Returns one line for each parameter of a job.
   static func lines(_ parameters: JobParameters?) -> [String] {
     (parameters?.all ?? []).map { one in

@@ -41,8 +41,9 @@ public struct JobParameters: Hashable, Sendable {
   /// object. The values of a run that an event started are in the event's own payload.
   public func values(in payload: Bytes) -> [JSON.Member]? {
     guard let members = Self.members(of: payload) else { return nil }
-    let given = Self.isEvent(members) ? members.value(named: "payload")?.objectMembers : members
-    return (given ?? []).addingMissing(defaults)
+    guard Self.isEvent(members) else { return members.addingMissing(defaults) }
+    let inner = members.value(named: "payload")
+    return inner == .null ? defaults : inner?.objectMembers?.addingMissing(defaults)
   }
 
   /// Returns the payload with the missing defaults, or unchanged if it has no place for them.
@@ -81,7 +82,8 @@ public struct JobParameters: Hashable, Sendable {
   }
 
   /// An event is recognized by its form, which it keeps when it is requeued or passed to a step.
-  private static func isEvent(_ members: [JSON.Member]) -> Bool {
+  /// `Services` rejects a request whose payload imitates that form.
+  public static func isEvent(_ members: [JSON.Member]) -> Bool {
     members.lazy.map(\.key).starts(with: ["event", "id", "offset", "time", "source"])
       && ["payload", "payload_base64"].contains(members.last?.key ?? "")
   }

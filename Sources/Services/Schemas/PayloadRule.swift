@@ -127,11 +127,16 @@ extension ServiceContext {
     }
     var pairs: [(PayloadRule, Payload)] = []
     for flow in defined {
+      let hasParameters = !flow.job.steps.isEmpty && flow.job.parameters != nil
       for (index, step) in flow.job.steps.prefix(StateMachine.maxSteps).enumerated()
       where !step.payload.isEmpty {
         var inheriting = step
         inheriting.payload = []
-        let payload = Payload(bytes: step.payload, contentType: "", path: flow.path(ofStep: index))
+        var payload = Payload(bytes: step.payload, contentType: "", path: flow.path(ofStep: index))
+        if !step.runsJob, hasParameters, let own = given[flow.job.name]?.schema {
+          payload.isOverride = true
+          pairs.append((PayloadRule(schema: own), payload))
+        }
         pairs += PayloadRule.rules(through: [inheriting]) {
           given[$0] ?? schemas.definition(of: .nameOrID($0), at: node)
         }.map { ($0, payload) }

@@ -12,6 +12,8 @@ struct Payload: Sendable {
   var path = ""
   /// The JSON pointer to this value in the request's payload, if it is an item of a list there.
   var pointer = ""
+  /// Whether this is the payload of a command step, which overrides some of its run's parameters.
+  var isOverride = false
 
   var field: String { "\(path)payload\(pointer.prefix(bytes: 240))" }
 }
@@ -84,12 +86,15 @@ final class PayloadSchema: Sendable {
         """)
     }
     var value = JSON.object([])
-    if !payload.bytes.isEmpty {
+    // Apply adds the defaults of parameters only to JSON, so the type of an empty payload matters too.
+    if !payload.bytes.isEmpty || parameterSchema != nil {
       guard payload.contentType.isEmpty || payload.contentType == "application/json" else {
         return .field(
           "\(payload.path)content_type", .schemaMismatch,
           "the content type must be application/json, because \(owner) has a payload schema")
       }
+    }
+    if !payload.bytes.isEmpty {
       try budget.spend(payload.bytes.count * PayloadSchema.unitsPerByte)
       do throws(JSON.SyntaxError) {
         // Parsing also rejects duplicate keys, since the handler might read the value that was not
@@ -107,7 +112,16 @@ final class PayloadSchema: Sendable {
           payload.field, .schemaMismatch,
           "the payload must be a JSON object, because \(owner) has parameters")
       }
-      mismatches = try parameterSchema.mismatches(of: members, isShared: isShared, budget: &budget)
+      guard !JobParameters.isEvent(members) else {
+        return .field(
+          payload.field, .schemaMismatch,
+          "the payload has the form of an event: give only the values for the parameters of \(owner)"
+        )
+      }
+      mismatches =
+        payload.isOverride
+        ? try parameterSchema.mismatches(ofSome: members, budget: &budget)
+        : try parameterSchema.mismatches(of: members, isShared: isShared, budget: &budget)
     } else {
       mismatches = try schema.mismatches(of: value, maximum: 10, budget: &budget)
     }

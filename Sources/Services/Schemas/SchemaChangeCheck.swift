@@ -73,6 +73,11 @@ struct SchemaChangeCheck {
         ? "schedule '\(name)' has a payload that the schema rejects"
         : "change or delete schedule '\(name)' first"
       var failure = Failure.field(field, .schemaMismatch, "\(remedy): \(refusal.message)")
+      if schema.parameterSchema != nil,
+        refusal.violations.contains(where: { $0.description == "is required" })
+      {
+        failure.message += " (add a parameter as optional first, then give the schedule its value)"
+      }
       failure.metadata = [Failure.Entry("job", change.name), Failure.Entry("schedule", name)]
       return failure
     }

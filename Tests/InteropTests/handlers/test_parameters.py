@@ -7,6 +7,7 @@ from nodes import eventually
 
 SHOW = 'echo "<$service $wait>"'
 PARAMS = ["--param", "service=web|db", "--param", "wait:integer=30"]
+EVENT = ["event", "id", "offset", "time", "source", "payload"]
 SCHEMA = {
     "required": ["service"],
     "additionalProperties": False,
@@ -66,6 +67,8 @@ class Parameters(NodeCase):
             (["restart", "service=db", "wait=soon"], 64, "whole number"),
             (["t", "--payload", '{"PATH": "/x"}'], 65, "allowed properties are t"),
             (["t", "--payload", '{"t": "\\u0000"}'], 65, "NUL"),
+            (["t", "--content-type", "text/plain"], 65, "application/json"),
+            (["t", "--payload", json.dumps(dict.fromkeys(EVENT, ""))], 65, "form of an event"),
             (["t", "--payload", "[]"], 65, "JSON object"),
             (["t", "t=" + "y" * 65537], 65, "too long"),
         ):
@@ -82,6 +85,7 @@ class Parameters(NodeCase):
             (["update", "restart", "--set-env", "wait=1"], "also set"),
             (["update", "restart", "--secret", "s=wait"], "also set"),
             (["update", "restart", "--step", "s [1] -- true"], "must be a JSON object"),
+            (["update", "restart", "--step", 's {"service": "x"} -- true'], "must be one of"),
             (["update", "restart", "--schedule", "@daily"], "'service' is required"),
         ):
             self.assertIn(error, self.output("job", *words, status=65))
@@ -92,6 +96,7 @@ class Parameters(NodeCase):
         self.assertIn("reserved", ctl("module", "run", self.module([bad]), status=1).stderr)
         good = self.module([{"name": "a", "command": SHOW, "payloadSchema": SCHEMA}])
         self.assertIn("<db 30>", ctl("module", "run", good, "service=db").stdout)
+        self.assertIn("more values", self.output("job", "update", "restart", "--param=wait=6"))
         exported = self.ctl("job", "export", "restart").stdout
         self.assertIn("1 unchanged", self.ctl("job", "apply", "-f", "-", stdin=exported).stdout)
 
@@ -126,6 +131,7 @@ class Parameters(NodeCase):
             ({"service": "db", "PATH": "/x"}, "<db 30>"),
             ({"service": "mail"}, "service must be one of"),
             ({}, "service is required"),
+            (["db"], "must be a JSON object"),
         ):
             self.api.ok("POST", "/modules/m/hooks/go", payload)
             for job in ("own", "lax", "restart"):
