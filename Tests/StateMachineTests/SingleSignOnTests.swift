@@ -149,6 +149,36 @@ extension SingleNode {
     #expect(node.enter("a", "\u{212A}", "OPS") == .refused(.signIn(.issuerChanged)))
   }
 
+  @Test func userCannotApproveOwnRequestThroughASecondIssuer() throws {
+    var node = SingleNode.withIssuer()
+    for (name, url) in [("twin", company.url), ("other", "https://other.invalid")] {
+      node.send(
+        .createIssuer, CreateIssuerRequest(issuer: Issuer(name: name, url: url, clientId: "a")))
+      node.bind("user:\(name)/u1", .operator)
+    }
+    node.enter("a", "ops")
+    _ = node.job("risky") { $0.approval = Approval(notSelf: true) }
+    let started = node.send(.executeJob, ExecuteJobRequest(job: "risky"), principal: user)
+    let id = try #require(started.message(Execution.self)).id
+    let run = try #require(
+      node.query(.getExecution, GetExecutionRequest(execution: id)).message(Execution.self))
+    #expect(run.waiting?.detail.hasSuffix("(requested by 'u1@example.org')") == true)
+    let approval = ApproveExecutionRequest(execution: id, revision: run.approval?.revision ?? 0)
+    #expect(
+      node.send(.approveExecution, approval, principal: "user:twin/u1").reason == .approvalRequired)
+    #expect(node.send(.approveExecution, approval, principal: "user:other/u1").isSuccess)
+  }
+
+  @Test func parallelJobsOfAPipelineStaySignedIn() {
+    var node = SingleNode.withIssuer()
+    let issuer = Issuer(
+      name: "company", url: company.url, audience: "a", boundClaims: [Label("a", "b")])
+    node.send(.updateIssuer, UpdateIssuerRequest(issuer: issuer))
+    for number in 0..<40 { node.enter("\(number)", "ops") }
+    #expect(node.machine.access.signIns == 40)
+    #expect(node.expiry("39") == node.clock + .hours(1))
+  }
+
   @Test func issuerForProgramsNeedsABoundClaim() {
     var node = SingleNode.withIssuer()
     for (audience, value, isAccepted) in [

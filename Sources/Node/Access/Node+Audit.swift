@@ -30,6 +30,14 @@ extension Node {
     if machineVersion >= .v10 { accessWork.audit.add(.backupSent) }
   }
 
+  /// Queues an audit event that names a verified user who has no role. The event counts as anonymous, and
+  /// so has the lowest rate limit, because anyone may have an account at the provider.
+  public func auditRejectedSignIn(_ call: NodeCall, of user: String) {
+    var record = call.auditRecord(subject: user)
+    (record.code, record.reason) = (.permissionDenied, Reason.permissionDenied.rawValue)
+    accessWork.audit.add(record)
+  }
+
   func auditJoin(_ request: Internal.JoinRequest, _ call: NodeCall) {
     guard access.isOn else { return }
     var record = call.auditRecord(subject: "\(request.name) address=\(request.address)")

@@ -92,7 +92,11 @@ struct SingleSignOn {
     let access = node.access
     guard
       let user = users.first(where: { !access.bound(among: [$0.principal] + $0.groups).isEmpty })
-    else { return call.fail(users[0].missingBinding, at: node.appliedPosition) }
+    else {
+      let names = [users[0].principal, users[0].displayName].filter { !$0.isEmpty }
+      node.auditRejectedSignIn(call, of: names.joined(separator: " "))
+      return call.fail(users[0].missingBinding, at: node.appliedPosition)
+    }
     var header = header
     header.principal = user.principal
     let command = ExchangeTokenCommand(

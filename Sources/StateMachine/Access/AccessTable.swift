@@ -104,6 +104,16 @@ public struct AccessTable: Sendable {
     identity(of: principal)?.displayName ?? ""
   }
 
+  /// Whether two principals are equal, or are one user at two issuers with the same provider.
+  func isSamePerson(_ one: String, _ other: String) -> Bool {
+    if one == other { return true }
+    guard let one = ExternalPrincipal(one), let other = ExternalPrincipal(other),
+      one.name == other.name,
+      let first = issuers.index(named: one.issuer), let second = issuers.index(named: other.issuer)
+    else { return false }
+    return issuers[first].definition.url == issuers[second].definition.url
+  }
+
   /// Returns the principals that have a binding, without repeats and sorted by their bytes.
   public func bound(among principals: [String]) -> [String] {
     Set(principals.filter { !exactBindings(of: $0).isEmpty }.map { Bytes($0.utf8) })

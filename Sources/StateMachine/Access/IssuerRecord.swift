@@ -21,6 +21,9 @@ struct IssuerRecord: StoredResource {
     return definition.clientId.isEmpty ? .hours(1) : StateMachine.signInLifetime
   }
 
+  /// The parallel jobs of a CI pipeline usually have the same subject.
+  var maxSignInsOfOne: Int { definition.clientId.isEmpty ? 1_000 : StateMachine.maxSignInsOfOne }
+
   /// Encodes the settings that decide who is let in, and with which groups.
   var trust: Bytes {
     var record = RecordWriter()

@@ -58,7 +58,9 @@ extension StateMachine {
   /// Returns the sign-in to remove before adding another, or nil if no limit has been reached.
   func signInThatGivesWay(to shown: TokenRecord) -> TokenRecord? {
     let own = access.tokens.filter { $0.signIn != nil && $0.principal == shown.principal }
-    if own.count >= StateMachine.maxSignInsOfOne { return own.first { $0.id != shown.id } }
+    let issuer = shown.signIn.flatMap { access.issuers.index(of: $0.parent) }
+    let limit = issuer.map { access.issuers[$0].maxSignInsOfOne } ?? StateMachine.maxSignInsOfOne
+    if own.count >= limit { return own.first { $0.id != shown.id } }
     guard access.signIns >= StateMachine.maxSignIns else { return nil }
     return access.tokens.first { $0.signIn != nil && $0.id != shown.id }
   }

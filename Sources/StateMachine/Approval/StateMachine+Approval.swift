@@ -43,7 +43,8 @@ extension StateMachine {
     _ request: ApproveExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let (slot, state) = try decide(.approved, request.execution, request.note, command)
-    if state.notSelf, state.requesters.contains(state.by), !mutations.contains(.approvesOwnRequests)
+    if state.notSelf, state.requesters.contains(where: { access.isSamePerson($0, state.by) }),
+      !mutations.contains(.approvesOwnRequests)
     {
       let isAnonymous = state.by == BuiltInPrincipal.anonymous
       throw .approval(ApprovalRefusal(isAnonymous ? .anonymous : .own, principal: state.by))
@@ -165,7 +166,11 @@ extension Rendering {
     let state = machine.executions[slot].options.approval.orEmpty
     let names = state.requesters.map { "'\($0)'" }.joined(separator: " and ")
     let others = state.notSelf && !names.isEmpty ? " other than \(names)" : ""
+    // The principal of an issuer's user is often an opaque ID.
+    let people = state.requesters.map(machine.access.displayName).filter { !$0.isEmpty }
+    let origin = people.isEmpty ? "" : " (requested by '\(people.joined(separator: "' and '"))')"
     return Waiting(
-      reason: .approval, detail: "the execution needs approval from an \(state.role.name)\(others)")
+      reason: .approval,
+      detail: "the execution needs approval from an \(state.role.name)\(others)\(origin)")
   }
 }

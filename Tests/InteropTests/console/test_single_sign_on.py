@@ -213,9 +213,11 @@ class SingleSignOn(ConsoleTest):
                 answer, api = self.exchange(jwt)
                 self.assertEqual((answer.status, api.ask("GET", "/jobs").status), (status, 401))
                 self.assertIn(text, answer.message)
+        named = "user:company/stranger u1@example.org"
+        eventually("an audit event", lambda: named in self.ctl("audit --refused -o wide"), 90)
         mistake = self.ctl("access issuer update company --client-secret s3cr3t", statuses=None)
         self.assertIn("no secret with this name", mistake)
-        kept, unwanted = "user:company/u1", ["company/stranger", "s3cr3t", withdrawn[-40:]]
+        kept, unwanted = "user:company/u1", ["s3cr3t", withdrawn[-40:]]
         patterns = [word for text in (kept, *unwanted) for word in ("-e", text)]
         found = self.site.run("grep", "-rahoF", *patterns, ".", statuses=None).stdout
         self.assertEqual(set(found.split()), {kept})

@@ -110,6 +110,12 @@ enum ApprovalPages {
       .execution(execution.id), "\(execution.source)",
       "scheduled for \(HTML.time(execution.dueTime))",
       hosts.isEmpty ? nil : "hosts: \(hosts)", execution.approval?.verdict)
+    // Only the reason for waiting has the email address of an issuer's user.
+    if let waiting = execution.waiting, waiting.reason == .approval,
+      execution.approval?.requesters.contains(where: { ExternalPrincipal($0) != nil }) == true
+    {
+      form.about = .line(form.about, .text(waiting.detail))
+    }
     let plan: RunPlan? =
       execution.awaitsApproval
       ? try await visit.readIfServed(
