@@ -11,6 +11,7 @@ editors and type checkers.
 from __future__ import annotations
 
 import base64
+import contextlib
 import importlib
 import json
 import os
@@ -201,7 +202,9 @@ def register_type(
 
     `encode` returns a JSON value for an instance. `decode` does the reverse where an annotation names `cls`.
     """
-    _json().register_type(cls, encode, decode)
+    # A unit test may import the handler with a copy of this file, outside a worker.
+    with contextlib.suppress(ModuleNotFoundError):
+        _json().register_type(cls, encode, decode)
 
 
 def _json() -> Any:

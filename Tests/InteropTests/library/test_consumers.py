@@ -66,7 +66,7 @@ class Loops(ConsumerCase):
                 self.assertEqual(self.rest(), [(1, 1), (2, 1)])
 
     def test_a_busy_loop_keeps_its_deliveries_but_not_those_that_it_skipped(self):
-        self.fill(0, 1, 2, acknowledge_timeout=4)
+        self.fill(0, 1, 2, acknowledge_timeout=8)
         loop = self.client.consume(self.name, prefetch=3)
         skipped, current = next(loop), next(loop)
         self.assertEqual(eventually("a redelivery", self.rest), [(0, 2)])

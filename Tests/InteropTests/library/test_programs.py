@@ -6,18 +6,22 @@ import sys
 from library_case import Case
 
 LOGGER = """
-import logging, logging.config, logging.handlers, queue, sys, carillon
+import contextvars, logging, logging.config, logging.handlers, queue, sys, carillon
 logging.basicConfig(level=logging.INFO)
 worker, log = carillon.Worker(), logging.getLogger("shop")
 
 class Unformatted(logging.Handler):
     def emit(self, record): print(record.getMessage(), file=sys.__stderr__)
 
+earlier = []
+worker.handler("earlier")(lambda _: earlier.append(contextvars.copy_context()))
+
 @worker.handler("logger")
 async def run(context):
     exec(context.payload)
     secret = context.secret("logged")
     log.debug("hidden")
+    earlier[0].run(log.error, secret)
     log.error("using %s", secret, exc_info=OSError(secret), extra={"more": secret})
 
 worker.run()
@@ -41,13 +45,14 @@ worker, loops, span = carillon.Worker(share_loop=sys.argv[1] == "True"), set(), 
 def trace(context):
     span.set(context.execution)
     try: yield
-    except OSError as error: print("the hook saw", error); raise
+    except OSError as error: print("the hook saw", error)
 
 @worker.handler("sharer")
 async def run(context: carillon.Context[str]):
     loops.add(loop := asyncio.get_running_loop())
     exec(context.payload)
     await asyncio.sleep(0.01)
+    assert len(asyncio.all_tasks()) == 1
     return [len(loops), span.get() == context.execution]
 
 worker.run()
@@ -58,6 +63,7 @@ class Programs(Case):
     def test_a_record_reaches_the_log_once_and_is_masked_everywhere(self):
         self.cluster.ctl("secret", "set", "logged", stdin="hunter-two")
         worker = self.spawn(sys.executable, "-c", LOGGER, stderr=subprocess.PIPE)
+        self.ended(self.begin("earlier"))
         for code in CONFIGURATIONS:
             with self.subTest(code):
                 logs = self.ended(self.begin("logger", code, secrets=["logged"])).logs
@@ -71,7 +77,10 @@ class Programs(Case):
         for shares, code, loops in (True, "loop.call_soon(sys.exit)", 1), (False, "pass", 2):
             worker = self.spawn(sys.executable, "-c", SHARER, str(shares))
             self.assertIn("payload is not a valid str", self.ended(self.begin("sharer", 1)).error)
-            self.assertIn("hook saw 7", self.ended(self.begin("sharer", "raise OSError(7)")).logs)
+            leaving = "loop.create_task(asyncio.sleep(600)); raise OSError(7)"
+            failed = self.ended(self.begin("sharer", leaving))
+            self.assertEqual(failed.error, "7")
+            self.assertIn("hook saw 7", failed.logs)
             self.assertEqual(self.client.result(self.begin("sharer", code), 30), [loops, True])
             worker.terminate()
             self.assertEqual(worker.wait(30), 0)

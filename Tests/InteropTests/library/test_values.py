@@ -60,6 +60,9 @@ class Values(unittest.TestCase):
                 found = carillon.convert(plain, cls)
                 self.assertEqual((found, type(found)), (value, type(value)))
 
+    def test_an_optional_payload_may_be_missing(self):
+        self.assertIsNone(carillon.convert({}, Tree | None, "payload"))
+
     def test_a_mismatch_names_its_place(self):
         for cls, plain, words in [
             (Tree, {"size": 1, "parts": [{"size": True}]}, r"value.parts\[0\].size .* int"),
@@ -119,7 +122,10 @@ class Values(unittest.TestCase):
     def test_the_testing_context_records_what_a_worker_would_send(self):
         context = testing.Context(secrets={"db": "hunter-two"})
         context.log("using", context.secret("db"))
-        context.enqueue("next", [ID, context.secret("db")])
+        context.enqueue(
+            "next", [ID, context.secret("db")], dedup_key="hunter-two", labels={"a": "hunter-two"}
+        )
+        self.assertNotIn("hunter", str(context._enqueues))
         context.progress(5, "begun")
         context.hold(timedelta(minutes=1))
         self.assertEqual(

@@ -182,10 +182,17 @@ class Handlers(Case):
             self.assertGreater(found.waiting.until_time.seconds - found.create_time.seconds, 590)
 
     def test_an_unusable_result_is_not_retried(self):
-        self.work({"unusable": lambda c: "x" * (2 << 20) if c.payload else {1}})
-        for is_large in False, True:
-            ended = self.ended(self.begin("unusable", is_large, retry={"retries": 3}))
-            self.assertEqual((ended.state, ended.attempt), (ended.FAILED, 1))
+        cases = {
+            "1 MiB": lambda c: "x" * (2 << 20),
+            "JSON": lambda c: {1},
+            "never-created": lambda c: c.enqueue("never-created"),
+            "priority": lambda c: c.enqueue("unusable", priority=77),
+        }
+        self.work({"unusable": lambda c: cases[c.payload](c)})
+        for words in cases:
+            ended = self.ended(self.begin("unusable", words, retry={"retries": 3}))
+            self.assertEqual((ended.state, len(ended.attempts)), (ended.FAILED, 1))
+            self.assertIn(words, ended.error)
 
     def test_only_a_completed_attempt_creates_its_follow_ups(self):
         def first(context):

@@ -11,6 +11,7 @@ from google.protobuf.duration_pb2 import Duration
 
 from . import api
 from ._json import convert
+from ._masking import Masker
 from ._messages import with_payload
 from ._values import (
     Child,
@@ -173,8 +174,7 @@ class Context(Generic[Payload, Config]):
     def enqueue(self, job: str, payload: Any = None, **options: Unpack[EnqueueOptions]) -> None:
         """Enqueues a follow-up execution when the attempt completes. A failed attempt enqueues none."""
         request = with_payload(api.EnqueueRequest, payload, {"job": job, **options})
-        if not isinstance(payload, bytes):
-            request.payload = self._attempt.masker.json(request.payload)
+        _mask(request, self._attempt.masker)
         size = self._event_bytes + request.ByteSize()
         if len(self._enqueues) >= _MAX_FOLLOW_UPS or size > _MAX_EVENT_BYTES:
             raise ValueError(
@@ -211,6 +211,19 @@ class Context(Generic[Payload, Config]):
         self.config = convert(self.config, config, "config")
         if self.event:
             self.event = replace(self.event, payload=self.payload)
+
+
+def _mask(request: api.EnqueueRequest, masker: Masker) -> None:
+    """Masks secrets in the parts of a follow-up that hold free text."""
+    if request.content_type in ("", "application/json"):
+        request.payload = masker.json(request.payload)
+    for name in "dedup_key", "concurrency_key", "fairness_key":
+        setattr(request, name, masker.secrets(getattr(request, name)))
+    labels = {masker.secrets(key): masker.secrets(value) for key, value in request.labels.items()}
+    request.labels.clear()
+    request.labels.update(labels)
+    for child in request.children:
+        _mask(child, masker)
 
 
 def _delay(seconds: float | timedelta, min_seconds: float) -> Duration | None:

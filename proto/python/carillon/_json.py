@@ -118,6 +118,8 @@ def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
                 return convert(value, hint, path)
         except _Mismatch as error:
             problems.append(str(error))
+    if path in ("payload", "config") and value == {} and type(None) in hints:
+        return None  # A handler receives a missing payload or config as `{}`.
     raise _Mismatch("; ".join(problems))
 
 

@@ -180,6 +180,13 @@ class Reader:
         if now < self._extend_time:
             return
         if now >= self._give_up_time:
+            if self._current:
+                logger.warning(
+                    "event %s of consumer %s has taken longer than max_time (%g s), so its delivery will time out",
+                    self._current.event.id,
+                    self._consumer,
+                    self._max_seconds,
+                )
             self._current = None
             self._release()
         held = [one for one in (self._current, *self._waiting) if one]

@@ -106,11 +106,18 @@ class Service(abc.ABC, Generic[Argument]):
         argument: Argument,
         wait: Callable[[Awaitable[Any]], Any],
     ) -> Any:
+        failure: BaseException | None = None
         with contextlib.ExitStack() as hooks:
             for hook in self._hooks:
                 hooks.enter_context(hook(argument))
-            value = function(argument)
-            return wait(value) if value is not None and inspect.isawaitable(value) else value
+            try:
+                value = function(argument)
+                return wait(value) if value is not None and inspect.isawaitable(value) else value
+            except BaseException as error:
+                failure = error
+                raise
+        # A hook that only reports an exception must not turn the failure into a success.
+        raise failure or RuntimeError("a hook suppressed the exception of another hook")
 
     def _signalled(self, is_repeat: bool) -> None:
         self.stop(0 if is_repeat else None)

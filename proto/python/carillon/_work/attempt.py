@@ -74,9 +74,8 @@ class Attempt:
     def reduced(self, end: api.WorkRequest, refusal: Error) -> api.WorkRequest | None:
         """Returns a simpler report to send after `end` was permanently rejected, or None if there is none."""
         if end.HasField("complete"):
-            # A retry would repeat the finished work, and produce the same result.
-            final = refusal.reason == "RESULT_TOO_LARGE" or None
-            return self.failure("FAILED", refusal.message, refusal.reason, final=final)
+            # The handler has done its work, which a retry would repeat.
+            return self.failure("FAILED", refusal.message, refusal.reason, final=True)
         if end.fail.HasField("hold"):
             error = f"{end.fail.error}; the hold was rejected, so only this execution is delayed: {refusal.message}"
             return self.failure("SNOOZED", error, "SNOOZED", snooze=end.fail.hold.span)

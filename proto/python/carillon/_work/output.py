@@ -19,6 +19,8 @@ current: ContextVar[Attempt | None] = ContextVar("carillon_attempt", default=Non
 formatted: ContextVar[list[tuple[logging.LogRecord, str]] | None] = ContextVar(
     "carillon_formatted", default=None
 )
+#: The running attempts that have secrets, with the values of those secrets.
+with_secrets: dict[Attempt, frozenset[bytes]] = {}
 _STREAMS = {"stdout": api.LogLine.STDOUT, "stderr": api.LogLine.STDERR}
 _lock = threading.Lock()
 _workers = 0
@@ -28,6 +30,13 @@ _outputs: dict[str, _Output] = {}
 if sys.platform != "win32":
     # A forked process has no thread that would send its log.
     os.register_at_fork(after_in_child=lambda: current.set(None))
+
+
+def without_secrets(text: str) -> str:
+    """Masks the secrets of all running attempts, since a shared thread or task may work for any of them."""
+    for attempt in {values: one for one, values in with_secrets.copy().items()}.values():
+        text = attempt.masker.secrets(text)
+    return text
 
 
 class _Output:
@@ -41,7 +50,7 @@ class _Output:
         if attempt.end is None and formatted.get() is None:
             attempt.write(text, self._stream)
         else:
-            self.original.write(attempt.masker.text(text))
+            self.original.write(attempt.masker.text(without_secrets(text)))
         return len(text)
 
     def writelines(self, lines: Iterable[str]) -> None:

@@ -14,13 +14,10 @@ from typing import Any
 
 from .. import api
 from . import output
-from .attempt import Attempt
 
 _FORMATTER = logging.Formatter(logging.BASIC_FORMAT)
 #: The last record that was copied, because several of the program's handlers may receive it.
 _copied: ContextVar[logging.LogRecord | None] = ContextVar("carillon_copied", default=None)
-#: The running attempts that have secrets, with the values of those secrets.
-with_secrets: dict[Attempt, frozenset[bytes]] = {}
 _installed = threading.Lock()
 
 
@@ -34,10 +31,8 @@ def install() -> None:
         text, attempt = original_format(self, record), output.current.get()
         if not isinstance(text, str):
             return text
+        text = output.without_secrets(text)
         if attempt is None:
-            # The record may come from a thread that a handler has started.
-            for one in {values: one for one, values in with_secrets.copy().items()}.values():
-                text = one.masker.secrets(text)
             return text
         if (texts := output.formatted.get()) is not None:
             texts.append((record, text))
@@ -50,7 +45,7 @@ def install() -> None:
         # Some handlers send or keep the record without formatting it. `logging` reports a bad record.
         with contextlib.suppress(Exception):
             message = record.getMessage()
-            masked = attempt.masker.secrets(message)
+            masked = attempt.masker.secrets(output.without_secrets(message))
             if masked != message and not isinstance(record.msg, dict):
                 record.msg, record.args = masked, ()
         texts: list[tuple[logging.LogRecord, str]] = []

@@ -17,7 +17,7 @@ from .._masking import Masker
 from .._method import Method, Request, Response
 from .._nodes import Nodes
 from .._values import encode
-from . import output, records
+from . import output
 from .attempt import Attempt
 from .coroutines import Coroutines
 
@@ -59,7 +59,7 @@ class Runner:
         if self.captures_output:
             output.current.set(attempt)
             if secrets:
-                records.with_secrets[attempt] = frozenset(secrets.values())
+                output.with_secrets[attempt] = frozenset(secrets.values())
         try:
             if types:
                 context._convert(*types)
@@ -67,7 +67,7 @@ class Runner:
             end = _completion(attempt, context, value, function)
         except BaseException as error:
             end = attempt.failure("FAILED", _describe(error, attempt), **context._retry)
-        records.with_secrets.pop(attempt, None)
+        output.with_secrets.pop(attempt, None)
         if attempt.log:
             attempt.log.flush(is_cut=attempt.stop is not None)
         if "snooze" in context._retry or "hold" in context._retry:

@@ -354,7 +354,8 @@ class Session:
             return
         change, is_log = attempt.change, attempt.change.HasField("log")
         if error:
-            if error.reason in _LEASE_IS_OVER:
+            # NOT_FOUND can also refer to the job of a follow-up.
+            if error.reason in _LEASE_IS_OVER and "enqueues" not in error.field:
                 return self._void(attempt, now)
             # A cluster with full disks accepts final reports but not logs, so log chunks are not retried.
             if error.code in _PASSING and error.reason != (
