@@ -93,10 +93,11 @@ import Units
     #expect(node.dispatch([grant.session]).count == 1 && problems(node).isEmpty)
   }
 
-  @Test func slowStopDoesNotTurnASuccessIntoATimeout() throws {
+  @Test(arguments: [Attempt.Outcome.completed, .failed])
+  func slowStopDoesNotTurnAnOutcomeIntoATimeout(outcome: Attempt.Outcome) throws {
     var (node, grant) = try started()
     _ = node.tick(after: .hours(1))
-    #expect(node.complete(grant).isSuccess)
-    #expect(node.storedExecution(grant.execution.text).state == .completed)
+    _ = outcome == .completed ? node.complete(grant) : node.fail(grant)
+    #expect(node.storedExecution(grant.execution.text).attempts.first?.outcome == outcome)
   }
 }

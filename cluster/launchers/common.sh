@@ -96,7 +96,8 @@ start_script() {
       quote export "$name=${!source}" && echo
     fi
   done
-  quote export "CARILLON_LAUNCH_ID=$CARILLON_LAUNCH_ID" && echo
+  # This marks the command's processes. The launcher, which may be on the same host, does not have it.
+  quote export "CARILLON_LAUNCHED=$CARILLON_LAUNCH_ID" && echo
   [ -z "$CARILLON_DIRECTORY" ] || { quote cd "$CARILLON_DIRECTORY" && echo; }
   if [[ $CARILLON_COMMAND == '#!'* ]]; then
     read -r interpreter argument <<<"${CARILLON_COMMAND:2}"

@@ -8,7 +8,7 @@ folder=$base/carillon-$id
 # Prints the command's live processes: those of its session, and those that have left the session but
 # still have its launch ID in their environment.
 processes() {
-  grep -lsF "CARILLON_LAUNCH_ID=$id" /proc/[0-9]*/environ | cut -d/ -f3
+  grep -lsF "CARILLON_LAUNCHED=$id" /proc/[0-9]*/environ | cut -d/ -f3
   # shellcheck disable=SC3067  # every shell on Linux has -O
   [ -O "$folder" ] && [ -s "$folder/session" ] && read -r boot session start <"$folder/session" &&
     [ "$boot" = "$(cat /proc/sys/kernel/random/boot_id)" ] || return 0
@@ -56,6 +56,7 @@ guard() {
 
 # run SCRIPT
 run() {
+  echo "started-$id"
   for tool in setsid timeout awk grep cut sort tr; do
     command -v $tool >/dev/null && [ -e /proc/self/stat ] && continue
     echo "ssh launcher: the remote host must run Linux and have the program $tool" >&2

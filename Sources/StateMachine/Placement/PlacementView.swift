@@ -62,8 +62,11 @@ extension Rendering {
       let prefix = LauncherName.featurePrefix
       let others = session.capabilities.features.filter { $0.hasPrefix(prefix) }
         .map { $0.dropFirst(prefix.count) }.joined(separator: ", ")
-      let hint = others.isEmpty ? "none; see --worker-launchers in clusterd 0.4.0 or later" : others
-      return "does not have the launcher '\(name)' or a program that it requires (it has \(hint))"
+      return """
+        does not offer the launcher '\(name)' (it offers \(others.isEmpty ? "none" : others)): check \
+        that the launcher's programs are installed, and the worker's --worker-launchers and \
+        --worker-unconfined settings
+        """
     case .feature(.keepBackground):
       return """
         cannot keep background processes, which requires clusterd 0.4.0 or later without \

@@ -21,6 +21,12 @@ extension StateMachine {
     usesLauncher(slot) ? .hours(100 * 365 * 24) : rules(of: slot).withoutContact
   }
 
+  /// Whether the command failed by itself, and only its launcher's `stop` lasted beyond the deadline.
+  func endedInTime(_ slot: Int32, as outcome: AttemptOutcome) -> Bool {
+    usesLauncher(slot) && executions[slot].cancelling == .timeout
+      && executions[slot].cancelNote == nil && (outcome == .failed || outcome == .snoozed)
+  }
+
   /// Keeps waiting for the report of an attempt whose end is overdue. Every running execution needs a
   /// timer, so this one is postponed.
   mutating func keepWaitingForStop(_ slot: Int32, _ output: inout ApplyOutput) {

@@ -108,7 +108,7 @@ extension StateMachine {
       of: slot, report.outcome, by: .fail, error: report.error, exitCode: report.exitCode,
       details: report.details)
     attempt.result = report.result
-    if executions[slot].cancelling != nil {
+    if executions[slot].cancelling != nil, !endedInTime(slot, as: report.outcome) {
       endCancelled(slot, attempt, &output)
       return result(of: report.execution)
     }

@@ -30,8 +30,10 @@ final class CapabilityWatch {
   init(_ options: WorkerOptions, eventLoop: any EventLoop) {
     probe = RuntimeProbe(path: options.path)
     runsCommands = options.rules.runsCommands
+    let isPrivileged = HostFiles.isRoot && options.rules.isolation != .sandbox
     findLaunchers = {
-      options.rules.runsCommands ? options.launchers.available(path: options.path) : []
+      options.rules.runsCommands
+        ? options.launchers.available(path: options.path, isPrivileged: isPrivileged) : []
     }
     demandsSandbox = options.rules.isolation == .sandbox
     self.eventLoop = eventLoop

@@ -110,6 +110,9 @@ public final class WorkerLoop {
       guard let self else { return [] }
       return state.attempts.map(\.grant.bundle).filter { !$0.isEmpty } + compilations.bundles
     }
+    stops.endReport = { [weak self] token in
+      self?.state.attempts.first { $0.grant.token == token }?.endReport
+    }
     stops.onStatus = { [weak self] in self?.feed(.launcherStop(token: $0, $1)) }
     capabilities.onDifference = { [weak self] in self?.announce($0) }
   }

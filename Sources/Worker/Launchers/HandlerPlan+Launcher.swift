@@ -67,6 +67,10 @@ extension HandlerPlan {
     variables["CARILLON_DESCRIPTORS"] =
       start.descriptors.keys.sorted().map { String($0) }.joined(separator: " ")
     variables["CARILLON_LAUNCH_ID"] = call.id
+    if let created = lease.due?.fireTime {
+      variables["CARILLON_IDEMPOTENCY_KEY"] =
+        "\(lease.execution)-\((created - Instant.epoch).microseconds)"
+    }
     variables["CARILLON_COMMAND"] = launch.command
     variables["CARILLON_SHELL"] = shell
     variables["CARILLON_DIRECTORY"] = launch.directory

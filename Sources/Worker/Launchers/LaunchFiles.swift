@@ -45,6 +45,20 @@ struct LaunchFiles: Sendable {
     return leases
   }
 
+  /// Stores how the command ended, so that the next worker does not report finished work as lost.
+  func store(_ end: WorkRequest, of id: String) throws {
+    let path = "\(records.folder)/\(id).end"
+    try HostFiles.write(end.encoded(), to: path, mode: 0o600)
+    try HostFiles.sync(path)
+    try HostFiles.sync(records.folder)
+  }
+
+  /// The file holds one length-prefixed field, so it does not decode if a crash has cut it off.
+  func end(of id: String) -> WorkRequest.Message? {
+    HostFiles.contents("\(records.folder)/\(id).end", limit: 8 << 20)
+      .flatMap { try? WorkRequest(decoding: $0) }?.message
+  }
+
   private func path(ofLease id: String) -> String { "\(records.folder)/\(id).lease" }
 }
 

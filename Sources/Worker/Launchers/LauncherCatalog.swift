@@ -42,16 +42,22 @@ public struct LauncherCatalog: Sendable {
   }
 
   /// Returns the sorted names of the launchers whose required programs are in `path`.
-  func available(path: String) -> [String] {
+  ///
+  /// - Parameter isPrivileged: whether all launchers run without a user namespace.
+  func available(path: String, isPrivileged: Bool) -> [String] {
     let folders = path.split(separator: ":")
-    func isInstalled(_ tool: Substring) -> Bool {
-      folders.contains { HostFiles.isExecutable("\($0)/\(tool)") }
+    func isInstalled(_ word: Substring, for name: String) -> Bool {
+      if word.hasSuffix(":unconfined"), !isPrivileged, !unconfined.contains(name) { return false }
+      let tool = word.prefix { $0 != ":" }
+      return folders.contains { HostFiles.isExecutable("\($0)/\(tool)") }
     }
     let names = Set(directories.flatMap(HostFiles.names(in:))).sorted().filter { name in
       guard let program = program(named: name) else { return false }
       let head = String(decoding: HostFiles.contents(program, limit: 1_024) ?? [], as: UTF8.self)
       return head.split(separator: "\n").filter { $0.hasPrefix(Self.requirement) }.allSatisfy {
-        $0.dropFirst(Self.requirement.count).split(separator: " ").contains(where: isInstalled)
+        $0.dropFirst(Self.requirement.count).split(separator: " ").contains {
+          isInstalled($0, for: name)
+        }
       }
     }
     return Array(names.prefix(Self.maxLaunchers))

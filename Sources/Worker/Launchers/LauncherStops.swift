@@ -22,6 +22,8 @@ final class LauncherStops {
     var lossReason: String?
     var pause = TimeSpan.milliseconds(500)
     var lastError: String?
+    /// The outcome that an earlier worker could not report.
+    var end: WorkRequest.Message?
 
     var name: String { "attempt \(lease.attempt) of execution \(lease.execution)" }
   }
@@ -34,6 +36,8 @@ final class LauncherStops {
   let inheritedTokens: [UInt64]
   /// Called when the status of one of this worker's own attempts changes.
   var onStatus: ((_ token: UInt64, StopStatus) -> Void)?
+  /// Returns the report that waits for the `stop` of one of this worker's own attempts.
+  var endReport: ((_ token: UInt64) -> EndReport?)?
 
   private let options: WorkerOptions
   private let channel: ClusterChannel
@@ -59,7 +63,9 @@ final class LauncherStops {
     files = LaunchFiles(options)
     processes = StopProcesses(supervisor: supervisor, pool: pool, eventLoop: eventLoop)
     requests = AttemptRequests(channel, eventLoop: eventLoop)
-    inherited = files.all().map { Launched(call: LauncherCall(id: $0, isStop: true), lease: $1) }
+    inherited = files.all().map { [files] id, lease in
+      Launched(call: LauncherCall(id: id, isStop: true), lease: lease, end: files.end(of: id))
+    }
     inheritedTokens = inherited.map(\.lease.token).sorted()
   }
 
@@ -134,6 +140,27 @@ final class LauncherStops {
     }
   }
 
+  private func reportEnd(_ attempt: Launched) {
+    let next = { (stops: LauncherStops, error: CallError?) -> Void in
+      guard let error else { return stops.forget(attempt) }
+      // The cluster may reject an outcome, for example because of an undeclared event.
+      if !error.isFinal {
+        stops.retry(attempt) { $0.reportEnd($1) }
+      } else {
+        stops.reportLoss(attempt)
+      }
+    }
+    switch attempt.end {
+    case .complete(let complete):
+      let request = CompleteExecutionRequest(session: attempt.session, complete: complete)
+      send(Methods.WorkerService.completeExecution, request, then: next)
+    case .fail(let fail):
+      let request = FailExecutionRequest(session: attempt.session, fail: fail)
+      send(Methods.WorkerService.failExecution, request, then: next)
+    default: reportLoss(attempt)
+    }
+  }
+
   private func reportLoss(_ attempt: Launched) {
     let fail = Fail(
       execution: attempt.lease.execution, token: attempt.lease.token, outcome: .lost,
@@ -169,13 +196,20 @@ final class LauncherStops {
     processes.run(plan) { [weak self] error in
       guard let self, !isClosed else { return }
       if let error { return failed(attempt, error) }
-      if attempt.lossReason == nil { forget(attempt) } else { reportLoss(attempt) }
+      if attempt.lossReason == nil { forget(attempt) } else { reportEnd(attempt) }
     }
   }
 
   private func failed(_ before: Launched, _ error: String) {
     var attempt = before
     attempt.lastError = error
+    if before.lastError == nil, before.lossReason == nil, let end = endReport?(before.lease.token) {
+      pool.submit { [files, logger, id = before.call.id] _ in
+        do { try files.store(WorkRequest(message: end.message), of: id) } catch {
+          logger.warning("\(error)")
+        }
+      }
+    }
     if error != before.lastError {
       logger.warning("the launcher cannot stop \(before.name): \(error); will keep trying")
     }

@@ -132,10 +132,15 @@ class Commands:
         self.assertIn("tidied", run.log())
 
     def test_timeout_ends_a_command_that_ignores_sigterm(self):
-        limits = "--attempt-timeout", "3s", "--kill-grace", "200ms"
-        run = Run("trap '' TERM; SLEEP", *self.via(), *limits)
-        run.end("TIMEOUT")
-        self.assert_gone(run)
+        # On a busy machine, the command may need longer to start.
+        for limit in "2s", "8s", "30s":
+            limits = "--attempt-timeout", limit, "--kill-grace", "200ms"
+            run = Run("trap '' TERM; echo deaf; SLEEP", *self.via(), *limits)
+            run.end("TIMEOUT")
+            self.assert_gone(run)
+            if "deaf" in run.log():
+                return
+        self.fail("the command never started")
 
     def test_successor_of_a_killed_worker_cleans_up_before_the_retry(self):
         run = Run("[ $CARILLON_ATTEMPT = 2 ] || SLEEP", *self.via())
@@ -150,7 +155,7 @@ class Commands:
         self.assert_gone(run)
 
     def test_parallel_steps_use_the_launcher_of_their_job(self):
-        steps = [f'--step=s{n} -- [ -n "$CARILLON_LAUNCH_ID" ]' for n in range(4)]
+        steps = [f'--step=s{n} -- [ -n "$CARILLON_LAUNCHED" ]' for n in range(4)]
         run = Run("", *self.via(), *steps)
         run.end("COMPLETED")
         self.assert_gone(run)
@@ -176,8 +181,9 @@ class Podman(Commands, Case):
 
     def test_confined_worker_names_the_setting_that_podman_needs(self):
         self.addCleanup(start_worker("worker", "confined").stop)
-        found = Run("true", *PODMAN, "--queue", "confined").end("FAILED")
-        self.assertIn("--worker-unconfined podman", found["error"])
+        run = Run("true", *PODMAN, "--queue", "confined")
+        found = run.until("the reason", lambda found: "it offers http" in str(found.get("waiting")))
+        self.assertIn("--worker-unconfined", found["waiting"]["detail"])
 
 
 class SSH(Commands, Case):
@@ -186,6 +192,14 @@ class SSH(Commands, Case):
 
     def assert_gone(self, run):
         self.assertEqual((run.sleepers(), list(Path("/dev/shm").glob("*/start"))), (set(), []))
+
+    def test_worker_can_be_its_own_remote_host(self):
+        Run("true", *ssh(user="worker")).end("COMPLETED")
+
+    def test_forced_command_is_not_mistaken_for_the_job(self):
+        self.addCleanup(sshd.admit, True)
+        (TOP / "admitted").write_text(f'command="true" {sshd.client_key}\n')
+        self.assertIn("did not start a POSIX shell", Run("true", *ssh()).end("FAILED")["error"])
 
     def strand(self):
         """Starts a command that only `stop` can end, and makes the server refuse new logins."""
@@ -212,7 +226,8 @@ class SSH(Commands, Case):
             worker.start().wait_for("the launcher cannot stop")
             self.assertEqual((run.get()["attempt"], len(run.sleepers())), (1, 1))
         sshd.admit(True)
-        run.end("COMPLETED")
+        # The first worker's outcome has survived, so the attempt does not count as lost.
+        self.assertEqual(run.end("COMPLETED")["attempts"][0]["exitCode"], 255)
         self.assert_gone(run)
         self.assertEqual(run.health()["state"], "HEALTHY")
 
@@ -246,7 +261,8 @@ class Requests(Case):
             run = Run(f"POST {web.url}/503\nX-Retry: {when}", *flags, values=["--payload", "[1]"])
             self.assertIn("status 503", run.end("FAILED")["error"])
             sent = [(one.headers["Idempotency-Key"], one.body) for one in web.requests[-2:]]
-            self.assertEqual(sent, [(run.id, b"[1]")] * 2)
+            self.assertRegex(sent[0][0], rf"^{run.id}-\d{{16}}$")
+            self.assertEqual(sent, [(sent[0][0], b"[1]")] * 2)
 
     def test_cancellation_ends_the_request(self):
         web.requests.clear()
