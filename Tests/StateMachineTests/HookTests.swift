@@ -55,6 +55,18 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  @Test mutating func pingStartsNoJobOfAConsumerAndHidesNoPush() {
+    _ = node.job("deploy")
+    node.createConsumer { $0.job = "deploy" }
+    for kind in ["ping", "push", "push"] {
+      var request = CallHookRequest(module: "m", route: "once", payload: Bytes(#"{"a":1}"#.utf8))
+      request.headers = [Label("x-github-event", kind)]
+      _ = node.send(.callHook, request)
+    }
+    #expect(node.eventRecords(named: "vm.alerted").map(\.isPing) == [true, false])
+    #expect(node.shownConsumer.lag == 1)
+  }
+
   @Test mutating func fullTableRefusesOnlyWhatItWouldHaveToRemember() throws {
     _ = try once("1")
     var output = ApplyOutput(wantsAnswers: false)

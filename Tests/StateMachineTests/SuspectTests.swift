@@ -86,7 +86,47 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  @Test(arguments: [true, false]) mutating func longRunsAndLongWaitsEndSuspicion(runsLong: Bool)
+    throws
+  {
+    _ = enqueue(4)
+    crash()
+    let session = node.session()
+    _ = node.dispatch([session])
+    if runsLong { node.tick(after: .minutes(5)) }
+    lose(session)
+    try node.continueReloaded()
+    if !runsLong { node.tick(after: .minutes(30)) }
+    try node.expectSameAfterRestart()
+    let granted = crash()
+    #expect(granted == 4)
+  }
+
+  /// The execution with key b leaves a stale item behind the one that waits for key a.
+  @Test mutating func suspectIsListedOnlyInItsOwnGroup() throws {
+    _ = node.job("j") { $0.concurrency = Concurrency(limitPerKey: 1) }
+    for key in ["a", "a", "b"] { _ = node.enqueue("j") { $0.concurrencyKey = key } }
+    crash()
+    crash()
+    try node.expectSameAfterRestart()
+  }
+
   // MARK: Deliveries
+
+  @Test mutating func slowSuspectStopsBlockingTheOthers() throws {
+    node = .consuming { $0.maxDeliveries = 2 }
+    node.publish(numbered: 0..<2)
+    _ = node.fetch()
+    node.tick(after: .seconds(30))
+    let slow = node.fetch()
+    try node.continueReloaded()
+    _ = extend(slow, .hours(1))
+    #expect(node.shownConsumer.waiting == "SUSPECT_IN_FLIGHT")
+    node.tick(after: .minutes(5))
+    _ = extend(slow, .hours(1))
+    let next = node.fetch()
+    #expect(next.map(\.number) == [1])
+  }
 
   @Test(arguments: [Consumer.Mode.strict, .keyed, .free], [UInt32(2), 3, 10])
   mutating func onlyTheEventThatCrashesTheReaderDies(mode: Consumer.Mode, limit: UInt32) throws {

@@ -2,13 +2,14 @@ import Messages
 import StateMachine
 import Units
 
-/// Checks that executions whose last two attempts were lost are retried apart. The oracle reads
-/// only the grants and the stored attempts, not the state machine's own list of suspects.
+/// Checks that executions whose last two attempts were soon lost are retried apart. The oracle
+/// reads only the grants and the stored attempts, not the state machine's own list of suspects.
 struct SuspectOracle {
   private static let probation = TimeSpan.minutes(5)
+  private static let maxWait = TimeSpan.minutes(30)
 
-  /// The numbers of each live execution's lost attempts.
-  private var losses: [RecordID: Set<Int>] = [:]
+  /// The lost attempts of each live execution, by their numbers.
+  private var losses: [RecordID: [Int: AttemptRecord]] = [:]
   /// The grants of the suspects that are still running, oldest first.
   private var running: [Grant] = []
 
@@ -18,7 +19,7 @@ struct SuspectOracle {
       guard let attempt = change.value.flatMap({ AttemptRecord($0) }), attempt.outcome == .lost
       else { continue }
       let id = RecordID(Simulation.number(change.key[1..<9]))
-      losses[id, default: []].insert(Int(attempt.number))
+      losses[id, default: [:]][Int(attempt.number)] = attempt
     }
     var hasGrown = false
     for effect in output.leaderEffects {
@@ -27,8 +28,10 @@ struct SuspectOracle {
       // A grant that never arrived is repeated with the same number, and its probation may have
       // ended in the meantime. Removing the losses leaves such a grant out.
       running.removeAll { $0.execution == grant.execution }
-      guard losses[grant.execution]?.remove(grant.attempt - 2) != nil,
-        losses[grant.execution]?.contains(grant.attempt - 1) == true
+      guard losses[grant.execution]?.removeValue(forKey: grant.attempt - 2) != nil,
+        let last = losses[grant.execution]?[grant.attempt - 1],
+        last.ended - last.started < SuspectOracle.probation,
+        grant.granted - last.ended < SuspectOracle.maxWait
       else { continue }
       running.append(grant)
       hasGrown = true

@@ -13,6 +13,7 @@ struct ReadyQueue: Sendable {
     /// Set by `insert`. An item becomes stale when its execution's priority changes.
     var priority: UInt8 = 0
     var hasKeys = false
+    var isSuspect = false
 
     @inline(__always)
     static func < (left: Item, right: Item) -> Bool {

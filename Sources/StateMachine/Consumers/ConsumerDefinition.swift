@@ -175,7 +175,8 @@ struct ConsumerDefinition: Sendable {
   /// events, because each could stop the job and publish another one, in an endless loop.
   var test: EventScan.Test {
     { [matcher, hasJob = job != .none] event, work in
-      !(hasJob && event.isStopNote) && matcher.matches(event, work: &work)
+      !(hasJob && (event.isStopNote || event.isPing && !matcher.asksForPings))
+        && matcher.matches(event, work: &work)
     }
   }
 }

@@ -91,6 +91,7 @@ struct ConsumerState: StoredResource {
     if item.deliveries > 0 { progress.redeliveries += 1 }
     item.deliveries = min(item.deliveries, .max - 1) + 1
     item.phase = .inFlight
+    item.deliveryTime = item.isSuspect ? time ?? .epoch : .epoch
     item.token = progress.nextToken(at: index)
     progress.delivered = max(progress.delivered, item.offset)
     put(item, &output)

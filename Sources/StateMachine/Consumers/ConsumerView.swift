@@ -99,6 +99,7 @@ extension StateMachine {
     guard let index = consumers.resources.index(of: consumer.id) else { return nil }
     if !consumers.acceptsDeadLetter(index) { return .deadLettersFull }
     if consumer.credit == 0 { return .inFlightLimit }
+    if consumer.window.areSuspectsWaiting { return .suspectInFlight }
     return consumers.capacity(index) == 0 && consumer.window.ready.isEmpty ? .windowFull : nil
   }
 

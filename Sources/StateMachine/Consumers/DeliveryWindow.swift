@@ -57,6 +57,8 @@ struct DeliveryWindow: Sendable {
 
   var count: Int { items.count }
 
+  var areSuspectsWaiting: Bool { suspectsInFlight > 0 && !suspects.isEmpty }
+
   /// All pending events, in an order that is the same on every node.
   var all: [PendingEvent] { (Array(repeated) + inOrder).compactMap { items[$0] } }
 

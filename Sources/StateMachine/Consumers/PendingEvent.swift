@@ -62,7 +62,9 @@ struct PendingEvent: Hashable, Sendable {
   var due: Instant?
   var execution = RecordID.none
   /// Whether the event may be crashing its readers, because its deliveries time out.
-  var isSuspect = false
+  var isSuspect = false { didSet { if !isSuspect { deliveryTime = .epoch } } }
+  /// When the suspect's last delivery began.
+  var deliveryTime = Instant.epoch
 
   /// The first delivery whose timeout makes an event a suspect. Earlier timeouts are usually caused
   /// by an ordinary failure of a reader, which should not slow the consumer down.
@@ -87,7 +89,7 @@ struct PendingEvent: Hashable, Sendable {
     record.number(UInt64(deliveries))
     record.time(due ?? .epoch)
     record.id(execution)
-    if isSuspect { record.flag(true) }
+    if isSuspect { record.time(deliveryTime) }
     return record.bytes
   }
 
@@ -101,7 +103,7 @@ struct PendingEvent: Hashable, Sendable {
     let time = record.time()
     due = time == .epoch ? nil : time
     execution = record.id()
-    if !record.isAtEnd { isSuspect = record.flag() }
+    if !record.isAtEnd { (isSuspect, deliveryTime) = (true, record.time()) }
     if record.isDamaged { return nil }
   }
 }

@@ -67,9 +67,10 @@ extension StateMachine {
     let index = try consumerOfClients(request.consumer)
     let given = try Bounds.check(span: request.duration, "duration", ConsumerDefinition.maxDuration)
     let duration = given ?? consumers[index].definition.message.acknowledgeTimeout ?? .zero
-    let deadline = time + duration
+    let (now, deadline) = (time, time + duration)
     let unknown = try changeInFlight(request.marks, of: index, &output) { item, _ in
       item.due = max(item.due ?? deadline, deadline)
+      if now - item.deliveryTime >= SuspectTable.probation { item.isSuspect = false }
     }
     return answer(output) {
       ExtendDeliveriesResponse(unknown: unknown, deadlineTime: deadline).encoded()

@@ -10,6 +10,7 @@ enum ConsumerObstacle: String {
   case deadLettersFull = "DEAD_LETTERS_FULL"
   case inFlightLimit = "IN_FLIGHT_LIMIT"
   case windowFull = "WINDOW_FULL"
+  case suspectInFlight = "SUSPECT_IN_FLIGHT"
 }
 
 /// Starts deliveries.
@@ -88,9 +89,6 @@ extension StateMachine {
       consumers[index].credit > 0, consumers[index].window.ready.contains(event.offset),
       var item = consumers[index].window[event.offset]
     else { return }
-    if event.isPing, !consumers[index].definition.matcher.asksForPings {
-      return consumers.change(index) { $0.acknowledge(item, &output) }
-    }
     var listener = Listener(
       job: consumers[index].definition.job, selecting: event,
       by: consumers[index].definition.matcher.filter.names)

@@ -182,7 +182,7 @@ extension ExecutionTable {
   func isReady(_ item: ReadyQueue.Item) -> Bool {
     holds(item.slot, item.id) && self[item.slot].phase == .waiting && self[item.slot].isReady
       && self[item.slot].priority == item.priority && self[item.slot].due == item.due
-      && self[item.slot].hasKeys == item.hasKeys
+      && self[item.slot].hasKeys == item.hasKeys && self[item.slot].isSuspect == item.isSuspect
   }
 
   /// Whether a timer in `StateMachine.delays` still refers to a delayed execution.

@@ -42,8 +42,8 @@ struct LiveExecution: Sendable, Hashable {
   var used: UInt16 = 0
   /// The number of consecutive LOST and MEMORY outcomes.
   var lost: UInt8 = 0
-  /// Whether the execution may be crashing its workers (see `RunningSuspects`). It must not change
-  /// while the execution is waiting. Stored in the highest bit of `lost`.
+  /// Whether the execution may be crashing its workers (see `SuspectTable`). Stored in
+  /// the highest bit of `lost`.
   var isSuspect = false
   /// The number of times that the handler asked to be called again later.
   var snoozes: UInt16 = 0

@@ -176,13 +176,15 @@ extension StateMachine {
     if failIfNotRepeatable(slot, attempt, &output) { return }
     executions[slot].lost += 1
     let limit = rules(of: slot).policy.lostLimit
-    let extra = version >= .v10 && isShared && limit > 1 ? RunningSuspects.losses : 0
+    let extra = version >= .v10 && isShared && limit > 1 ? SuspectTable.losses : 0
     guard executions[slot].lost < limit + extra else {
       finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
     if version >= .v10, attempt.outcome == .lost, !mutations.contains(.retriesTogether) {
-      executions[slot].isSuspect = executions[slot].lost >= min(RunningSuspects.losses, limit - 1)
+      executions[slot].isSuspect =
+        executions[slot].lost >= min(SuspectTable.losses, limit - 1)
+        && time - attempt.started < SuspectTable.probation
     }
     var wait = TimeSpan.zero
     if waits {

@@ -217,6 +217,7 @@ extension StateMachine {
   mutating func addWaiting(_ slot: Int32) {
     let execution = executions[slot]
     if !execution.options.isEmpty { countWaiting(execution, 1) }
+    if execution.isSuspect { sessions.suspects.add(execution) }
     if !execution.blocks.isEmpty {
       queues[execution.queue].countBlocked(execution.blocks, 1)
     } else if execution.notBefore <= time {
@@ -244,6 +245,7 @@ extension StateMachine {
       queues[before.queue].countBlocked(before.blocks, -1)
     }
     if !before.options.isEmpty { countWaiting(before, -1) }
+    if before.isSuspect { sessions.suspects.remove(before) }
   }
 
   private static func trim(_ delays: inout TimerHeap, of table: ExecutionTable) {

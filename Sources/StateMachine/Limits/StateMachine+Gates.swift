@@ -10,7 +10,8 @@ extension StateMachine {
   mutating func makeReady(_ live: LiveExecution, at slot: Int32) {
     executions[slot].isReady = true
     let item = ReadyQueue.Item(
-      due: live.due, id: live.id, slot: slot, priority: live.priority, hasKeys: live.hasKeys)
+      due: live.due, id: live.id, slot: slot, priority: live.priority, hasKeys: live.hasKeys,
+      isSuspect: live.isSuspect)
     jobs.makeReady(live.version, in: live.queue, to: .init(live), item, priority: live.priority)
     if item.hasKeys { enterLanes(live, item) }
   }

@@ -228,7 +228,15 @@ struct ModuleRoute: Sendable, Hashable {
     var record = RecordWriter()
     record.texts([name, event, new.key])
     for value in values { record.hash(Hash128(of: value)) }
-    if values.allSatisfy(\.isEmpty) { record.hash(Hash128(of: new.payload)) }
+    if values.allSatisfy(\.isEmpty) {
+      record.hash(Hash128(of: new.payload))
+    } else {
+      // Calls of different kinds may share the values. An equal body stays a duplicate whatever its
+      // kind, because no signature covers these headers.
+      for header in new.headers where HookHeaders.alwaysKept.contains(header.key) {
+        record.text(header.value)
+      }
+    }
     return Hash128(of: record.bytes, seed: module.rawValue)
   }
 

@@ -108,7 +108,7 @@ struct SessionTable: Sendable {
   /// is not stored.
   private(set) var revision: UInt64 = 0
   private(set) var changes = SessionChanges()
-  var suspects = RunningSuspects()
+  var suspects = SuspectTable()
 
   init() {}
 

@@ -116,11 +116,14 @@ extension StateMachine {
     case .interrupted: endInterrupted(slot, attempt, &output)
     case .snoozed where executions[slot].snoozes < 1_000:
       executions[slot].snoozes += 1
+      executions[slot].isSuspect = false
       output.insert(Keys.attempt(report.execution, attempt.number), attempt.encoded())
       let pause = max(ReportRules.minSnooze, report.retryAfter ?? .zero)
       returnToQueue(slot, notBefore: time + pause, &output)
     case .memory, .lost:
-      endLost(slot, attempt, waits: true, &output)
+      // A supervisor takes all attempts with it, but the worker reports them one by one.
+      let isShared = report.outcome == .lost && report.details.reason == "SUPERVISOR"
+      endLost(slot, attempt, waits: true, isShared: isShared, &output)
     case .none, .completed, .failed, .timeout, .cancelled, .snoozed:
       endAttempt(
         slot, attempt, retryAfter: report.retryAfter, isFinal: report.isFinal,

@@ -13,6 +13,8 @@ enum ConsumerPages {
     "DEAD_LETTERS_FULL":
       "The consumer has reached its limit of dead letters. Redeliver or discard some of them.",
     "IN_FLIGHT_LIMIT": "The consumer is waiting for acknowledgements.",
+    "SUSPECT_IN_FLIGHT":
+      "Events whose deliveries keep timing out are being delivered one at a time.",
     "WINDOW_FULL": "Too many events are waiting behind unacknowledged events.",
   ]
 
