@@ -441,7 +441,7 @@ extension Comments {
     carillon.v1.Consumer.start_time The time at which a new consumer starts.
     carillon.v1.Consumer.update_time Output only. When the consumer was last changed.
     carillon.v1.Consumer.version Output only. The version of the consumer, which increases with each change.
-    carillon.v1.Consumer.waiting Output only. The reason why the consumer does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+    carillon.v1.Consumer.waiting Output only. The reason why the consumer does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT, SUSPECT_IN_FLIGHT or WINDOW_FULL.
     carillon.v1.ConsumerService Manages consumers, and delivers their events at least once.
     carillon.v1.ConsumerService.Acknowledge Confirms that events have been processed, so that they are not delivered again.
     carillon.v1.ConsumerService.Consume Receives and acknowledges deliveries over one bidirectional stream. The first request must be `open`, and each delivery uses one credit.

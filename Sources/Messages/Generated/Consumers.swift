@@ -132,7 +132,7 @@ public struct Consumer: WireMessage {
   /// Output only. The number of events that were replaced by a newer event with the same key.
   public var coalesced: UInt64 = 0
   /// Output only. The reason why the consumer does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL,
-  /// DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+  /// DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT, SUSPECT_IN_FLIGHT or WINDOW_FULL.
   public var waiting: String = ""
   /// Output only. When a client last fetched an event, or the consumer's job was last enqueued. An empty
   /// fetch does not count.
