@@ -354,8 +354,8 @@ class Session:
             return
         change, is_log = attempt.change, attempt.change.HasField("log")
         if error:
-            # NOT_FOUND can also refer to the job of a follow-up.
-            if error.reason in _LEASE_IS_OVER and "enqueues" not in error.field:
+            # The reason may refer to a follow-up. If it does not, the failure report is rejected too.
+            if error.reason in _LEASE_IS_OVER and not change.complete.enqueues:
                 return self._void(attempt, now)
             # A cluster with full disks accepts final reports but not logs, so log chunks are not retried.
             if error.code in _PASSING and error.reason != (
