@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Messages
+internal import Sandbox
 internal import Units
 internal import YAML
 
@@ -167,8 +168,11 @@ struct JobApply: ClusterCommand {
     if prune {
       // A surplus job is a difference even if it is running, or if the caller may not delete it.
       pruned = check ? stored.surplus(of: owner, besides: Set(names)) : try await applier.pruned()
-      try maxPrune?.check(
-        deleting: pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner }, owner: owner)
+      do {
+        try checkPruning(pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner })
+      } catch let problem as Problem where check {
+        Terminal.warn([problem.message])
+      }
     }
     let changes = applier.plans.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
     for plan in plans
@@ -202,6 +206,14 @@ struct JobApply: ClusterCommand {
       throw error
     }
     show(changes, on: cluster)
+  }
+
+  private func checkPruning(_ names: [String], kept: Int) throws {
+    guard !names.isEmpty else { return }
+    try maxPrune?.check(deleting: names, kept: kept, owner: owner)
+    for path in file where HostFiles.isDirectory(path) {
+      try JobFolder(path).checkSkippedModules(forPruned: Set(names))
+    }
   }
 
   private var isDryRun: Bool { dryRun || check }

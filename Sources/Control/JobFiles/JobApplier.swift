@@ -16,6 +16,7 @@ struct JobApplier {
   /// Validates every change with the cluster without making it, and records in the plans which jobs
   /// get a new owner.
   mutating func check() async throws {
+    for plan in plans { try plan.checkPayloads() }
     let passing = try await applyJobs(validateOnly: true) { _ in }
     for index in plans.indices where passing.contains(plans[index].job.name) {
       plans[index].change = plans[index].change.passing(to: owner)
@@ -36,11 +37,12 @@ struct JobApplier {
 
   /// Returns the owner's jobs that are not in the files.
   func pruned() async throws -> [Job] {
-    // Drop the large fields so that all jobs fit in one request. Keep the handler and the command,
-    // because removing them would be a change that needs more permissions.
+    // Drop the large fields so that all jobs fit in one request. Keep the handler, the command and
+    // the parameters, because removing them would be a change that needs more permissions.
     let names = plans.map { plan in
       var job = plan.job
-      (job.config, job.payloadSchema, job.labels, job.description) = ([], [], [], "")
+      (job.config, job.labels, job.description) = ([], [], "")
+      if job.parameters == nil { job.payloadSchema = [] }
       job.schedule = ""
       return job
     }
@@ -112,7 +114,7 @@ struct JobApplier {
       } catch let problem as Problem {
         guard let index = batch.indices.first(where: { problem.field.hasPrefix("jobs[\($0)]") })
         else { throw problem }
-        throw locate(problem, in: batch[index], under: "jobs[\(index)]")
+        throw locate(batch[index].explaining(problem), in: batch[index], under: "jobs[\(index)]")
       }
       batch.forEach(done)
     }
@@ -143,7 +145,7 @@ struct JobApplier {
           job: plan.job, updateMask: StatedJob.mask(for: plan.change.paths),
           expectedVersion: plan.stored?.version ?? 0, validateOnly: validateOnly))
     } catch let problem as Problem {
-      throw plan.source.locating(problem, under: "job")
+      throw plan.source.locating(plan.explaining(problem), under: "job")
     }
   }
 

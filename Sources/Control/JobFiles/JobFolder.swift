@@ -1,5 +1,6 @@
 internal import CLinux
 internal import Glibc
+internal import Messages
 internal import Sandbox
 
 /// Finds the job files in a directory and its subdirectories. An entry that cannot be examined is an
@@ -26,6 +27,19 @@ struct JobFolder {
   var notes: [String] {
     SkipReason.allCases.compactMap { reason in
       skipped[reason].map { "skipped because \(reason.rawValue): \(Self.list($0))" }
+    }
+  }
+
+  /// Refuses to prune a job whose file still exists, but in a directory that has become a module.
+  func checkSkippedModules(forPruned names: Set<String>) throws {
+    for module in skipped[.module] ?? [] {
+      for path in try JobFolder(module).files {
+        guard let job = (try? JobFile.read([path]))?.first(where: { names.contains($0.job.name) })
+        else { continue }
+        throw job.source.problem(
+          "--prune would delete job \(job.job.name), because \(module) is skipped as a module",
+          hint: "move the job file out of the module's directory, or delete it")
+      }
     }
   }
 

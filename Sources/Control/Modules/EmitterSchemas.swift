@@ -11,17 +11,20 @@ struct EmitterSchemas {
   private static let budget = WorkBudget(units: 100_000_000)
 
   init(of manifest: ModuleManifest) throws(Problem) {
-    let tree = try JSONFile.tree(manifest.text, of: ModuleManifest.fileName)
-    for emitter in tree["capabilities"]?["events"]?["emitters"]?.elements ?? [] {
+    let tree = try JSONFile.tree(manifest.text, of: manifest.fileName)
+    let emitters = tree["capabilities"]?["events"]?["emitters"]?.elements ?? []
+    for (index, emitter) in emitters.enumerated() {
       guard let event = emitter["event"]?.text, schemas[event] == nil,
         let schema = emitter["schema"], schema != .null
       else { continue }
       do throws(SchemaError) {
         schemas[event] = try Schema(schema)
       } catch {
+        let field = "manifest/capabilities/events/emitters/\(index)/schema\(error.pointer)"
         throw Problem(
-          "the schema of event '\(event)' is invalid: schema\(error.pointer): \(error.message)",
-          hint: "correct the emitter in \(ModuleManifest.fileName)", status: .data)
+          manifest.prefix(forField: field)
+            + "the schema of event '\(event)' is invalid: schema\(error.pointer): \(error.message)",
+          hint: "correct the emitter in \(manifest.fileName)", status: .data)
       }
     }
   }

@@ -177,8 +177,40 @@ jobs:
         self.write("a.yaml", jobs("old1", "new1", "new2", "new3"))
         for limit in "2", "74%":
             self.assertIn("3 of 4 jobs", self.apply(*flags, limit, status=65))
+        self.assertIn("old2 would be deleted", self.apply(*flags, "2", "--check", status=1))
         self.apply(*flags, "101%", status=64)
         self.assertIn("3 created, 0 updated, 3 deleted", self.apply(*flags, "75%"))
+
+    def test_a_new_manifest_does_not_prune_the_jobs_beside_it(self):
+        flags = ["--owner", "beside", "--prune", "--yes"]
+        self.write("a.yaml", "[]")
+        self.write("db/b.yaml", jobs("beside"))
+        self.apply(*flags)
+        self.write("db/module.yaml", MANIFEST)
+        self.assertIn("db is skipped as a module", self.apply(*flags, status=65))
+        (self.folder / "db/b.yaml").unlink()
+        self.assertIn("job beside deleted", self.apply(*flags))
+
+    def test_payloads_are_checked_against_the_schema_in_the_file(self):
+        for choices, value, status, words in [
+            ("a", "b", 65, "a.yaml, line 5"),
+            ("a", "a", 0, "2 created"),
+            ("b", "b", 65, "in two steps"),
+            ("a, b", "b", 0, "2 updated"),
+            ("b", "b", 0, "1 updated"),
+        ]:
+            parameter = f"{{type: string, enum: [{choices}], x-variable: yes}}"
+            schema = f"payloadSchema: {{properties: {{site: {parameter}}}}}\n"
+            schedules = f"schedules: [{{cron: '@yearly', payload: {{site: {value}}}}}]"
+            self.write("a.yaml", jobs("chosen") + schema + schedules)
+            self.assertIn(words, self.apply(status=status))
+        grant = ["access", "grant", "narrow", "admin", "--name", "chosen", "-o", "name"]
+        with Cluster(1) as other:
+            apply = ["job", "apply", "-f", self.folder, "--owner", "narrow", "--prune"]
+            other.start().ctl(*apply)
+            token = other.ctl(*grant).strip()
+            other.ctl("access", "enable")
+            self.assertIn("2 unchanged", other.ctl(*apply, token=token))
 
     def test_a_manifest_is_run_and_applied(self):
         self.write("module.yaml", MANIFEST)
