@@ -88,10 +88,11 @@ extension Simulation {
 
   /// Requesters try to approve their own runs too.
   private func approve(_ id: RecordID) {
-    guard let part = runs.oracle.parts[id], let run = runs.oracle.runs[part.run] else { return }
-    let revision = runs.follower?.machine.liveExecution(id)?.approval?.revision ?? 0
-    // After a payload was replaced, both operators may be requesters.
-    let isStuck = RunOperators.principals.allSatisfy(run.requesters.contains)
+    let approval = runs.follower?.machine.liveExecution(id)?.approval ?? ApprovalState()
+    let revision = approval.revision
+    // After a payload was replaced, both operators may be requesters. The oracle knows only the first
+    // and the last one, but the cluster may also exclude one in between.
+    let isStuck = RunOperators.principals.allSatisfy(approval.requesters.contains)
     send(
       .approveExecution, ApproveExecutionRequest(execution: id.text, revision: revision).encoded(),
       as: isStuck && random.runs.happens(500) ? RunOperators.approver : anyOperator())
