@@ -48,6 +48,8 @@ struct RequestContext: Sendable {
   func readIfServed<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer?
   {
+    // Each denied call becomes an audit event, which would make a runner's normal use look suspicious.
+    if isOnlyRunner, method.role == .viewer, !method.admitsRunners { return nil }
     do {
       return try await node.read(method, request) as Answer
     } catch let problem as HTTPProblem

@@ -230,7 +230,7 @@ enum JobText {
     add("runtime", job.runtime)
     add("enabled", job.enabled ?? true ? "yes" : "no")
     if let off = job.disabled { lines += ModuleText.disabled(off) }
-    add("queue", "\(job.queue), priority \(job.priority)")
+    add("queue", job.isShownToRunner ? "" : "\(job.queue), priority \(job.priority)")
     // A job whose steps all run other jobs has no attempts.
     if job.steps.isEmpty || job.hasStepCommands {
       let timeout = job.timeouts?.attempt.map { DurationText.exact($0) }

@@ -50,6 +50,8 @@ extension Denial {
     case "ApplyJobs" where role == .admin: "pruning jobs"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"
     case "CancelExecution": "cancelling this execution"
+    case "CancelExecutions": "cancelling several executions at once"
+    case "TraceEvent": "viewing causes and effects"
     case "UpdateJob", "RollbackJob": "changing a job"
     case "SaveSnapshot": "taking a backup"
     case "PublishEvents": "publishing events"

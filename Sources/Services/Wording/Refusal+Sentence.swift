@@ -286,7 +286,8 @@ extension Refusal {
     case .executionGone: "the execution does not exist or has already been deleted"
     case .jobOfExecutionDeleted(let id):
       "the job of execution \(id) has been deleted, or the execution ran a one-off command"
-    case .duplicateExecution(let id): "execution \(id) already holds this deduplication key"
+    case .duplicateExecution(let id):
+      "execution \(id) already holds this deduplication key: try again when it has ended"
     case .moduleEnabled(let name): "module \(quoted(name)) is still enabled: disable it first"
     case .routeDisabled(let module):
       """

@@ -94,7 +94,9 @@ extension StateMachine {
     delayAnswer(naming: decision.other, &output)
     if decision.isRefused { throw .duplicateExecution(decision.other) }
     // A runner may neither see nor change the run of another principal.
-    if new.isByRunner, runner(of: decision.other) != new.principal {
+    // The response about an ended run contains only its id.
+    let hasEnded = decision.disposition == .throttled && executions.slot(of: decision.other) == nil
+    if new.isByRunner, !hasEnded, runner(of: decision.other) != new.principal {
       throw .duplicateExecution(decision.other)
     }
     if decision.replaces, !isDryRun { replacePayload(as: decision, by: new, &output) }

@@ -4,13 +4,13 @@ name: cluster-backup
 description: Saves a backup of this Carillon cluster.
 schedule: "15 3 * * *"
 placement:
-  required: role = backup  # Choose a host that is not one of the cluster's nodes.
+  required: role = backup  # Give this label to exactly one host, which should not be a node.
 concurrency:
   limit: 1
 timeouts:
   attempt: 2h
 environment:
-  ENDPOINTS: 127.0.0.1:7600  # The nodes' addresses, separated by commas.
+  ENDPOINTS: 127.0.0.1:7600  # Replace this with the nodes' addresses, separated by commas.
   AUTHORITY: ""  # With TLS: the path of a copy of authority.pem that the job can read.
   DIRECTORY: /var/backups/carillon
   KEEP: "14"
