@@ -53,7 +53,7 @@ func read(_ text: String, as shape: YAMLShape = .any) throws -> String {
     (bomb("x") { "[\($0)]" }, 65, "64 levels"),
     (bomb("x") { "[\($0), \($0)]" }, 13, "10000 keys and values"),
     (bomb("{}") { "{<<: [\($0), \($0)]}" }, 12, "10000 keys and values"),
-    (bomb(String(repeating: "x", count: 30_000)) { $0 }, 4, "of text"),
+    (bomb(String(repeating: "x", count: 30_000)) { "[\($0)]" }, 4, "of text"),
   ]
 
   @Test func mistakesAreRefusedWithTheirLine() {

@@ -108,7 +108,7 @@ jobs:
         ).stdout
         self.assertIn("command: |", exported)
         self.assertEqual(yaml.safe_load(exported)["jobs"], self.export(*names))
-        for file in exported, yaml.safe_dump(wanted):
+        for file in exported, yaml.safe_dump(wanted, sort_keys=False):
             said = self.ctl("job", "apply", "-f", "-", "--check", stdin=file)
             self.assertIn("80 unchanged", said)
 
