@@ -11,7 +11,7 @@ import Units
 
   @Test(arguments: [
     ("a", ""), ("a=", ""), ("a=x=y:z", "x=y:z"), ("a=*.log", "*.log"), ("a=x|y", ""),
-    ("a=x|*y", "y"), (#"a=x\|y"#, "x|y"), (#"a=\*|**"#, "*"), (#"a=c:\\x"#, #"c:\x"#),
+    ("a=x|*y", "y"), (#"a=x\|y"#, "x|y"), (#"a=\*x|**"#, "*"), (#"a=c:\\x"#, #"c:\x"#),
     ("a:integer=1|*2", "2"), ("a:boolean=false", "false"), (#"a:array=["x|y"]"#, #"["x|y"]"#),
   ])
   func shortFormRoundTripsAndGivesItsDefault(text: String, value: String) throws {

@@ -21,7 +21,7 @@ import Units
     node.send(.createJob, CreateJobRequest(job: job))
     node.machine = try node.reloaded()
     let id = try node.newExecution("a")
-    #expect(payload(id, node) == (version == 10 ? #"{"p":"d"}"# : ""))
+    #expect(payload(id, node) == (version == 10 ? #"{"p":"d"}"# : "{}"))
     if version == 10 {
       #expect(node.placeAll().isEmpty)
       node.send(
