@@ -119,6 +119,22 @@ class Parameters(NodeCase):
         self.assertIn("service must be one of", self.next_run("restart"))
         self.assertEqual((self.last["state"], self.last["attempt"]), ("FAILED", 1))
 
+    def test_a_follow_up_is_validated_and_gets_the_defaults(self):
+        self.ctl("job", "create", "first", "--handler", "h", "--queue", "q")
+        self.execute("first")
+        hello = {"name": "own", "handlers": [{"name": "h"}], "capacity": 1, "queues": ["q"]}
+        session = "/sessions/" + self.api.ok("POST", "/sessions", hello)["welcome"]["session"]
+        [lease] = self.api.ok("POST", f"{session}:lease", {})["leases"]
+
+        def complete(payload):
+            report = {key: lease[key] for key in ("execution", "token")}
+            report["enqueues"] = [{"job": "restart", "payload": payload}]
+            self.api.ok("POST", f"{session}:complete", {"complete": report})
+
+        self.assertRaisesRegex(AssertionError, "is required", complete, {})
+        complete({"service": "web"})
+        self.assertIn("<web 30>", self.next_run("restart"))
+
     def test_values_of_events_are_validated_before_the_start(self):
         self.ctl(
             "job", "create", "lax", "--command", SHOW, "--param=service=", "--param=wait:integer=1"

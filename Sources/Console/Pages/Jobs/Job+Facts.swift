@@ -77,7 +77,7 @@ extension Job {
     let options = launcherOptions.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     return [
-      ("Parameters", parameterList),
+      ("Parameter definitions", parameterList),
       ("Launcher", .code(launcher)),
       ("Launcher options", Job.block(options.joined(separator: "\n"))),
       ("Standard input", Job.block(Passwords.hiding(inText: input))),

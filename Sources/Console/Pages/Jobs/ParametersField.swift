@@ -7,7 +7,7 @@ enum ParametersField {
 
   static func field(_ job: Job) -> Field {
     Field(
-      name, "Parameters", .lines(2),
+      name, "Parameters", .lines(3),
       (job.parameters?.all ?? []).map(\.text).joined(separator: "\n"),
       hint: """
         Values to ask for when the job is run. The job receives them as variables. Enter one per line. \

@@ -52,7 +52,7 @@ struct PlanDetails {
       ("via", [job.launcher]), ("with", options.flatMap(lines)),
       ("env", variables.flatMap(lines)), ("directory", [job.directory]),
       ("input", lines(masker.mask(job.input))),
-      ("params", ParameterFlags.lines(job.parameters)),
+      ("accepts", ParameterFlags.lines(job.parameters)),
     ]
   }
 }
