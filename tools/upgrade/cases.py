@@ -545,6 +545,9 @@ OPERATIONS: list[Case] = [
         "indexed_labels": [{"key": "n", "pointer": "/n"}]}}),
     ("ExecutionService.Enqueue", "|SCHEMA_MISMATCH", {"job": "many-~", "payload": Json(n="one")}),
     ("ExecutionService.Enqueue", "", {"job": "many-~", "payload": Json(n=7)}),
+    ("JobService.CreateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"validate_only": True, "job": {
+        "name": "clash-~", "handler": "h", "environment": {"n": "1"},
+        "payload_schema": Json(properties={"n": {"x-variable": True}})}}),
     ("QueueService.ReprioritizeQueue", "|UNIMPLEMENTED", {"queue": "many-~", "priority": 1}),
     ("QueueService.ReprioritizeQueue", "FIELD_INVALID|UNIMPLEMENTED", {"queue": "many-~", "priority": 10}),
     ("ExecutionService.CancelExecutions", "|UNIMPLEMENTED", {"selection": MANY, "validate_only": True}),
