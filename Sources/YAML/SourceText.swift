@@ -53,6 +53,12 @@ struct SourceText {
     let (before, after) = line(at: position)
     let opening = line(at: start).after.first
     if after.first == "\t" { return "indent with spaces, because YAML does not allow tabs here" }
+    if after.hasPrefix("```") { return "remove the lines of the Markdown code fence" }
+    // A colon without an ordinary space is text, so the parser may fail only on the next line.
+    for number in [start.line, max(1, position.line - 1), position.line]
+    where line(at: YAMLPosition(line: number, column: 1)).after.contains(":\u{A0}") {
+      return "replace the no-break space after the colon on line \(number) with an ordinary space"
+    }
     if opening == "*" {
       return #"put a value that begins with * in quotes, such as "*/5 * * * *""#
     }

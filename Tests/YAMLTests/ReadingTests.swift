@@ -47,6 +47,7 @@ func read(_ text: String, as shape: YAMLShape = .any) throws -> String {
     ("a: 1\nb: 2\n'a': 3", 3, "already set on line 1"), ("a: {{ x }}", 1, "a key must be text"),
     ("a: ! grep x", 1, "tags"), ("a: !!set {}", 1, "tags"), ("%TAG ! x\n---\na", 1, "tags"),
     ("a: &x [*x]", 1, "no anchor"), ("a: &x 1\n---\nb: *x", 3, "no anchor"),
+    ("a:\u{A0}1\nb: 2", 2, "after the colon on line 1"), ("```yaml\na: 1", 1, "Markdown"),
     ("<<: 1", 1, "only mappings"), ("a:\n\u{A0}\u{A0}b: 1", 2, "U+00A0"),
     ("a: é\rb: \u{1B}", 2, "control characters"), ("a:\n  x\u{85}  y", 2, "U+0085"),
     (String(repeating: "[", count: 100_000), 1, "64 levels"),
