@@ -57,8 +57,7 @@ extension Checks {
     return measured
   }
 
-  /// With these limits, the encoded lines always fit into `StateMachine.maxLogBytes`.
-  private static let maxLogTextBytes: UInt64 = 512 << 10
+  /// With this limit, the encoded lines of a text field always fit into `StateMachine.maxLogBytes`.
   private static let maxLogTextLines = 10_000
 
   /// Converts a chunk's `text` to `data`, which is the only form that the cluster stores.
@@ -70,11 +69,7 @@ extension Checks {
       let field = chunk.text.isEmpty ? "standard_error" : "text"
       throw Refusal.exclusive("\(path).\(field)", other: "data").clientFailure
     }
-    let (text, size) = (Bytes(chunk.text.utf8), UInt64(chunk.text.utf8.count))
-    guard size <= maxLogTextBytes else {
-      throw Refusal.tooLarge("\(path).text", bytes: size, maximum: maxLogTextBytes).clientFailure
-    }
-    var parts = text.split(
+    var parts = Bytes(chunk.text.utf8).split(
       separator: 0x0A, maxSplits: maxLogTextLines, omittingEmptySubsequences: false)
     if parts.last?.isEmpty == true { parts.removeLast() }
     guard parts.count <= maxLogTextLines else {

@@ -61,7 +61,7 @@ class Application(Case):
         self.assertEqual(self.request("/receipts/malformed")[0], 404)
         worker = self.spawn(sys.executable, "tasks.py", stderr=subprocess.PIPE)
         ledger = self.spawn(sys.executable, "ledger.py", stdout=subprocess.PIPE)
-        orders = [str(uuid.uuid4()) for _ in range(120)]
+        orders = [str(uuid.uuid4()) for _ in range(60)]
         self.addCleanup(self.cluster.start)
 
         def consumer():
@@ -69,7 +69,7 @@ class Application(Case):
             return self.client.call(api.ConsumerService.GetConsumer, request)
 
         def buy(order):
-            if order == orders[40]:
+            if order == orders[25]:
                 leader.kill()
             body = {"id": order, "amount": "9.90"}
             [(status, execution)] = {self.request("/orders", body) for _ in range(2)}

@@ -79,8 +79,8 @@ class Loops(ConsumerCase):
     def test_a_loop_that_hangs_loses_its_delivery(self):
         self.fill(0, acknowledge_timeout=0.5)
         loop = self.client.consume(self.name, max_time=0.3)
-        next(loop)
-        self.assertEqual(eventually("a redelivery", self.rest), [(0, 2)])
+        first = next(loop)
+        self.assertEqual(eventually("a redelivery", self.rest), [(0, first.count + 1)])
 
     def test_a_cluster_without_the_method_causes_only_a_warning(self):
         self.fill(0, 1)

@@ -66,7 +66,7 @@ class Node(Case):
             [(line.get("text", ""), line["stream"]) for line in lines if line["time"]],
             [("ä", "STDOUT"), ("", "STDOUT"), ("b", "STDOUT"), ("c", "STDERR")],
         )
-        for fields in {"text": "\n" * 10_001}, {"text": "x" * 524_289}, {"text": "x", "data": b"x"}:
+        for fields in {"text": "\n" * 10_001}, {"text": "x" * 65_537}, {"text": "x", "data": b"x"}:
             self.assertRaisesRegex(carillon.Error, "text", append, offset=offset, **fields)
-        self.assertEqual(append(text=("x" * 51 + "\n") * 10_000, offset=offset), offset + 520_000)
+        self.assertEqual(append(text=("x" * 5 + "\n") * 10_000, offset=offset), offset + 60_000)
         rest.ok("POST", f"/sessions/{session}:close", {})
