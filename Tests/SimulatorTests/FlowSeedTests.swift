@@ -53,6 +53,17 @@ import Units
     #expect(violations.last?.contains(words) == true, "\(violations)")
   }
 
+  /// Workers crash often with these seeds.
+  @Test func executionsThatWereLostTogetherAreRetriedApart() throws {
+    var mutated = Self.options
+    mutated.mutations = try #require(Bug(named: "retries-together")).mutations
+    let found = (UInt64(16)..<32).first {
+      Simulation(seed: $0, options: mutated).run().violation?.contains("retried together") == true
+    }
+    let seed = try #require(found)
+    #expect(Simulation(seed: seed, options: Self.options).run().violation == nil)
+  }
+
   @Test func operatorsWaitForTheMachineVersionOfFixedRuns() {
     var options = Self.options
     (options.nodes, options.duration) = (3, .seconds(1))

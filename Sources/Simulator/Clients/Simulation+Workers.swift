@@ -24,6 +24,7 @@ struct Worker {
     /// Whether the attempt continued after the session's time to live had passed.
     var hasOutlasted = false
     var result = "{}"
+    var attempt: UInt32 = 1
   }
 
   /// Whether the supervisor still lets an attempt run.
@@ -116,7 +117,7 @@ extension Simulation {
       sendToNode(index, .detach(session: session))
       return
     }
-    if !isHealed, random.clients.happens(3) { return killWorker(number) }
+    if !isHealed, random.clients.happens(3) || crashes(number) { return killWorker(number) }
     guard let index = clients.workers[number].attachedTo else { return attach(number, session) }
     if now >= clients.workers[number].renewAt { renew(number, session, at: index) }
     for lease in clients.workers[number].leases where lease.until <= now && !lease.isEnded {
@@ -125,6 +126,14 @@ extension Simulation {
     // The worker may have died while it ended a lease.
     guard clients.workers[number].session == session else { return }
     credit(number, session, at: index)
+  }
+
+  /// In half of the seeds with flows, busy workers crash, and second attempts crash their workers
+  /// again. This gives `SuspectOracle` executions that were lost twice together.
+  private func crashes(_ number: Int) -> Bool {
+    guard mix.hasFlows, seed / 16 % 2 == 1 else { return false }
+    let running = clients.workers[number].leases.filter { !$0.isEnded }
+    return running.contains { $0.attempt == 2 } || running.count > 1 && random.clients.happens(300)
   }
 
   /// Called when no renewal was confirmed in time. Ends the attempts that may not continue without
@@ -382,7 +391,8 @@ extension Simulation {
     clients.workers[number].leases.append(
       Worker.HeldLease(
         execution: execution, token: token, until: now + plan.duration, plan: plan,
-        withoutContact: lease.withoutContact ?? .zero, result: isOfRun ? "{\(RunJobs.list)}" : "{}")
+        withoutContact: lease.withoutContact ?? .zero, result: isOfRun ? "{\(RunJobs.list)}" : "{}",
+        attempt: attempt)
     )
     if lease.withoutContact != nil, now >= clients.workers[number].confirmed + Clients.ttl {
       // A supervisor starts nothing after its session has expired, even an attempt that could

@@ -109,10 +109,9 @@ class Senders(unittest.TestCase):
             "grafana --signature-header X-Signature --timestamp-header X-Time",
         ]:
             self.ctl(f"module hook m {flags} --sign-with keys/hook --header X-Other={SECRET}")
-        files = [one for one in self.folder.rglob("*") if one.is_file()]
-        self.assertEqual(
-            [one.name for one in files if SECRET.encode() in one.read_bytes()], ["hook"]
-        )
+        # Files disappear during the search, so its exit status says nothing.
+        found = self.cluster.run("sh", "-c", f"grep -rlsF '{SECRET}' . || true").stdout
+        self.assertEqual(found.split(), ["./keys/hook"])
 
     def test_headers_reach_filters_and_a_ping_starts_only_those_who_ask(self):
         for kind, jobs in {
