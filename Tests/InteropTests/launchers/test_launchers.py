@@ -36,7 +36,7 @@ def setUpModule():
 
 
 def start_worker(user, queue, *flags):
-    command = PREFIX / "bin/clusterd", "worker", "--name", queue, "--queue", queue, "--drain", "1s"
+    command = PREFIX / "bin/clusterd", "worker", "--name", queue, "--queue", queue, "--drain", "1"
     place = "--endpoint", cluster.endpoints, "--data", TOP / user / queue
     flags = "--worker-path", servers.PATH, *flags
     return cluster.spawn(queue, *servers.as_user(user), *command, *place, *flags)
@@ -64,9 +64,9 @@ class Run:
 
     def until(self, what, holds):
         try:
-            return eventually(what, lambda: holds(found := self.get()) and found, 60)
+            return worker.wait_until(what, lambda: holds(found := self.get()) and found, 60)
         except AssertionError as error:
-            raise AssertionError(f"{error}\n{self.get()}\n{cluster.report()}") from None
+            raise AssertionError(f"{error}\n{self.get()}") from None
 
     def end(self, state):
         found = self.until("the end", lambda found: "endTime" in found)
