@@ -159,8 +159,10 @@ extension StateMachine {
         lease, percent: UInt8(report.percent), message: report.message, session: session, &output)
       : reportStopFailure(lease, error: stopError, session: session, &output)
     guard let cancelling else {
-      return .deferred(
-        .ended(execution: lease.execution, token: lease.token, kind: command.kind))
+      // Late progress of a cancelled attempt succeeds. A late stop error is refused like a late
+      // extension, because its worker keeps trying until it learns that the lease has ended.
+      let kind: CommandKind = stopError.isEmpty ? command.kind : .extendLease
+      return .deferred(.ended(execution: lease.execution, token: lease.token, kind: kind))
     }
     return answer(output) { ReportProgressResponse(cancelling: cancelling).encoded() }
   }
