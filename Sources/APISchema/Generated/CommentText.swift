@@ -1559,7 +1559,7 @@ extension Comments {
     carillon.v1.LogChunk.last Whether this is the attempt's last chunk, which may slightly exceed the log's size limit.
     carillon.v1.LogChunk.offset The offset of the chunk's first byte within the attempt's log, in uncompressed bytes.
     carillon.v1.LogChunk.standard_error If true, the lines of `text` were written to standard error instead of standard output.
-    carillon.v1.LogChunk.text The lines as plain text, separated by newlines, for a worker that cannot encode `data`. It cannot be combined with `data`. A chunk may have up to 10,000 lines and 512 KiB, and its end also ends a line. The lines get the time at which the cluster receives them.
+    carillon.v1.LogChunk.text The lines as plain text, separated by newlines, for a worker that cannot encode `data`. It cannot be combined with `data`. A chunk may have up to 10,000 lines and 64 KiB, and its end also ends a line. The lines get the time at which the cluster receives them.
     carillon.v1.LogChunk.token The fencing token of the lease.
     carillon.v1.LogChunk.uncompressed_bytes The number of bytes that the chunk adds to the log. If it is 0, the cluster measures the lines.
     carillon.v1.LogLine One line of an attempt's log.

@@ -702,7 +702,7 @@ public struct LogChunk: WireMessage {
   /// Whether this is the attempt's last chunk, which may slightly exceed the log's size limit.
   public var last: Bool = false
   /// The lines as plain text, separated by newlines, for a worker that cannot encode `data`. It cannot be
-  /// combined with `data`. A chunk may have up to 10,000 lines and 512 KiB, and its end also ends a line.
+  /// combined with `data`. A chunk may have up to 10,000 lines and 64 KiB, and its end also ends a line.
   /// The lines get the time at which the cluster receives them.
   public var text: String = ""
   /// If true, the lines of `text` were written to standard error instead of standard output.
