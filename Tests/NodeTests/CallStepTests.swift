@@ -13,7 +13,9 @@ struct CallStepTests {
     "a role permits its own methods and those of lower roles",
     arguments: [
       (.admin, Access.Role.allCases),
-      (.operator, [.unspecified, .anyone, .viewer, .operator, .publisher]),
+      (.operator, [.unspecified, .anyone, .viewer, .operator, .publisher, .runner]),
+      (.runner, [.unspecified, .anyone, .runner]),
+      (.backup, [.unspecified, .anyone, .backup]),
       (.viewer, [.unspecified, .anyone, .viewer]),
       (.publisher, [.unspecified, .anyone, .publisher]),
       (.worker, [.unspecified, .anyone, .worker]),
