@@ -32,7 +32,7 @@ package struct SignedToken: Sendable {
       let claims = try? JSON(parsing: parts[1])
     else {
       throw .rejected(
-        "this is not a JSON Web Token: use the provider's ID token, which has three parts separated by dots"
+        "this is not a JSON Web Token: use an ID token, which has three parts separated by dots"
       )
     }
     let name = header["alg"]?.text ?? "none"

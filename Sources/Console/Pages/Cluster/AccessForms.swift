@@ -14,7 +14,7 @@ enum AccessForms {
         Field(
           "principal", "Principal",
           hint:
-            "The name of a user or service. For single sign-on: group:ISSUER/GROUP or user:ISSUER/SUBJECT."
+            "A user or service. For single sign-on: group:ISSUER/GROUP or user:ISSUER/SUBJECT."
         ).required,
         Field("role", "Role", .choice(roles), "VIEWER"),
         Field(

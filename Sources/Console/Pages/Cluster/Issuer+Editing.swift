@@ -11,7 +11,7 @@ extension Issuer: EditableResource {
     "Its users are signed out, and the roles of its users and groups are removed."
   }
   var editing: HTML {
-    "If you change the URL, the client ID, the audience or a claim, the issuer's users must sign in again."
+    "If you change the URL, the client ID, the audience or a claim, its users must sign in again."
   }
 
   static func rows(for stored: Issuer?) -> [FormRow<Issuer>] {
