@@ -1,5 +1,5 @@
-/// Decides which names a parameter may have. Whoever runs a job chooses the values, so a parameter must not
-/// be a variable that makes a shell, the dynamic linker or a common tool run other code.
+/// Decides which names a parameter may have. Whoever runs a job chooses the values, so a parameter
+/// must not be a variable that makes a shell, the dynamic linker or a common tool run other code.
 enum ParameterName {
   static let maxBytes = 64
 

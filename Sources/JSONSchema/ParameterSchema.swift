@@ -1,8 +1,9 @@
 public import Messages
 import Units
 
-/// Validates a job's parameters and their values. The leader does so for requests. The worker does so again
-/// before each attempt, because events, results and requeues supply values that no request has checked.
+/// Validates a job's parameters and their values. The leader does so for requests. The worker does so
+/// again before each attempt, because events, results and requeues supply values that no request has
+/// checked.
 public struct ParameterSchema: Sendable {
   /// Every lease carries the schema.
   public static let maxSchemaBytes = 64 << 10

@@ -96,8 +96,9 @@ enum ParameterFlags {
   }
 }
 
-/// The `KEY=VALUE` arguments of a run. ArgumentParser allows only one list of positional arguments, which
-/// `clusterctl run` needs for the command after `--`, so this type has an argument for each possible value.
+/// The `KEY=VALUE` arguments of a run. ArgumentParser allows only one list of positional arguments,
+/// which `clusterctl run` needs for the command after `--`, so this type has an argument for each
+/// possible value.
 struct ParameterArguments: ParsableArguments, CustomReflectable {
   private static let keys = (1...JobParameters.maxCount).map { "value\($0)" }
 
