@@ -27,6 +27,8 @@ import Units
         if step % 8 == 0 { kept[credits: $0.id] = drawn }
         return FreeSession(session: $0.id, credits: kept[credits: $0.id])
       }
+      // Suspects rotate through their sessions, and a new index starts at the first.
+      if !node.machine.sessions.suspects.ends.isEmpty { kept.placements = PlacementCache() }
       let pairs = node.machine.readyWork(for: free)
       try #require(node.machine.readyWork(for: &kept, limit: 1_000) == pairs)
       found += pairs.count
@@ -69,6 +71,7 @@ import Units
     var version: Int32
     var queue: Int32
     var priority: UInt8
+    var isSuspect: Bool
   }
 
   static func check(
@@ -83,7 +86,10 @@ import Units
     var byJob: [Int32: Int] = [:]
     var byQueue: [Int32: Int] = [:]
     var taken: [RecordID: RecordID] = [:]
+    let all = machine.executions.sortedSlots().map { machine.executions[$0] }
+    var withSuspect = Set(all.filter(\.isSuspect).map(\.session))
     func runs(_ live: LiveExecution, _ session: RecordID) -> Bool {
+      if live.isSuspect, withSuspect.contains(session) { return false }
       let version = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
       let (definition, required) = (
         version.definition, (version.movedTo ?? version.placement).required
@@ -108,6 +114,7 @@ import Units
       #expect(live.phase == .waiting && live.isReady)
       #expect(isOpen(live))
       #expect(runs(live, pair.session))
+      if live.isSuspect { withSuspect.insert(pair.session) }
       byJob[live.job, default: 0] += 1
       byQueue[live.queue, default: 0] += 1
       room[pair.session, default: 0] -= 1
@@ -120,7 +127,9 @@ import Units
     for slot in executions.sortedSlots() {
       let live = executions[slot]
       guard live.phase == .waiting, live.isReady, taken[live.id] == nil else { continue }
-      let group = Group(version: live.version, queue: live.queue, priority: live.priority)
+      let group = Group(
+        version: live.version, queue: live.queue, priority: live.priority, isSuspect: live.isSuspect
+      )
       if let first = firstLeft[group], (first.due, first.id) < (live.due, live.id) { continue }
       firstLeft[group] = live
     }
@@ -133,7 +142,7 @@ import Units
         let other = machine.executions[slot]
         #expect(other.priority <= left.priority, "\(other.id) goes before \(left.id)")
         guard other.version == left.version, other.queue == left.queue,
-          other.priority == left.priority
+          other.priority == left.priority, other.isSuspect == left.isSuspect
         else { continue }
         #expect((other.due, other.id) < (left.due, left.id), "within a job the first is first")
       }

@@ -61,7 +61,10 @@ struct ModuleRoute: Sendable, Hashable {
       since: .v10),
     ManifestKey(
       "headers", .texts, "none",
-      "Up to \(maxHeaders) HTTP headers that the event keeps, in addition to `X-GitHub-Event` and `X-Gitlab-Event`.",
+      """
+      Up to \(maxHeaders) HTTP headers that the event keeps, in addition to `X-GitHub-Event` and \
+      `X-Gitlab-Event`.
+      """,
       since: .v10),
   ]
   static let dedupKeys = [

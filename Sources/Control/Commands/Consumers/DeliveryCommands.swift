@@ -91,6 +91,7 @@ struct ConsumerRelease: ClusterCommand {
 
       Examples:
         clusterctl consumer release cmdb 40211:17 40212:18
+        clusterctl consumer release cmdb 40213:19 -o json
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -115,6 +116,7 @@ struct ConsumerExtend: ClusterCommand {
     commandName: "extend", abstract: "Allow more time to acknowledge deliveries.",
     discussion: """
       Examples:
+        clusterctl consumer extend cmdb 40211:17 40212:18
         clusterctl consumer extend cmdb 40211:17 --for 10m
       """)
 
