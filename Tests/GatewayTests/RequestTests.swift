@@ -110,7 +110,10 @@ import Units
     (#"POST /jobs {"name":"a",}"#, "body: line 1, column 13"),
     ("POST /jobs []", "body: expected an object"),
     ("PUT /jobs/a", "body: the request body is empty"),
-    (#"PUT /jobs/a {"name":"b"}"#, "the path's job.name: this value contradicts name"),
+    (
+      #"PUT /jobs/a {"name":"b"}"#,
+      "the path's job.name: this value contradicts name: remove one of them; resources cannot be renamed"
+    ),
     (
       #"POST /schedules {"cron":"x","atTime":"2027-01-01T00:00:00Z"}"#,
       "atTime: this value contradicts cron"

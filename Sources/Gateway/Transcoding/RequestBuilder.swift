@@ -58,7 +58,8 @@ struct RequestBuilder {
         try holder.set(variable.field, to: value, at: place)
       } catch {
         var failure = error
-        if route.verb == .patch { failure.message += "; resources cannot be renamed" }
+        let isUpdate = route.verb == .patch || (route.verb == .put && !variable.parents.isEmpty)
+        if isUpdate { failure.message += "; resources cannot be renamed" }
         throw failure
       }
     }
