@@ -4,6 +4,7 @@ import os
 import pickle
 from datetime import timedelta
 from unittest import mock
+from uuid import UUID
 
 from library_case import Case
 from nodes import free_port
@@ -92,6 +93,14 @@ class Calls(Case):
         old = self.client.call(api.ExecutionService.Enqueue, unsorted, idempotency_key="old")
         again = self.client.enqueue("sorted", {"b": 1, "a": 2}, idempotency_key="old")
         self.assertEqual(again, old.execution)
+
+    def test_an_id_can_be_an_idempotency_key(self):
+        self.client.ensure_job("keyed")
+        for key in UUID(int=1), 0:
+            first = self.client.enqueue("keyed", idempotency_key=key)
+            self.assertEqual(self.client.enqueue("keyed", idempotency_key=str(key)), first)
+        with self.assertRaisesRegex(TypeError, "idempotency_key must be a string"):
+            self.client.enqueue("keyed", idempotency_key=1.5)
 
     def test_an_event_keeps_its_options(self):
         self.client.apply_consumer("options", "disk:added")

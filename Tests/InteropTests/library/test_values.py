@@ -67,7 +67,8 @@ class Values(unittest.TestCase):
         for cls, plain, words in [
             (Tree, {"size": 1, "parts": [{"size": True}]}, r"value.parts\[0\].size .* int"),
             (Tree, {}, "missing.*size"),
-            (Model, {}, "paidAt"),
+            (Model, {}, "^value is not a valid Model: paidAt: Field required$"),
+            (Model, 1, "Model: Input should be an object$"),
             (Decimal, "ten", "not a valid Decimal"),
             (Literal["a"], "b", "use one of 'a'"),
             (tuple[int, int], [1], "expected 2 items"),
@@ -109,6 +110,7 @@ class Values(unittest.TestCase):
         for options, words in [
             ({"priorty": 1}, "did you mean 'priority'"),
             ({"retry": {"dely": 1}}, "'retry.dely'"),
+            ({"time_limit": 1}, "did you mean 'timeout'"),
             ({"retry": 3}, "retry must be a dict"),
             ({"timeout": "5m"}, "invalid timeout '5m'.*timedelta"),
             ({"timeout": float("inf")}, "invalid timeout inf"),
@@ -118,6 +120,17 @@ class Values(unittest.TestCase):
             ({"labels": {"a": []}}, "labels.a must be a string"),
         ]:
             self.assertRaisesRegex((TypeError, ValueError), words, build, api.Job, options)
+
+    @mock.patch.dict("os.environ", clear=True)
+    def test_handlers_can_be_registered_without_endpoints(self):
+        for cls in carillon.Worker, carillon.ConsumerRunner:
+            service = cls()
+            service.handler("a")(lambda argument: None)
+            self.assertRaisesRegex(ValueError, "no endpoints given", service.run)
+            self.assertRaisesRegex(ValueError, "invalid address", cls, "nowhere")
+
+    def test_the_key_of_a_testing_event_becomes_a_string(self):
+        self.assertEqual(testing.event("a", {}, key=ID).key, str(ID))
 
     def test_the_testing_context_records_what_a_worker_would_send(self):
         context = testing.Context(secrets={"db": "hunter-two"})

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import contextlib
 import contextvars
+import functools
 import math
 import queue
 import threading
@@ -14,7 +15,7 @@ from . import _deliveries as deliveries
 from ._calls import Caller, run
 from ._errors import Error
 from ._json import convert, declared_types
-from ._nodes import Credentials, logger
+from ._nodes import Credentials, has_endpoints, logger
 from ._reader import MAX_TIME, Reader, stop_all
 from ._service import Service
 from ._values import Delivery, Seconds, to_seconds
@@ -57,9 +58,16 @@ class ConsumerRunner(Service[Delivery]):
         When the runner is stopped, running handlers get `drain_time` to finish.
         """
         super().__init__(drain_time)
-        self._caller = Caller(endpoints, **credentials)
+        self._credentials = credentials
+        if has_endpoints(endpoints):
+            self._caller = Caller(endpoints, **credentials)
         self._prefetch, self._max_time = prefetch, to_seconds(max_time, "max_time")
         self._handlers: dict[str, Callable[[Delivery], Any]] = {}
+
+    @functools.cached_property
+    def _caller(self) -> Caller:
+        """Reads missing endpoints only when running, so that unit tests can import the handlers."""
+        return Caller(**self._credentials)
 
     def handler(self, consumer: str) -> Callable[[H], H]:
         """Returns a decorator that registers a regular or `async` function for the consumer.

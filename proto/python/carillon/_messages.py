@@ -34,6 +34,13 @@ ALIASES = {
     "EnqueueRequest": {**_ATTEMPT_NAMES, "not_before": "not_before_time"},
     "EventDraft": {"not_before": "not_before_time"},
 }
+#: Options of Celery, and the names that an error suggests for them.
+_CELERY_NAMES = {
+    "countdown": "delay",
+    "eta": "not_before",
+    "time_limit": "timeout",
+    "rate_limit": "rate",
+}
 #: The field that is meant if a single value stands in place of a message.
 _MAIN_FIELDS = {"Concurrency": "limit", "EventFilter": "predicate", "SecretReference": "name"}
 
@@ -49,7 +56,9 @@ def _fill(message: Any, fields: Mapping[str, Any], prefix: str) -> None:
     aliases = ALIASES.get(message.DESCRIPTOR.name, {})
     for name in sorted(fields, key=aliases.__contains__):
         if name not in known and name not in aliases:
-            similar = difflib.get_close_matches(name, [*aliases, *known], 1)
+            similar = difflib.get_close_matches(
+                _CELERY_NAMES.get(name, name), [*aliases, *known], 1
+            )
             hint = f": did you mean {similar[0]!r}?" if similar else ""
             raise TypeError(f"unknown option {prefix + name!r}{hint}")
         if fields[name] is None:
@@ -118,11 +127,18 @@ def _scalar(field: Any, value: Any, path: str) -> Any:
         return numbers[word]
     if field.type == field.TYPE_BYTES and not isinstance(value, bytes):
         return encode(value, f"the {path}")
-    if field.type == field.TYPE_STRING and not isinstance(value, (str, bytes)):
-        if isinstance(value, bool) or not isinstance(value, (int, UUID)):
-            raise TypeError(f"{path} must be a string, not {type(value).__name__}")
-        return str(value)
+    if field.type == field.TYPE_STRING and not isinstance(value, bytes):
+        return text(value, path)
     return value
+
+
+def text(value: object, path: str) -> str:
+    """Accepts an integer or a UUID in place of a string, because keys are often IDs."""
+    if isinstance(value, str):
+        return value
+    if isinstance(value, bool) or not isinstance(value, (int, UUID)):
+        raise TypeError(f"{path} must be a string, not {type(value).__name__}")
+    return str(value)
 
 
 def differences(wanted: Message, found: Message) -> Iterator[str]:

@@ -146,6 +146,10 @@ class Nodes:
         )
 
 
+def has_endpoints(endpoints: str | Sequence[str] | None) -> bool:
+    return bool(endpoints or os.environ.get("CARILLON_ENDPOINTS"))
+
+
 def _addresses(endpoints: str | Sequence[str]) -> list[str]:
     if not endpoints:
         raise ValueError(

@@ -16,7 +16,7 @@ from . import api
 from ._calls import Caller, Steps, retried
 from ._errors import Error, ExecutionFailed
 from ._json import dumps
-from ._messages import build, with_payload
+from ._messages import build, text, with_payload
 from ._method import Method, Request, Response
 from ._values import Seconds, Submission, decode, to_seconds
 
@@ -36,7 +36,7 @@ def call(
     method: Method[Request, Response],
     request: Request,
     *,
-    idempotency_key: str | None = None,
+    idempotency_key: str | int | UUID | None = None,
     call_timeout: Seconds | None = None,
 ) -> Steps[Response]:
     """Calls any unary API method.
@@ -48,7 +48,8 @@ def call(
             f"{method.path} expects a request of type carillon.api.{method.request.__name__}"
         )
     timeout = self._seconds(call_timeout)
-    response = yield from retried(self._nodes, method, request, timeout, idempotency_key)
+    key = None if idempotency_key is None else text(idempotency_key, "idempotency_key")
+    response = yield from retried(self._nodes, method, request, timeout, key)
     if method.needs_key:
         for warning in getattr(response, "warnings", ()):
             self._nodes.warn(warning)
@@ -60,7 +61,7 @@ def enqueue(
     job: str,
     payload: Any = None,
     *,
-    idempotency_key: str | None = None,
+    idempotency_key: str | int | UUID | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EnqueueOptions],
 ) -> Steps[str]:
@@ -76,7 +77,7 @@ def submit(
     job: str,
     payload: Any = None,
     *,
-    idempotency_key: str | None = None,
+    idempotency_key: str | int | UUID | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EnqueueOptions],
 ) -> Steps[Submission]:
@@ -93,7 +94,7 @@ def enqueue_many(
     job: str,
     payloads: Iterable[Any],
     *,
-    idempotency_key: str | None = None,
+    idempotency_key: str | int | UUID | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EnqueueOptions],
 ) -> Steps[list[str]]:
@@ -167,14 +168,14 @@ def publish(
     *,
     key: str | int | UUID = "",
     delay: Seconds | None = None,
-    idempotency_key: str | None = None,
+    idempotency_key: str | int | UUID | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EventOptions],
 ) -> Steps[str]:
     """Publishes an event, and returns its ID. `delay` is measured with this host's clock."""
     if delay is not None:
         # The request has only a time, which would differ in each repetition of the call.
-        if idempotency_key or options.get("not_before"):
+        if idempotency_key is not None or options.get("not_before"):
             raise TypeError(
                 "delay cannot be combined with idempotency_key or not_before: pass a fixed not_before"
             )
@@ -192,7 +193,7 @@ def _send(
     method: Method[Request, Response],
     request: Request,
     parts: Iterable[tuple[api.EnqueueRequest | api.EventDraft, Any]],
-    key: str | None,
+    key: str | int | UUID | None,
     timeout: Seconds | None,
 ) -> Steps[Response]:
     """Sends a request. `parts` are its messages that have a payload, each with the payload's value.

@@ -34,7 +34,9 @@ class Service(abc.ABC, Generic[Argument]):
         Every call of a handler runs inside that context manager. The first hook is the outermost.
         """
         if inspect.isgeneratorfunction(hook) or inspect.isasyncgenfunction(inspect.unwrap(hook)):
-            raise TypeError("a hook must be a regular function with @contextlib.contextmanager")
+            raise TypeError(
+                "around needs a function that is not async and has @contextlib.contextmanager"
+            )
         self._hooks.append(hook)
         return hook
 

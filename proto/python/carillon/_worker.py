@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, TypeVar
 from . import api
 from ._context import Context
 from ._json import declared_types
-from ._nodes import Credentials, Nodes
+from ._nodes import Credentials, Nodes, has_endpoints
 from ._service import Service
 from ._values import Seconds
 from ._version import __version__
@@ -46,7 +46,9 @@ class Worker(Service[Context]):
         Without `share_loop`, `run` gives each attempt of an `async` handler its own event loop.
         """
         super().__init__(drain_time, share_loop)
-        self._nodes = Nodes(endpoints, credentials)
+        # Unit tests import the file that registers the handlers, so only running needs endpoints.
+        self._credentials = credentials
+        self._nodes = Nodes(endpoints, credentials) if has_endpoints(endpoints) else None
         self._captures_output = capture_output
         host = socket.gethostname()
         self._hello = api.Hello(
@@ -75,6 +77,7 @@ class Worker(Service[Context]):
             raise ValueError('the worker has no handlers: add one with @worker.handler("NAME")')
         if not 1 <= concurrency <= 10_000:
             raise ValueError(f"concurrency must be from 1 to 10000, not {concurrency!r}")
+        self._nodes = self._nodes or Nodes(None, self._credentials)
         hello = api.Hello(
             name=f"{self._hello.host}-{os.getpid()}",
             process=os.getpid(),

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime, timedelta, timezone
 from typing import Any
+from uuid import UUID
 
 from . import _context, api
 from ._masking import Masker
+from ._messages import text
 from ._values import Delivery, Event, Payload, decode, seconds, timestamp
 from ._work.attempt import Attempt
 
@@ -84,11 +86,15 @@ class Context(_context.Context[Any, Any]):
 
 
 def event(
-    name: str, payload: Payload, *, key: str = "", headers: Mapping[str, str] | None = None
+    name: str,
+    payload: Payload,
+    *,
+    key: str | int | UUID = "",
+    headers: Mapping[str, str] | None = None,
 ) -> Event[Payload]:
     """Returns an event for the context of a listener, or for `delivery`."""
     now = datetime.now(timezone.utc)
-    return Event(name, _ID, 1, now, "test", key, payload, headers=dict(headers or {}))
+    return Event(name, _ID, 1, now, "test", text(key, "key"), payload, headers=dict(headers or {}))
 
 
 def delivery(event: Event[Payload], *, consumer: str = "test", count: int = 1) -> Delivery[Payload]:
