@@ -486,7 +486,16 @@ def convert(value: Any, cls: type[T], name: str = "value") -> T:
     except _Mismatch:
         raise
     except (TypeError, ValueError, ArithmeticError, LookupError) as error:
-        raise _Mismatch(f"{name} is not a valid {getattr(cls, '__name__', cls)}: {error}") from None
+        kind = getattr(cls, "__name__", cls)
+        raise _Mismatch(f"{name} is not a valid {kind}: {_problem(error)}") from None
+
+
+def _problem(error: Any) -> str:
+    """Shortens an error of pydantic, which has three lines for each member, to a single line."""
+    if not hasattr(error, "error_count"):
+        return str(error)
+    problems = [(".".join(map(str, one["loc"])), one["msg"]) for one in error.errors()]
+    return "; ".join(f"{path}: {message}" if path else message for path, message in problems)
 
 
 def _typed(value: Any, hint: Any, path: str) -> Any:
