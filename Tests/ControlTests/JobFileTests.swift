@@ -127,6 +127,9 @@ import Units
       "line 3: jobs[0].retry.dealy: unknown field\nhint: did you mean delay?"
     ),
     (#""retries": 3"#, "inside the object retry"),
+    (#""via": "ssh""#, "did you mean launcher?"),
+    (#""with": {}"#, "did you mean launcherOptions?"),
+    (#""params": []"#, "define each parameter in payloadSchema"),
     (#""timeouts": {"attempt": 300}"#, "line 3: jobs[0].timeouts.attempt: invalid duration '300'"),
     (#""id": "1""#, "the field is read-only"),
     (#""schedules": [{"name": "a"}]"#, "jobs[0].schedules[0]: a schedule needs exactly one"),

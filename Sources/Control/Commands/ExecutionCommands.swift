@@ -47,7 +47,8 @@ enum ExecutionText {
 
   static func attempt(_ execution: Execution) -> String {
     if execution.attempt == 0 { return "–" }
-    return execution.maxAttempts == 0
+    // Lost attempts do not count against the maximum, so the number can exceed it.
+    return execution.attempt > execution.maxAttempts
       ? "\(execution.attempt)" : "\(execution.attempt) of \(execution.maxAttempts)"
   }
 

@@ -171,7 +171,7 @@ extension Problem {
       excerpt = failure.violations.filter { !message.contains($0.description) }
         .map { "\($0.field): \($0.description)" }
     }
-    hint = entry("hint")
+    hint = entry("hint") ?? failure.hint
     if error.status.code == .unauthenticated,
       let login = try? Logins.ofUser?.read().first(where: { $0.overlaps(context.addresses) }),
       let other = context.addresses.first(where: { !login.covers([$0]) })

@@ -209,6 +209,7 @@ struct FileObject {
         : problem("the field is deprecated", hint: "remove it")
     }
     let names = type.fields.map(\.jsonName) + others
+    if let hint = hintForFlagName(among: names) { return problem("unknown field", hint: hint) }
     let nested = type.leaves.filter { $0.path.contains(".") }.first {
       FileObject.isSame(key, $0.field.name) || FileObject.isSame(key, $0.path)
     }
@@ -217,6 +218,18 @@ struct FileObject {
       ?? Suggestion.nearest(to: key, in: names).map { "did you mean \($0)?" }
     return problem(
       "unknown field", hint: hint ?? "valid fields: \(names.joined(separator: ", "))")
+  }
+
+  /// Returns a hint if the key is the name of a flag whose field has an unrelated name.
+  private func hintForFlagName(among names: [String]) -> String? {
+    switch key {
+    case "via": names.contains("launcher") ? "did you mean launcher?" : nil
+    case "with": names.contains("launcherOptions") ? "did you mean launcherOptions?" : nil
+    case "param", "params", "parameters":
+      names.contains("payloadSchema")
+        ? #"define each parameter in payloadSchema, as a property with "x-variable": true"# : nil
+    default: nil
+    }
   }
 
   func members() throws(Problem) -> [FileObject] {

@@ -11,7 +11,7 @@ extension Findings {
     guard last != .epoch else {
       return .good("no backup has been recorded; take one with 'clusterctl snapshot save FILE'")
     }
-    let text = "the last backup was taken at \(Instant(seconds: last.seconds))"
+    let text = "the last backup was taken at \(Instant(seconds: last.seconds).shortText)"
     guard facts.now - last > Findings.maxBackupAge else { return .good(text) }
     return .warning(
       "\(text), \((facts.now.seconds - last.seconds) / 86_400) days ago",

@@ -205,6 +205,8 @@ extension Refusal {
 
     // Resources that the request names.
     case .notFound(let kind, let name): "\(kind.name) \(quoted(name)) not found"
+    case .unknownReference(_, .issuer, let name):
+      "issuer \(quoted(name)) not found: run 'clusterctl access issuer list' to see the available names"
     case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
       """
       \(kind.name) \(quoted(name)) not found: run 'clusterctl \(kind.name) list' to see the \

@@ -146,7 +146,8 @@ enum ExecutionPage {
       ("Job version", "\(execution.jobVersion)"),
       (
         "Attempts",
-        "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"
+        execution.maxAttempts < max(execution.attempt, 1)
+          ? "\(execution.attempt)" : "\(execution.attempt) of \(execution.maxAttempts)"
       ),
       ("Overrides", execution.ownRules), ("Late after", .exactTime(execution.finishByTime)),
       ("Error", .excerpt(DisplayName.error(execution.error), bytes: 16 << 10)),
