@@ -167,6 +167,7 @@ class Podman(Commands, Case):
 
     def assert_gone(self, run, user="worker"):
         self.assertEqual((run.sleepers(), containers(user)), (set(), []))
+        self.assertEqual([*Path("/run").glob("runc/*"), *Path("/tmp").glob("*/runc/*")], [])
 
     def test_root_worker_runs_containers_with_its_default_isolation(self):
         self.addCleanup(servers.remove_podman_groups, servers.podman_groups())
