@@ -52,6 +52,8 @@ import Testing
     ("flow create a", "unknown command 'flow'", "--step"),
     ("get backup", "unknown command 'get'", "'job get' or 'execution get'"),
     ("run a --shell b", "unknown option '--shell' for 'clusterctl run'", "job update JOB --shell"),
+    ("run a --param x=y", "unknown option '--param' for", "write 'x=y' without --param"),
+    ("run a --param=x=y", "unknown option '--param' for", "write 'x=y' without --param"),
     ("job create a --comand=b", "unknown option '--comand' for", "did you mean '--command'?"),
     ("job create a --command b --host c", "unknown option '--host' for", "'--on'?"),
     ("job delete a --force", "unknown option '--force' for", "'--yes'?"),

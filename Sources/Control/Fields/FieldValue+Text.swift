@@ -100,12 +100,15 @@ extension FieldValue {
 
 extension FieldValues {
   /// Returns an aligned line for each field that has a value, such as `max retry delay  1m`.
-  func lines(of type: MessageType, except shown: Set<String>) -> [String] {
+  func lines(
+    of type: MessageType, except shown: Set<String>,
+    adding more: KeyValuePairs<String, String> = [:]
+  ) -> [String] {
     // Only the fields of a job have labels that are clear without their parents. A consumer shares some.
     let infos =
       type.name == Job.typeName
       ? FieldInfo.job : FieldInfo.all(of: type.name).filter { $0.path.isOrIsIn("backoff") }
-    let rows = type.leaves.compactMap { leaf -> (label: String, text: String)? in
+    var rows = type.leaves.compactMap { leaf -> (label: String, text: String)? in
       guard !shown.contains(leaf.path), let value = self[leaf.path] else { return nil }
       let info = infos.first { $0.path == leaf.path && $0.isEditable }
       let label = Self.label(
@@ -118,6 +121,7 @@ extension FieldValues {
       default: return (label, value.text(as: leaf.field.kind))
       }
     }
+    for (label, text) in more where !text.isEmpty { rows.append((label, text)) }
     let width = rows.map(\.label.count).max() ?? 0
     return rows.map { FieldLine.text($0.label, $0.text, width: width + 2) }
   }

@@ -60,7 +60,8 @@ enum UsageError {
     }
     return Problem(
       "unknown option '\(Table.cut(flag, to: 80))' for '\(path.fullName)'",
-      hint: hint(for: flag, of: path, among: known).map { "\($0) \(help)" } ?? help, status: .usage)
+      hint: hint(for: flag, in: arguments, of: path, among: known).map { "\($0) \(help)" } ?? help,
+      status: .usage)
   }
 
   /// Whether a word is a long option or a single short one, and not a negative number or `-`.
@@ -68,13 +69,25 @@ enum UsageError {
     word.hasPrefix("--") || word.count == 2 && word.hasPrefix("-") && word.last?.isLetter == true
   }
 
-  private static func hint(for flag: String, of path: CommandPath, among known: [ArgumentInfo])
+  private static func hint(
+    for flag: String, in arguments: [String], of path: CommandPath, among known: [ArgumentInfo]
+  )
     -> String?
   {
     let shown = known.filter { !$0.isHidden && $0.kind != .positional }
     let documented = shown.flatMap { [$0.name] + $0.negations.prefix(1) }
     let related = relatedFlags.first { $0.contains(flag) }?.first(where: documented.contains)
     if let related { return "did you mean '\(related)'?" }
+    let takesValues =
+      ["run", "trigger"].contains(path.name)
+      || path.words.first == "schedule" && ["create", "update"].contains(path.name)
+    if flag == "--param", takesValues {
+      let words = arguments.drop { $0 != flag && !$0.hasPrefix(flag + "=") }
+      let given = words.first == flag ? words.dropFirst().first : words.first
+      let value = String((given ?? "").trimmingPrefix(flag + "="))
+      let shown = value.contains("=") ? Table.cut(value, to: 80) : "KEY=VALUE"
+      return "write '\(shown)' without --param;"
+    }
     let usesJob = ["run", "trigger"].contains(path.name) || path.words.first == "schedule"
     if usesJob, path.words.first != "module",
       JobOptions.rows.contains(where: { "--" + $0.flag == flag })

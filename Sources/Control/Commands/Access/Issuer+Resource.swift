@@ -15,11 +15,12 @@ extension Issuer: NamedResource {
 
   var lines: [String] {
     ["\(name)   version \(version)   id \(id)"]
-      + FieldValues(of: self).lines(of: Flags.type, except: ["name", "trusted_certificates"])
-      + FieldLine.all([
-        "trusts": trustedCertificates.isEmpty ? "" : "additional certificates (see -o json)",
-        "redirect URI": clientId.isEmpty ? "" : redirectURI,
-      ])
+      + FieldValues(of: self).lines(
+        of: Flags.type, except: ["name", "trusted_certificates"],
+        adding: [
+          "trusts": trustedCertificates.isEmpty ? "" : "additional certificates (see -o json)",
+          "redirect URI": clientId.isEmpty ? "" : redirectURI,
+        ])
   }
 
   static func table(_ issuers: [Issuer], wide: Bool) -> Table {
