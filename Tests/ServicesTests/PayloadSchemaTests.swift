@@ -90,6 +90,11 @@ import Units
     try await cluster.refuses(Jobs.updateJob, UpdateJobRequest(job: stricter), "'boot/nightly'")
     try await cluster.refuses(
       Jobs.applyJobs, ApplyJobsRequest(jobs: [stricter]), "jobs[0].payload_schema: ")
+    var set = ApplyJobsRequest(jobs: [stricter], validateOnly: true)
+    set.outdatedSchedules = ["other/nightly", "boot/other"]
+    try await cluster.refuses(Jobs.applyJobs, set, "would become invalid (/rack is required)")
+    set.outdatedSchedules = ["boot/nightly"]
+    try await cluster.accepts(Jobs.applyJobs, set)
     var timed = Job(name: "boot")
     timed.schedule = "@daily"
     try await cluster.refuses(

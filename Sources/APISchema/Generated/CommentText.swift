@@ -75,6 +75,7 @@ extension Comments {
     carillon.v1.AppendLogsResponse.full Whether the log has reached its size limit, so that further chunks are dropped.
     carillon.v1.AppendLogsResponse.next_offset The offset at which the next chunk must begin.
     carillon.v1.ApplyJobsRequest.jobs The jobs to create or update.
+    carillon.v1.ApplyJobsRequest.outdated_schedules The schedules, each as `job/name`, that the caller will delete or give a new payload right after this call. Their stored payloads do not have to match a new `payload_schema`. This call does not change them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
     carillon.v1.ApplyJobsRequest.owner The owner of this set of jobs: the name of a module, or any name that you choose.
     carillon.v1.ApplyJobsRequest.prune If true, the jobs that belong to `owner` and are not in `jobs` are deleted. This requires `owner`.
     carillon.v1.ApplyJobsRequest.validate_only If true, the request is checked but nothing is changed.

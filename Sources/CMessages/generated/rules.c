@@ -2322,6 +2322,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
+  {10, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 347, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -5111,6 +5112,7 @@ const char *const carillon_field_names[] = {
   "prune",
   "owner",
   "validate_only",
+  "outdated_schedules",
   NULL,
   "items",
   NULL,
@@ -5925,85 +5927,85 @@ const carillon_message_rule carillon_message_rules[] = {
   {2296, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
   {2299, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
   {2303, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2315, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2320, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2322, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2328, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2333, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2336, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2340, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2354, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2359, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2361, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2368, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2372, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2374, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2377, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2383, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2389, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2391, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2393, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2396, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2401, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2424, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2432, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2439, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2443, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2456, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2461, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2469, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2471, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2476, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2485, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2487, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2492, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2496, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2499, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2503, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2508, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2512, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2515, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2518, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2525, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2532, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2557, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2579, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2609, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2609, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2614, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2617, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2619, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2622, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2625, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2630, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2634, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2640, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2643, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2646, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2648, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2650, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2652, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2673, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2676, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2678, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2683, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2686, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2691, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2695, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2697, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2699, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2703, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2707, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2712, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2715, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2719, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2724, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2726, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2730, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2775, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2775, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2780, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2783, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2315, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2321, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2323, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2329, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2334, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2337, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2341, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2355, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2360, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2362, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2369, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2373, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2375, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2378, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2384, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2390, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2392, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2394, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2397, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2402, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2425, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2433, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2440, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2444, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2457, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2462, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2470, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2472, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2477, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2486, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2488, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2493, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2497, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2500, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2504, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2509, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2513, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2516, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2519, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2526, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2533, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2558, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2580, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2610, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2610, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2615, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2618, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2620, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2623, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2626, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2631, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2635, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2641, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2644, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2647, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2649, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2651, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2653, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2674, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2677, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2679, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2684, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2687, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2692, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2696, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2698, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2700, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2704, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2708, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2713, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2716, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2720, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2725, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2727, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2731, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2776, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2776, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2781, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2784, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6836,24 +6838,24 @@ const char *const carillon_field_deprecations[] = {
   [1612] = "A cluster has no name. Use its ID in `cluster`.",
   [1719] = "Use the time of the event `zones.updated`.",
   [1740] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2414] = "Use `Job.isolation`.",
-  [2419] = "Use `Job.labels`.",
-  [2427] = "Use `Job.description`.",
-  [2737] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2415] = "Use `Job.isolation`.",
+  [2420] = "Use `Job.labels`.",
+  [2428] = "Use `Job.description`.",
   [2738] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2739] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2739] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [2740] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2754] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2759] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2741] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2755] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [2760] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2761] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2763] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2764] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2765] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2766] = "Use `retention`.",
+  [2761] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2762] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2764] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2765] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2766] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [2767] = "Use `retention`.",
-  [2771] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2786] = NULL,
+  [2768] = "Use `retention`.",
+  [2772] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2787] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

@@ -24,12 +24,14 @@ struct JobApplier {
     for plan in plans {
       // The cluster can fully validate a schedule only against a job and a schema that it already
       // has.
-      let isKnown = plan.stored != nil && !plan.change.paths.contains("payload_schema")
+      let isKnown = plan.stored != nil && !plan.changesSchema
       for step in plan.steps where !step.comesWithJob {
         if isKnown {
           try await perform(step, validateOnly: true)
-        } else if [.created, .updated].contains(step.change.action) {
+        } else if step.change.action == .created {
           try await preview(step)
+        } else {
+          try await perform(step, validateOnly: true, except: JobPlan.ScheduleStep.payloadPaths)
         }
       }
     }
@@ -47,9 +49,8 @@ struct JobApplier {
       return job
     }
     do {
-      let answer: ApplyJobsResponse = try await cluster.write(
-        Methods.JobService.applyJobs,
-        ApplyJobsRequest(jobs: names, prune: true, owner: owner, validateOnly: true))
+      let answer = try await send(
+        ApplyJobsRequest(jobs: names, prune: true, owner: owner, validateOnly: true), for: plans)
       return answer.items.filter { $0.change == .deleted }.compactMap(\.before)
     } catch var problem as Problem where problem.code.hasSuffix("JOB_HAS_LIVE_EXECUTIONS") {
       problem.hint = """
@@ -68,7 +69,9 @@ struct JobApplier {
       done(plan.change)
       for step in plan.steps where step.comesWithJob { done(step.change) }
     }
-    for step in plans.flatMap(\.steps) where !step.comesWithJob {
+    // Stored payloads may not match the new schemas, so no other step may delay their replacement.
+    let steps = plans.flatMap(\.steps).filter { !$0.comesWithJob }
+    for step in steps.filter(\.discardsPayload) + steps.filter({ !$0.discardsPayload }) {
       try await perform(step, validateOnly: false)
       done(step.change)
     }
@@ -105,24 +108,55 @@ struct JobApplier {
           || plan.steps.contains(where: \.comesWithJob))
     }
     for batch in JobApplier.batches(plans.filter(isSent)) {
-      let request = ApplyJobsRequest(
-        jobs: batch.map(\.job), owner: owner, validateOnly: validateOnly)
-      do {
-        let answer: ApplyJobsResponse = try await cluster.write(
-          Methods.JobService.applyJobs, request)
-        passing.formUnion(answer.items.filter { $0.changedFields.contains("owner") }.map(\.job))
-      } catch let problem as Problem {
-        guard let index = batch.indices.first(where: { problem.field.hasPrefix("jobs[\($0)]") })
-        else { throw problem }
-        throw locate(batch[index].explaining(problem), in: batch[index], under: "jobs[\(index)]")
-      }
+      let answer = try await apply(batch, owner: owner, validateOnly: validateOnly)
+      passing.formUnion(answer.items.filter { $0.changedFields.contains("owner") }.map(\.job))
       batch.forEach(done)
     }
     for plan in plans where !isSent(plan) {
-      if plan.change.action == .updated { try await update(plan, validateOnly: validateOnly) }
+      if !plan.outdatedSchedules.isEmpty {
+        // UpdateJob would check the new schema against the payloads that are about to be replaced.
+        _ = try await apply([plan], owner: "", validateOnly: validateOnly)
+      } else if plan.change.action == .updated {
+        try await update(plan, validateOnly: validateOnly)
+      }
       done(plan)
     }
     return passing
+  }
+
+  private func apply(_ batch: [JobPlan], owner: String, validateOnly: Bool) async throws
+    -> ApplyJobsResponse
+  {
+    let request = ApplyJobsRequest(jobs: batch.map(\.job), owner: owner, validateOnly: validateOnly)
+    do {
+      return try await send(request, for: batch)
+    } catch let problem as Problem {
+      guard let index = batch.indices.first(where: { problem.field.hasPrefix("jobs[\($0)]") })
+      else { throw problem }
+      throw locate(problem, in: batch[index], under: "jobs[\(index)]")
+    }
+  }
+
+  /// Sends the request with the plans' outdated schedules. A cluster older than release 0.4.0 rejects
+  /// that field, so the request is then repeated without it.
+  private func send(_ request: ApplyJobsRequest, for plans: [JobPlan]) async throws
+    -> ApplyJobsResponse
+  {
+    var full = request
+    full.outdatedSchedules = plans.flatMap(\.outdatedSchedules)
+    do {
+      return try await cluster.write(Methods.JobService.applyJobs, full)
+    } catch let problem as Problem where problem.isUnimplemented && !full.outdatedSchedules.isEmpty
+    {
+      do {
+        return try await cluster.write(Methods.JobService.applyJobs, request)
+      } catch var refusal as Problem where refusal.code.hasSuffix(Reason.schemaMismatch.rawValue) {
+        refusal.hint = """
+          until all nodes run release 0.4.0, a new schema must also accept the schedules' current payloads
+          """
+        throw refusal
+      }
+    }
   }
 
   /// Adds the file position to an error. The job's `schedule` field may have come from an element
@@ -145,11 +179,13 @@ struct JobApplier {
           job: plan.job, updateMask: StatedJob.mask(for: plan.change.paths),
           expectedVersion: plan.stored?.version ?? 0, validateOnly: validateOnly))
     } catch let problem as Problem {
-      throw plan.source.locating(plan.explaining(problem), under: "job")
+      throw plan.source.locating(problem, under: "job")
     }
   }
 
-  private func perform(_ step: JobPlan.ScheduleStep, validateOnly: Bool) async throws {
+  private func perform(
+    _ step: JobPlan.ScheduleStep, validateOnly: Bool, except skipped: Set<String> = []
+  ) async throws {
     do {
       switch step.change.action {
       case .unchanged: break
@@ -158,10 +194,12 @@ struct JobApplier {
           Methods.ScheduleService.createSchedule,
           CreateScheduleRequest(schedule: step.schedule, validateOnly: validateOnly))
       case .updated:
+        let paths = step.change.paths.filter { !skipped.contains($0) }
+        if paths.isEmpty { return }
         let _: Schedule = try await cluster.write(
           Methods.ScheduleService.updateSchedule,
           UpdateScheduleRequest(
-            schedule: step.schedule, updateMask: ScheduleOptions.mask(for: step.change.paths),
+            schedule: step.schedule, updateMask: ScheduleOptions.mask(for: paths),
             expectedVersion: step.schedule.version, validateOnly: validateOnly))
       case .deleted:
         let _: Empty = try await cluster.write(

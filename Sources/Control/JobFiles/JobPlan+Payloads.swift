@@ -2,12 +2,23 @@ internal import JSONSchema
 internal import Messages
 internal import Units
 
+extension JobPlan.ScheduleStep {
+  static let payloadPaths: Set<String> = ["payload", "content_type"]
+
+  /// Whether the step deletes or replaces a stored payload.
+  var discardsPayload: Bool {
+    change.action == .deleted
+      || change.action == .updated && !Self.payloadPaths.isDisjoint(with: change.paths)
+  }
+}
+
 extension JobPlan {
+  var changesSchema: Bool { change.paths.contains("payload_schema") }
+
   /// Validates the payloads of the file's schedules against the file's schema, which the cluster
   /// cannot do before it has that schema. The cluster reports an invalid schema itself.
   func checkPayloads() throws(Problem) {
-    guard change.paths.contains("payload_schema"),
-      let schema = try? Schema(parsing: job.payloadSchema)
+    guard changesSchema, let schema = try? Schema(parsing: job.payloadSchema)
     else { return }
     let parameters = job.parameters.map { ParameterSchema($0, schema) }
     do { try parameters?.checkDefinition() } catch { return }
@@ -21,17 +32,10 @@ extension JobPlan {
     }
   }
 
-  /// Adds a hint if the new schema rejects a stored payload. Jobs are changed before their schedules.
-  func explaining(_ refusal: Problem) -> Problem {
-    guard refusal.code.hasSuffix(Reason.schemaMismatch.rawValue),
-      refusal.field.hasSuffix(".payload_schema")
-    else { return refusal }
-    var problem = refusal
-    problem.hint = """
-      apply this change in two steps: first change the schedules, with a schema that accepts both \
-      their old and their new payloads, and then tighten the schema
-      """
-    return problem
+  /// The schedules whose stored payloads do not have to match the job's new schema.
+  var outdatedSchedules: [String] {
+    guard changesSchema, !job.payloadSchema.isEmpty else { return [] }
+    return steps.filter(\.discardsPayload).map(\.change.name)
   }
 
   private static func mismatch(
@@ -48,6 +52,8 @@ extension JobPlan {
     let found: [Mismatch]?
     if let parameters {
       guard case .object(let members) = payload else { return "the payload must be an object" }
+      guard FieldValues(of: schedule).hasJSONPayload else { return "the payload must be JSON" }
+      if JobParameters.isEvent(members) { return "the payload must not have the form of an event" }
       found = try? parameters.mismatches(of: members, isShared: false, budget: &budget)
     } else {
       found = try? schema.mismatches(of: payload, budget: &budget)

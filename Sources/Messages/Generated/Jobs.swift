@@ -1040,12 +1040,17 @@ public struct ApplyJobsRequest: WireMessage {
   public var owner: String = ""
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// The schedules, each as `job/name`, that the caller will delete or give a new payload right after this
+  /// call. Their stored payloads do not have to match a new `payload_schema`. This call does not change
+  /// them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
+  public var outdatedSchedules: [String] = []
 
-  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false) {
+  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = []) {
     self.jobs = jobs
     self.prune = prune
     self.owner = owner
     self.validateOnly = validateOnly
+    self.outdatedSchedules = outdatedSchedules
   }
 
   public init() {}
@@ -3015,6 +3020,9 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     self.prune = unsafe c.pointee.prune != 0
     if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
     self.validateOnly = unsafe c.pointee.validate_only != 0
+    if unsafe c.pointee.n_outdated_schedules > 0 {
+      self.outdatedSchedules = try unsafe Reading.texts(c.pointee.n_outdated_schedules, c.pointee.outdated_schedules, "outdated_schedules")
+    }
   }
 
   @inline(never)
@@ -3029,6 +3037,10 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.owner = Writing.bytes(owner)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+    if !outdatedSchedules.isEmpty {
+      unsafe c.pointee.n_outdated_schedules = outdatedSchedules.count
+      unsafe c.pointee.outdated_schedules = Writing.all(outdatedSchedules)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3037,6 +3049,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     writer.field("prune", prune)
     writer.field("owner", owner)
     writer.field("validateOnly", validateOnly)
+    writer.field("outdatedSchedules", outdatedSchedules)
     writer.endObject()
   }
 }

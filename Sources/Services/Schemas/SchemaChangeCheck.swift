@@ -9,6 +9,8 @@ internal import Units
 /// it to when the schedule fires.
 struct SchemaChangeCheck {
   let context: ServiceContext
+  /// The schedules, as `job/name`, whose stored payloads the caller is about to replace.
+  let outdated: Set<String>
   let done: (Failure?) -> Void
 
   /// The maximum number of schedules that one turn of the event loop reads.
@@ -27,9 +29,10 @@ struct SchemaChangeCheck {
         $0.schedulePayloads(ofJob: job, from: from, limit: SchemaChangeCheck.partSize)
       }
     }
-    let payloads =
-      (part?.payloads ?? []).filter { !change.replacedSchedules.contains($0.name) }
-      + (from == .none ? change.newPayloads : [])
+    let kept = (part?.payloads ?? []).filter {
+      !change.replacedSchedules.contains($0.name) && !outdated.contains("\(change.name)/\($0.name)")
+    }
+    let payloads = kept + (from == .none ? change.newPayloads : [])
     let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
     let stored = context.schemas.schema(of: .nameOrID(change.name), at: context.node)
     // A job's unchanged schema is not checked again, so it cannot cause a rejection.
@@ -68,16 +71,11 @@ struct SchemaChangeCheck {
       let payload = Payload(bytes: schedule.payload, contentType: schedule.contentType)
       guard let refusal = schema.finalRefusal(of: payload, &budget) else { continue }
       let name = "\(change.name)/\(schedule.name)"
-      let remedy =
+      let message =
         change.replacedSchedules.contains(schedule.name)
-        ? "schedule '\(name)' has a payload that the schema rejects"
-        : "change or delete schedule '\(name)' first"
-      var failure = Failure.field(field, .schemaMismatch, "\(remedy): \(refusal.message)")
-      if schema.parameterSchema != nil,
-        refusal.violations.contains(where: { $0.description == "is required" })
-      {
-        failure.message += " (add a parameter as optional first, then give the schedule its value)"
-      }
+        ? "schedule '\(name)' has a payload that the schema rejects: \(refusal.message)"
+        : schema.conflict(withSchedule: name, refusal, isManifest: isManifest)
+      var failure = Failure.field(field, .schemaMismatch, message)
       failure.metadata = [Failure.Entry("job", change.name), Failure.Entry("schedule", name)]
       return failure
     }
@@ -86,6 +84,29 @@ struct SchemaChangeCheck {
 }
 
 extension PayloadSchema {
+  /// Explains why the stored payload of a schedule prevents this schema, and what to do.
+  fileprivate func conflict(withSchedule name: String, _ refusal: Failure, isManifest: Bool)
+    -> String
+  {
+    let together = isManifest ? "" : ", or change the job and the schedule together in a job file"
+    var reason = refusal.message
+    if let first = refusal.violations.first, first.field.hasPrefix("payload/") {
+      let key = String(first.field.dropFirst("payload/".count))
+      let isParameter = parameterSchema?.parameters.names.contains(key) == true
+      if isParameter, first.description == "is required" {
+        return """
+          schedule '\(name)' has no value for the required parameter '\(key)': give the parameter \
+          a default\(together)
+          """
+      }
+      reason = (isParameter ? "parameter '\(key)' " : "/\(key) ") + first.description
+    }
+    return """
+      the payload of schedule '\(name)' would become invalid (\(reason)): change or delete the \
+      schedule first\(together)
+      """
+  }
+
   /// Returns the reason why some possible leader could not enforce the schema as intended, or nil
   /// if all can.
   func definitionRefusal(at field: String, version: UInt32) -> Failure? {
@@ -131,6 +152,9 @@ extension ServiceContext {
     guard let changes = node.readMachine({ $0.schemaChanges(of: command) }), !changes.isEmpty else {
       return nil
     }
-    return { SchemaChangeCheck(context: self, done: $0).run(changes[...]) }
+    let request =
+      command.header.kind == .applyJobs ? try? ApplyJobsRequest(decoding: command.body) : nil
+    let outdated = Set(request?.outdatedSchedules ?? [])
+    return { SchemaChangeCheck(context: self, outdated: outdated, done: $0).run(changes[...]) }
   }
 }

@@ -190,6 +190,12 @@ def owned(w):
     return {"jobs": [w.definition()], "owner": w.name}
 
 
+def stricter(w):
+    """A job whose new schema rejects the empty payload of its schedule."""
+    assert w.schedule
+    return {"jobs": [w.definition(payload_schema=encoded('{"required": ["site"]}'))]}
+
+
 def disabled(w):
     w.api("DisableJob", job=w.job)
     return {"job": w.job}
@@ -220,6 +226,11 @@ method(
         "owner": Acts(given={"prune": True}, then=jobs),
         "validate_only": Acts(True, then=jobs),
     },
+)
+method(
+    "ApplyJobs:outdated_schedules",
+    stricter,
+    {"outdated_schedules": Acts(lambda w: [w.schedule])},
 )
 BUSY = {"job": lambda w: w.waiting and w.job}
 method(

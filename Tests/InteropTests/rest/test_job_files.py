@@ -195,9 +195,8 @@ jobs:
         for choices, value, status, words in [
             ("a", "b", 65, "a.yaml, line 5"),
             ("a", "a", 0, "2 created"),
-            ("b", "b", 65, "in two steps"),
-            ("a, b", "b", 0, "2 updated"),
-            ("b", "b", 0, "1 updated"),
+            ("b", "a", 65, "a.yaml, line 5"),
+            ("b", "b", 0, "2 updated"),
         ]:
             parameter = f"{{type: string, enum: [{choices}], x-variable: yes}}"
             schema = f"payloadSchema: {{properties: {{site: {parameter}}}}}\n"
@@ -211,6 +210,56 @@ jobs:
             token = other.ctl(*grant).strip()
             other.ctl("access", "enable")
             self.assertIn("2 unchanged", other.ctl(*apply, token=token))
+
+    def require(self, job, parameter, *schedules):
+        """Writes the job with one required parameter, and with schedules that give it a value."""
+        schema = {
+            "properties": {parameter: {"type": "string", "x-variable": True}},
+            "required": [parameter],
+            "additionalProperties": False,
+        }
+        listed = [{"cron": "@yearly", "payload": {parameter: "x"}} | one for one in schedules]
+        job = job | {"payloadSchema": schema}
+        self.write("a.json", json.dumps({"jobs": [job | {"schedules": listed}]}))
+        return job
+
+    def test_a_schema_and_its_schedules_change_in_one_apply(self):
+        self.write(
+            "m/module.yaml", MANIFEST.replace("written", "tight").replace("greet", "declared")
+        )
+        self.ctl("module", "apply", self.folder / "m")
+        for job in {"name": "plain", "command": "true"}, self.export("declared")[0]:
+            name = job["name"]
+            flags = ["--owner", f"owner-{name}", "--prune", "--yes"]
+            kept = [{"name": "default"}, {"name": "kept"}]
+            self.require(job, "site", *kept, {"name": "gone"})
+            self.apply(*flags)
+            self.ctl("schedule", "pause", f"{name}/kept")
+            before = self.export(name)
+            said = self.ctl("job", "update", name, "--param", "region", status=65)
+            self.assertIn("has no value for the required parameter 'region'", said)
+            for mistake in {"payload": {"site": "y"}}, {"cron": "61 * * * *"}:
+                self.require(job, "region", {"name": "kept"} | mistake)
+                self.apply(*flags, status=65)
+            self.require(job, "region", *kept)
+            self.assertIn("3 updated, 1 deleted", self.apply(*flags, "--dry-run"))
+            self.apply(*flags, "--check", status=1)
+            self.assertEqual(self.export(name), before)
+            self.assertIn("3 updated, 1 deleted", self.apply(*flags))
+            self.apply(*flags, "--check")
+            self.assertIn("kept is paused", self.ctl("job", "export", name))
+        self.assertFalse(self.api.ok("GET", "/jobs/declared").get("owner"))
+
+    def test_an_apply_that_stopped_after_the_schema_is_completed(self):
+        job = {"name": "halfway", "command": "true"}
+        self.require(job, "site", {"name": "kept"}, {"name": "gone"})
+        self.apply()
+        job = self.require(job, "region", {"name": "kept"})
+        outdated = ["halfway/kept", "halfway/gone"]
+        self.api.ok("POST", "/jobs:apply", {"jobs": [job], "outdatedSchedules": outdated})
+        self.apply("--check", status=1)
+        self.assertIn("1 updated, 1 deleted, 1 unchanged", self.apply("--yes"))
+        self.apply("--check")
 
     def test_a_manifest_is_run_and_applied(self):
         self.write("module.yaml", MANIFEST)

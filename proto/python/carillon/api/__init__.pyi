@@ -5025,11 +5025,13 @@ class ApplyJobsRequest(_Message):
     prune: _b.bool
     owner: _b.str
     validate_only: _b.bool
+    outdated_schedules: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         jobs: _t.Iterable[_api.Job | _b.dict[_b.str, _t.Any]] | None = ...,
         prune: _b.bool | None = ...,
         owner: _b.str | None = ...,
         validate_only: _b.bool | None = ...,
+        outdated_schedules: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class ApplyJobsResponse(_Message):
     class Item(_Message):

@@ -3590,7 +3590,7 @@ const ProtobufCMessageDescriptor carillon__v1__execute_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__execute_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[5] =
 {
   {
     "jobs",
@@ -3640,9 +3640,22 @@ static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outdated_schedules",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__ApplyJobsRequest, n_outdated_schedules),
+    offsetof(Carillon__V1__ApplyJobsRequest, outdated_schedules),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__apply_jobs_request__field_indices_by_name[] = {
   0,   /* field[0] = jobs */
+  4,   /* field[4] = outdated_schedules */
   2,   /* field[2] = owner */
   1,   /* field[1] = prune */
   3,   /* field[3] = validate_only */
@@ -3650,7 +3663,7 @@ static const unsigned carillon__v1__apply_jobs_request__field_indices_by_name[] 
 static const ProtobufCIntRange carillon__v1__apply_jobs_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
 {
@@ -3660,7 +3673,7 @@ const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
   "Carillon__V1__ApplyJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApplyJobsRequest),
-  4,
+  5,
   carillon__v1__apply_jobs_request__field_descriptors,
   carillon__v1__apply_jobs_request__field_indices_by_name,
   1,  carillon__v1__apply_jobs_request__number_ranges,

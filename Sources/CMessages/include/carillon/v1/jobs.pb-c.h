@@ -613,10 +613,12 @@ struct  Carillon__V1__ApplyJobsRequest
   protobuf_c_boolean prune;
   ProtobufCBinaryData owner;
   protobuf_c_boolean validate_only;
+  size_t n_outdated_schedules;
+  ProtobufCBinaryData *outdated_schedules;
 };
 #define CARILLON__V1__APPLY_JOBS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__apply_jobs_request__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0 }
+    , 0,NULL, 0, {0,NULL}, 0, 0,NULL }
 
 
 struct  Carillon__V1__ApplyJobsResponse__Item
