@@ -34,7 +34,10 @@ enum AccessText {
   static func lines(_ identity: WhoAmIResponse) -> [String] {
     var first = "you are \(person(identity.principal, identity.displayName))"
     if !identity.means.isEmpty { first += ", authenticated by \(identity.means)" }
-    if let end = identity.expireTime { first += ", valid until \(date(end))" }
+    if let end = identity.expireTime {
+      let endsSoon = end <= TimeText.now() + .hours(24)
+      first += ", valid until \(endsSoon ? TimeText.minute(end) : date(end))"
+    }
     if identity.accessEnabled && identity.role == .unspecified { first += ", and have no role" }
     return [first] + identity.bindings.map { "  \(role($0)) (binding \($0.name))" }
       + (identity.accessEnabled
