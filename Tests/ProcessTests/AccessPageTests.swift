@@ -24,6 +24,7 @@ extension ProcessTests {
           "error: deleting a job requires the admin role",
           "but night-shift may only manage jobs of module datacenter",
         ],
+        ["token for helpdesk"],
         ["tickets", "deploy.finished"],
         [
           "the old token remains valid for at most 1d", "this token has been revoked", "LAST_ADMIN",
@@ -39,7 +40,7 @@ extension ProcessTests {
       }
       // The nodes' logs are in the output too.
       let printed = parts.joined().matches(of: /cl_\w{33}/).map { String($0.output) }
-      #expect(printed.count == 4)
+      #expect(printed.count == 5)
       let used = try String(contentsOfFile: directory.path + "/night-shift.token", encoding: .utf8)
       let search = (printed + [String(used.prefix(AccessToken.length))]).flatMap { ["-e", $0] }
       let grep = try Program(

@@ -19,7 +19,8 @@ public struct Permission: Sendable {
     // Among the methods that do not become commands, backups and those that require the admin role
     // are cluster-wide.
     isClusterWide =
-      CommandKind(method: method.name)?.has(.clusterWide) ?? [.admin, .backup].contains(method.role)
+      CommandKind(method: method.name)?.has(.clusterWide)
+      ?? [.admin, .backup].contains(method.role)
   }
 
   /// Returns the reason why the principal may not call the method, or nil if it may.
