@@ -127,7 +127,8 @@ struct WorkerState: Sendable {
   var lastGrant: UInt64 = 0
   /// The attempts, in the order in which they were granted.
   var attempts: [Attempt] = []
-  /// The attempts that a launcher has yet to stop, by token. Their ends are not reported, so that no retry
+  /// The attempts that a launcher has yet to stop, by token. Their ends are not reported, so
+  /// that no retry
   /// starts. An entry outlives an attempt whose lease is lost.
   var unstopped: [UInt64: StopStatus] = [:]
   var changes: [PendingChange] = []
