@@ -116,7 +116,7 @@ class Access(ConsoleTest):
         self.sign_in(self.viewer, "/")
         for path, role in [
             ("/jobs/-/new", "operator"),
-            ("/jobs/export/run", "operator"),
+            ("/jobs/export/run", "runner"),
             ("/events/-/publish", "publisher"),
             ("/cluster/members/-/add", "admin"),
         ]:

@@ -25,7 +25,7 @@ class Budget(unittest.TestCase):
 
     def test_each_page_is_small(self):
         walk = self.walk("admin")
-        assets, pages = walk.asset_bytes(), list(walk.pages(*STARTS))
+        assets, pages = walk.asset_bytes(), list(walk.pages(*STARTS, "/self-service"))
         sizes = {page.address: (assets + page.sent_bytes) / 1024 for page in pages}
         print(f"\n{len(pages)} pages of at most {max(sizes.values()):.0f} KiB; the slowest:")
         for page in sorted(pages, key=lambda page: -page.milliseconds)[:8]:

@@ -21,6 +21,7 @@ PAGES = [
     ("operations", "/operations", "Running"),
     ("operation", "/operations/{operation}", "Running"),
     ("jobs", "/jobs", "waits for the new HSM"),
+    ("self-service", "/self-service", "Writes the capacity report"),
     ("job", "/jobs/report", "Europe/Berlin"),
     ("job-versions", "/jobs/report/versions", "First retry delay"),
     ("schedules", "/schedules", "no tapes"),
