@@ -579,6 +579,11 @@ CONSOLE: list[Case] = [
     ("QueueService.Unfreeze", "ID_INVALID|UNIMPLEMENTED", {"freeze": "!"}),
     ("AccessService.SignIn", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32)}),
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
+    ("AccessService.CreateBinding", "|FIELD_INVALID|UNIMPLEMENTED", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
+    ("AccessService.CreateBinding", "FIELD_INVALID|UNIMPLEMENTED", {"binding": {
+        "principal": "desk-~", "role": "BACKUP", "names": ["a"]}}),
+    ("JobService.CreateJob", "|UNIMPLEMENTED", {"validate_only": True, "job": {
+        "name": "via-~", "command": "true", "launcher": "ssh"}}),
     # Issuers require machine version 10. No provider is contacted while access control is off.
     ("AccessService.CreateIssuer", "|UNIMPLEMENTED", {"issuer": {
         "name": "i-~", "url": "https://id.invalid", "client_id": "carillon"}}),
