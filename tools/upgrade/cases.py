@@ -828,3 +828,5 @@ BLOCKS = {
     "notices": NOTICES, "hosts": HOSTS,
     "secrets": SECRETS, "pools": POOLS, "requests": REQUESTS, "calendars": CALENDARS,
 }
+# Releases before 0.4.0 reject the newer roles as unknown values, also before they write to the log.
+NOT_KEPT |= {("AccessService.CreateBinding", "FIELD_INVALID")}
