@@ -80,7 +80,9 @@ import Units
       try #require(node.machine.requestViolations == [], "step \(step)")
       if step % 60 == 30 { try node.continueReloaded() }
     }
-    for _ in 0..<400 where node.machine.executions.count > 0 {
+    for round in 0..<400 where node.machine.executions.count > 0 {
+      // A step that names its host waits for that host indefinitely, as any placed job does.
+      if round == 200 { node.worker(on: "h1") }
       for job in jobs { node.send(.enableJob, EnableJobRequest(job: job)) }
       for grant in node.dispatch(node.machine.allSessions.map(\.id)) { node.complete(grant) }
       node.tick(after: .minutes(6))
