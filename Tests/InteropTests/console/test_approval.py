@@ -65,4 +65,4 @@ class Approval(ConsoleTest):
         self.press("Run")
         self.sees("One-off command")
         self.press("Run again…")
-        self.sees("--target all -- 'echo one-off'")
+        self.sees("--target all --queue default -- 'echo one-off'")

@@ -105,9 +105,10 @@ class Holding(ConsoleTest):
 class Frame(EstateTest):
     def test_the_module_is_remembered_and_leaves_other_pages_alone(self):
         def refreshed(page):
-            with page.expect_response(lambda r: "carillon-refresh" in r.request.headers) as answer:
-                page.reload()
-            return set(re.findall(r'<tr data-key="([^"]+)"', answer.value.text()))
+            text = page.evaluate(
+                "fetch(location, {headers: {'Carillon-Refresh': '1'}}).then((r) => r.text())"
+            )
+            return set(re.findall(r'<tr data-key="([^"]+)"', text))
 
         jobs = self.site.get("/jobs", filter='module = "billing"', pageSize=200)["jobs"]
         billing = {job["name"] for job in jobs}

@@ -209,7 +209,7 @@ class Everywhere(EstateTest):
             ("Marts.Built", "/event-types/analytics.marts.built"),
             ("ETL1", "/workers?filter=" + quote('name = "etl1"')),
             ("dead rows wiki", "/jobs/wiki-db-vacuum"),
-            ("upkeep postgresql", "/modules/databases"),
+            ("maintenance postgresql", "/modules/databases"),
         ]:
             self.assertIn(link, admin.fetch(f"/search?q={quote(text)}").links)
         self.assertIn("No results", operator.fetch(f"/search?q={run[-7:]}").text)
