@@ -88,6 +88,9 @@ import Units
     try node.continueReloaded()
     #expect(node.machine.liveExecution(grant.execution)?.stopError == "no route")
     #expect(problems(node) == [.stopFailed])
+    var afterLoss = node
+    afterLoss.declareLost(grant.session)
+    #expect(problems(afterLoss) == [.workerLost])
     #expect(node.send(.abandonExecution, abandon).isSuccess)
     try node.expectSameAfterRestart()
     #expect(node.dispatch([grant.session]).count == 1 && problems(node).isEmpty)

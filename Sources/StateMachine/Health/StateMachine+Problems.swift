@@ -113,12 +113,14 @@ extension StateMachine {
       }
       let session = live.phase == .running ? sessions.index(of: live.session) : nil
       let host = session.map { sessions[$0].hostLabel } ?? ""
-      if let since = live.stopFailure?.since {
+      // A lost worker has stopped retrying a failed stop, so its loss is the problem to report.
+      let silentSince = session.flatMap { sessions[$0].silentSince }
+      if silentSince == nil, let since = live.stopFailure?.since {
         found.append(
           JobProblem(
             reason: .stopFailed, since: since, begins: since, grace: StateMachine.silenceGrace,
             execution: live.id, step: step, host: host))
-      } else if let since = session.flatMap({ sessions[$0].silentSince }) {
+      } else if let since = silentSince {
         found.append(
           JobProblem(
             reason: .workerLost, since: since, begins: since, grace: StateMachine.silenceGrace,
