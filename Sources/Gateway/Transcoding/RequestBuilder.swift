@@ -102,8 +102,12 @@ struct RequestBuilder {
       guard let spelling = encoder.schema.spelling(of: parameter.name, in: route.request),
         route.isInQuery(spelling)
       else {
-        // Senders add their own parameters. A misspelled `validateOnly` must not publish an event.
-        if route.isHook, !parameter.name.lowercased().hasPrefix("validate") { continue }
+        // Senders add their own parameters. A misspelled dry run must not publish an event.
+        let meansDryRun =
+          parameter.name.lowercased().hasPrefix("validate")
+          || Suggestion.nearest(
+            to: parameter.name.prefix(bytes: 32), in: ["validateOnly", "dryRun"]) != nil
+        if route.isHook, !meansDryRun { continue }
         throw place.failure("unknown query parameter; \(knownParameters)")
       }
       let value = try encoder.encode(parameter.value, as: spelling, at: place)

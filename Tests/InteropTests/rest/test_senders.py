@@ -88,6 +88,9 @@ class Senders(unittest.TestCase):
         for route, headers, status in [
             ("github?from=x", github | {"Content-Type": "application/cloudevents+json"}, 200),
             ("github?validateonly=true", github, 400),
+            ("github?valdiateOnly=true", github, 400),
+            ("github?dryRun=true", github, 400),
+            ("github?dry_run=true", github, 400),
             ("github", github | {"X-Long": "x" * 20_000}, 200),
             ("github", {"X-Gitlab-Token": SECRET}, 401),
             ("gitlab", {"X-Gitlab-Token": SECRET}, 200),
