@@ -195,7 +195,8 @@ describe console slow console "each page in Chromium, and the actions on jobs, e
   "forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
   local cases=(test_jobs test_access test_cluster test_proxy test_overview test_events test_notices test_budget)
-  cases+=(test_runner test_single_sign_on test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
+  cases+=(test_runner test_single_sign_on test_parameter_forms)
+  cases+=(test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
   [ "$full" = no ] || cases=()
   python_tests console "${cases[@]}"
 }
