@@ -1,7 +1,7 @@
 public import Messages
 internal import Units
 
-/// What a field expects, which decides the type of its plain scalars. Quoted scalars and blocks are
+/// A field's expected type, which decides how plain scalars are read. Quoted scalars and blocks are
 /// always strings. The shape of a list applies to its elements.
 public enum YAMLShape: Sendable {
   /// Free-form data: `true`, `false` and the numbers of JSON have their types, and the rest is text.

@@ -1,6 +1,6 @@
 import Units
 
-/// What an issuer reported about a user at the user's last sign-in. The record outlives the sign-in, so
+/// A user's details, as the issuer sent them at the last sign-in. The record outlives the sign-in, so
 /// that an operation which the user has started keeps its rights.
 struct IdentityRecord: StoredResource {
   static let keyKind = Keys.Kind.identity

@@ -1,14 +1,14 @@
 import Messages
 import Units
 
-/// What the runner role adds to a principal's view: the description and parameters of the jobs that it
+/// The records that a runner may see: the description and parameters of the jobs that it
 /// may run, and its own runs of those jobs.
 struct RunnerView: Sendable {
   /// The fields of a job that a runner's filter can match. Others would reveal hidden values.
   static let filterFields = ["name", "module", "queue", "enabled"]
 
   let principal: String
-  /// What the principal's other roles show.
+  /// The records that the principal's other roles show.
   fileprivate let viewed: Visibility
   /// The same records, and the jobs that the principal may run.
   fileprivate let runnable: Visibility

@@ -129,7 +129,7 @@ enum Admission {
   @inline(__always)
   private static func meetsSuspect(_ slot: Int32, at index: Int, in machine: StateMachine) -> Bool {
     machine.executions[slot].isSuspect
-      && machine.sessions.suspects.occupy(machine.sessions[index].id)
+      && machine.sessions.suspects.hasSuspect(on: machine.sessions[index].id)
   }
 
   static func kind(of slot: Int32, in machine: StateMachine) -> ReadyIndex.KindName {

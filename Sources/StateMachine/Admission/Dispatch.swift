@@ -103,8 +103,8 @@ private struct Dispatch {
     var kind: Int32
     /// Indexes into `Dispatch.sessionGroups`.
     var sessionGroups: [Int]
-    /// Whether the kind is demanding. If so, its sessions come from the placement cache instead
-    /// of the groups.
+    /// Whether the kind has requirements or holds suspects. If so, its sessions come from the
+    /// placement cache instead of the groups.
     var isDemanding = false
     /// The index in `sessionGroups` of the next group to use.
     var position = 0
@@ -332,7 +332,7 @@ private struct Dispatch {
         let member = members[index]
         guard member.room > 0, member.room > planned[index, default: 0], let group = member.group
         else { return false }
-        if isSuspect, taken.contains(index) || machine.sessions.suspects.occupy(member.id) {
+        if isSuspect, taken.contains(index) || machine.sessions.suspects.hasSuspect(on: member.id) {
           return false
         }
         guard let rights = groups[group].profile.rights else { return true }

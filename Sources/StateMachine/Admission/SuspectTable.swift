@@ -18,7 +18,7 @@ struct SuspectTable: Sendable {
   /// When each execution is cleared.
   private(set) var ends = SortedDeque<DueItem<RecordID>>()
 
-  func occupy(_ session: RecordID) -> Bool { sessions.contains(session) }
+  func hasSuspect(on session: RecordID) -> Bool { sessions.contains(session) }
 
   mutating func add(_ live: LiveExecution) {
     if live.phase == .running { sessions.insert(live.session) }

@@ -8,8 +8,8 @@ struct StopFailure: Hashable, Sendable {
   var error: String
 }
 
-/// The work of an attempt with a launcher can outlive its worker, so the passing of time proves
-/// nothing about it. Such an attempt ends only on a worker's word, or when an operator abandons it.
+/// The work of an attempt with a launcher can outlive its worker, so no timeout shows that it has
+/// stopped. Such an attempt ends only when a worker reports its end, or an operator abandons it.
 extension StateMachine {
   /// Always false before machine version 10, which added launchers.
   func usesLauncher(_ slot: Int32) -> Bool {

@@ -128,8 +128,7 @@ struct WorkerState: Sendable {
   /// The attempts, in the order in which they were granted.
   var attempts: [Attempt] = []
   /// The attempts that a launcher has yet to stop, by token. Their ends are not reported, so
-  /// that no retry
-  /// starts. An entry outlives an attempt whose lease is lost.
+  /// that no retry starts. An entry outlives an attempt whose lease is lost.
   var unstopped: [UInt64: StopStatus] = [:]
   var changes: [PendingChange] = []
   var nextSequence: UInt64 = 1
