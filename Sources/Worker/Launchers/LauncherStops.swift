@@ -99,8 +99,15 @@ final class LauncherStops {
   /// Call this once no process of `run` is left, and before its directory is removed.
   func runEnded(_ token: UInt64, in directory: String) {
     guard var attempt = running.removeValue(forKey: token) else { return }
-    pool.runIfActive(eventLoop: eventLoop) {
-      HostFiles.modificationTime(LauncherCall.cleanFile(in: directory)) != nil
+    let end = endReport?(token)
+    pool.runIfActive(eventLoop: eventLoop) { [files, logger, id = attempt.call.id] () -> Bool in
+      // The outcome is reported only after `stop`, and the worker may be killed before then.
+      do {
+        if let end { try files.store(WorkRequest(message: end.message), of: id) }
+      } catch {
+        logger.warning("\(error)")
+      }
+      return HostFiles.modificationTime(LauncherCall.cleanFile(in: directory)) != nil
     }.assumeIsolated().whenSuccess { [weak self] isClean in
       attempt.call.isClean = isClean
       self?.stop(attempt)
@@ -203,13 +210,6 @@ final class LauncherStops {
   private func failed(_ before: Launched, _ error: String) {
     var attempt = before
     attempt.lastError = error
-    if before.lastError == nil, before.lossReason == nil, let end = endReport?(before.lease.token) {
-      pool.submit { [files, logger, id = before.call.id] _ in
-        do { try files.store(WorkRequest(message: end.message), of: id) } catch {
-          logger.warning("\(error)")
-        }
-      }
-    }
     if error != before.lastError {
       logger.warning("the launcher cannot stop \(before.name): \(error); will keep trying")
     }

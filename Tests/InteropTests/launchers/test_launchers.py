@@ -309,3 +309,13 @@ class BadInput(Case):
         run.end("COMPLETED")
         calls = (SHARED / "calls").read_text().splitlines()
         self.assertEqual(calls, [f"{verb} {run.id} 1 world" for verb in ("run", "stop")])
+
+    def test_finished_command_is_not_repeated_if_the_worker_is_killed_during_stop(self):
+        launcher, mark = PREFIX / "share/carillon/launchers/slow", SHARED / "stopping"
+        launcher.write_text(f"#!/bin/sh\n[ $1 = run ] || ! mkdir {mark} || sleep 50\n")
+        launcher.chmod(0o755)
+        run = Run("true", "--via", "slow", "--retries", "1")
+        run.until("the first stop", lambda _: mark.exists())
+        worker.kill()
+        worker.start()
+        self.assertEqual(run.end("COMPLETED")["attempt"], 1)
