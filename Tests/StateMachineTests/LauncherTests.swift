@@ -54,6 +54,21 @@ import Units
     #expect(define(&node).isSuccess)
   }
 
+  @Test func aDeployNeverMixesOneLauncherWithTheOptionsOfAnother() {
+    func definition(_ launcher: String, _ option: String) -> JobDefinition {
+      var job = Job()
+      (job.name, job.command) = ("a", "true")
+      (job.launcher, job.launcherOptions) = (launcher, [Label(option, "x")])
+      return JobDefinition(job, at: .v10)
+    }
+    for (deployed, expected) in [("ssh", ["podman", "image"]), ("own", ["own", "port"])] {
+      let job = definition(deployed, "port").deployed(
+        over: definition("podman", "image"), since: definition("ssh", "host"), at: .v10
+      ).message
+      #expect([job.launcher] + job.launcherOptions.map(\.key) == expected)
+    }
+  }
+
   @Test func neitherSilenceNorATimeoutEndsTheAttempt() throws {
     var (node, grant) = try started()
     for _ in 0..<4 {

@@ -24,12 +24,12 @@ extension JobDefinition {
     if [job.isCommand, !job.handler.isEmpty, !job.steps.isEmpty].count(where: { $0 }) != 1 {
       (job.handler, job.command, job.steps) = (new.handler, new.command, new.steps)
     }
-    // Options belong to one launcher, so an operator's options do not survive a change of the launcher.
+    // Options belong to one launcher, so they come from whoever chose the launcher.
     let old = base.message
-    let hasForeignOptions =
-      job.launcher != new.launcher && new.launcherOptions != old.launcherOptions
-    if new.launcher != old.launcher || hasForeignOptions || !job.runsCommands {
+    if new.launcher != old.launcher || !job.runsCommands {
       (job.launcher, job.launcherOptions) = (new.launcher, new.launcherOptions)
+    } else if job.launcher != new.launcher {
+      job.launcherOptions = present.launcherOptions
     }
     // A wave's size is one value, whether it is a number of hosts or a percentage.
     let (waves, earlier) = (new.target.orEmpty, base.message.target.orEmpty)
