@@ -289,7 +289,10 @@ extension Refusal {
     case .jobOfExecutionDeleted(let id):
       "the job of execution \(id) has been deleted, or the execution ran a one-off command"
     case .duplicateExecution(let id):
-      "execution \(id) already holds this deduplication key: try again when it has ended"
+      """
+      execution \(id) already holds this deduplication key: try again when it has ended or, if \
+      the job is throttled, when the window has closed
+      """
     case .moduleEnabled(let name): "module \(quoted(name)) is still enabled: disable it first"
     case .routeDisabled(let module):
       """
