@@ -29,6 +29,7 @@
 #include "google/rpc/status.pb-c.h"
 #include "grpc/health/v1/health.pb-c.h"
 #include "grpc/reflection/v1/reflection.pb-c.h"
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__pulse_message(void) { return &carillon__internal__v1__pulse_message__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__propose_request(void) { return &carillon__internal__v1__propose_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__propose_response(void) { return &carillon__internal__v1__propose_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__log_position(void) { return &carillon__internal__v1__log_position__descriptor; }

@@ -5,6 +5,24 @@ internal import CProtobufC
 public import Units
 
 extension Internal {
+  /// A sign of life from the node that the stream's handshake names. It acknowledges nothing.
+  public struct PulseMessage: WireMessage {
+    /// The sender's current term.
+    public var term: UInt64 = 0
+    /// Whether the sender is the leader of that term. Otherwise, it follows the receiver.
+    public var isLeader: Bool = false
+    /// The time since the sender's event loop last ended a turn.
+    public var busyMilliseconds: UInt32 = 0
+
+    public init(term: UInt64 = 0, isLeader: Bool = false, busyMilliseconds: UInt32 = 0) {
+      self.term = term
+      self.isLeader = isLeader
+      self.busyMilliseconds = busyMilliseconds
+    }
+
+    public init() {}
+  }
+
   public struct ProposeRequest: WireMessage {
     /// The name of the calling node.
     public var node: String = ""
@@ -622,6 +640,48 @@ extension Internal {
     public init() {}
   }
 
+}
+
+extension Internal.PulseMessage: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__Internal__V1__PulseMessage
+  public static var typeName: String { "carillon.internal.v1.PulseMessage" }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__internal__v1__pulse_message()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.term = unsafe c.pointee.term
+    self.isLeader = unsafe c.pointee.is_leader != 0
+    self.busyMilliseconds = unsafe c.pointee.busy_milliseconds
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__internal__v1__pulse_message__init(c)
+    unsafe c.pointee.term = term
+    unsafe c.pointee.is_leader = isLeader ? 1 : 0
+    unsafe c.pointee.busy_milliseconds = busyMilliseconds
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("term", term)
+    writer.field("isLeader", isLeader)
+    writer.field("busyMilliseconds", busyMilliseconds)
+    writer.endObject()
+  }
 }
 
 extension Internal.ProposeRequest: @unsafe ProtobufCBacked {

@@ -32,8 +32,16 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.internal.v1.ProposeRequest", response: "carillon.internal.v1.ProposeResponse", routes: [],
       since: nil, requestRules: MessageRules(0), responseRules: MessageRules(0))
+    /// Carries pulses, which show that a node is alive while its event loop is busy. The stream has its own
+    /// connection, and the same handshake as Replicate. It is only opened to a node that has accepted a
+    /// Replicate stream with the header `carillon-pulses`.
+    public static let sendPulses = Method(
+      path: "/carillon.internal.v1.PeerService/SendPulses", role: .unspecified,
+      isClientStreaming: true, isServerStreaming: true,
+      request: "carillon.internal.v1.PulseMessage", response: "carillon.internal.v1.PeerAcknowledgement", routes: [],
+      since: nil, requestRules: MessageRules(0), responseRules: MessageRules(0))
 
-    public static let all: [Method] = [replicate, sendSnapshot, join, propose]
+    public static let all: [Method] = [replicate, sendSnapshot, join, propose, sendPulses]
   }
 
   /// `carillon.v1.AccessService`

@@ -26,6 +26,7 @@ public enum Registry {
     Internal.PreVoteResponse.self,
     Internal.ProposeRequest.self,
     Internal.ProposeResponse.self,
+    Internal.PulseMessage.self,
     Internal.ReadIndexRequest.self,
     Internal.ReadIndexResponse.self,
     Internal.SnapshotChunk.self,

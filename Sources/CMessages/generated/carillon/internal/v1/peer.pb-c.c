@@ -7,6 +7,12 @@
 #endif
 
 #include "carillon/internal/v1/peer.pb-c.h"
+void   carillon__internal__v1__pulse_message__init
+                     (Carillon__Internal__V1__PulseMessage         *message)
+{
+  static const Carillon__Internal__V1__PulseMessage init_value = CARILLON__INTERNAL__V1__PULSE_MESSAGE__INIT;
+  *message = init_value;
+}
 void   carillon__internal__v1__propose_request__init
                      (Carillon__Internal__V1__ProposeRequest         *message)
 {
@@ -205,6 +211,70 @@ void   carillon__internal__v1__join_response__init
   static const Carillon__Internal__V1__JoinResponse init_value = CARILLON__INTERNAL__V1__JOIN_RESPONSE__INIT;
   *message = init_value;
 }
+static const ProtobufCFieldDescriptor carillon__internal__v1__pulse_message__field_descriptors[3] =
+{
+  {
+    "term",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__PulseMessage, term),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_leader",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__PulseMessage, is_leader),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "busy_milliseconds",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__PulseMessage, busy_milliseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__internal__v1__pulse_message__field_indices_by_name[] = {
+  2,   /* field[2] = busy_milliseconds */
+  1,   /* field[1] = is_leader */
+  0,   /* field[0] = term */
+};
+static const ProtobufCIntRange carillon__internal__v1__pulse_message__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__internal__v1__pulse_message__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.PulseMessage",
+  "PulseMessage",
+  "Carillon__Internal__V1__PulseMessage",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__PulseMessage),
+  3,
+  carillon__internal__v1__pulse_message__field_descriptors,
+  carillon__internal__v1__pulse_message__field_indices_by_name,
+  1,  carillon__internal__v1__pulse_message__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__pulse_message__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor carillon__internal__v1__propose_request__field_descriptors[3] =
 {
   {

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 
+typedef struct Carillon__Internal__V1__PulseMessage Carillon__Internal__V1__PulseMessage;
 typedef struct Carillon__Internal__V1__ProposeRequest Carillon__Internal__V1__ProposeRequest;
 typedef struct Carillon__Internal__V1__ProposeResponse Carillon__Internal__V1__ProposeResponse;
 typedef struct Carillon__Internal__V1__LogPosition Carillon__Internal__V1__LogPosition;
@@ -54,6 +55,18 @@ typedef struct Carillon__Internal__V1__JoinResponse Carillon__Internal__V1__Join
 
 
 /* --- messages --- */
+
+struct  Carillon__Internal__V1__PulseMessage
+{
+  ProtobufCMessage base;
+  uint64_t term;
+  protobuf_c_boolean is_leader;
+  uint32_t busy_milliseconds;
+};
+#define CARILLON__INTERNAL__V1__PULSE_MESSAGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__pulse_message__descriptor) \
+    , 0, 0, 0 }
+
 
 struct  Carillon__Internal__V1__ProposeRequest
 {
@@ -563,6 +576,9 @@ struct  Carillon__Internal__V1__JoinResponse
     , 0, 0, 0, 0,NULL, 0, 0, {0,NULL} }
 
 
+/* Carillon__Internal__V1__PulseMessage methods */
+void   carillon__internal__v1__pulse_message__init
+                     (Carillon__Internal__V1__PulseMessage         *message);
 /* Carillon__Internal__V1__ProposeRequest methods */
 void   carillon__internal__v1__propose_request__init
                      (Carillon__Internal__V1__ProposeRequest         *message);
@@ -664,6 +680,9 @@ void   carillon__internal__v1__join_response__init
                      (Carillon__Internal__V1__JoinResponse         *message);
 /* --- per-message closures --- */
 
+typedef void (*Carillon__Internal__V1__PulseMessage_Closure)
+                 (const Carillon__Internal__V1__PulseMessage *message,
+                  void *closure_data);
 typedef void (*Carillon__Internal__V1__ProposeRequest_Closure)
                  (const Carillon__Internal__V1__ProposeRequest *message,
                   void *closure_data);
@@ -769,6 +788,7 @@ typedef void (*Carillon__Internal__V1__JoinResponse_Closure)
 
 /* --- descriptors --- */
 
+extern const ProtobufCMessageDescriptor carillon__internal__v1__pulse_message__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__propose_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__propose_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__log_position__descriptor;
