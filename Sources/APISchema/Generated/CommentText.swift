@@ -233,7 +233,7 @@ extension Comments {
     carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
     carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
     carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
-    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`.
     carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
     carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
     carillon.v1.CertificateTerm The validity period of a certificate.
@@ -1151,6 +1151,7 @@ extension Comments {
     carillon.v1.Job.resources Resource limits for each attempt.
     carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.
     carillon.v1.Job.retry When a failed attempt is retried.
+    carillon.v1.Job.reuse Keep the process of a handler function for the job's next attempts, so that they start faster.	A process serves one version of the job with one set of secrets, one attempt at a time. It ends after an attempt that fails or is stopped, and after a minute without an attempt.
     carillon.v1.Job.runtime Output only. The runtime that a worker needs if the handler is a function: `typescript`, `javascript` or `python`.
     carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
     carillon.v1.Job.secrets The secrets that the job receives.
@@ -1271,6 +1272,7 @@ extension Comments {
     carillon.v1.KeepAliveResponse.ttl The session's time to live, counted from when the request was sent.
     carillon.v1.Launch Describes how to start the process of an attempt. Each field has the same meaning as the field of that name in `Job`.
     carillon.v1.Launch.flow_parameter_schemas The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job. The payload must satisfy them too.
+    carillon.v1.Launch.job_id The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
     carillon.v1.Launch.parameter_schema The job's payload schema, if it has parameters. The worker validates the payload against it, and sets a variable for each top-level property that has `"x-variable": true`.
     carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.
     carillon.v1.Lease.attempt The number of this attempt, counting from 1.

@@ -1064,8 +1064,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 0, 17, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {10, 0, 1, 0, 0},
+  {10, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 8, 0},
@@ -2173,6 +2173,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 0, 17, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3854,8 +3855,8 @@ const char *const carillon_field_names[] = {
   NULL,
   "launcher",
   "launcher_options",
-  NULL,
-  NULL,
+  "reuse",
+  "job_id",
   NULL,
   NULL,
   "parameter_schema",
@@ -4963,6 +4964,7 @@ const char *const carillon_field_names[] = {
   NULL,
   "launcher",
   "launcher_options",
+  "reuse",
   NULL,
   "name",
   "job",
@@ -5902,110 +5904,110 @@ const carillon_message_rule carillon_message_rules[] = {
   {2091, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
   {2093, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
   {2095, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2097, 74, 65535, 0, 0}, /* carillon.v1.Job */
-  {2171, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2184, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2192, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2196, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2199, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2202, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2207, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2210, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2213, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2216, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2218, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2225, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2230, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2238, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2243, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2267, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2272, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2275, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2278, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2286, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2291, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2296, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2299, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2303, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2315, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2321, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2323, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2329, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2334, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2337, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2341, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2355, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2360, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2362, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2369, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2373, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2375, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2378, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2384, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2390, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2392, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2394, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2397, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2402, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2425, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2433, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2440, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2444, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2457, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2462, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2470, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2472, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2477, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2486, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2488, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2493, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2497, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2500, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2504, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2509, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2513, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2516, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2519, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2526, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2533, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2558, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2580, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2610, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2610, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2615, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2618, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2620, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2623, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2626, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2631, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2635, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2641, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2644, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2647, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2649, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2651, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2653, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2674, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2677, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2679, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2684, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2687, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2692, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2696, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2698, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2700, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2704, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2708, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2713, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2716, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2720, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2725, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2727, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2731, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2776, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2776, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2781, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2784, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2097, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2172, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2185, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2193, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2197, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2200, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2203, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2208, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2211, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2214, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2217, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2219, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2226, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2231, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2239, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2244, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2268, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2273, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2276, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2279, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2287, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2292, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2297, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2300, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2304, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2316, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2322, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2324, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2330, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2335, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2338, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2342, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2356, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2361, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2363, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2370, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2374, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2376, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2379, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2385, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2391, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2393, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2395, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2398, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2403, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2426, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2434, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2441, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2445, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2458, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2463, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2471, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2473, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2478, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2487, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2489, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2494, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2498, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2501, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2505, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2510, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2514, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2517, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2520, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2527, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2534, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2559, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2581, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2611, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2611, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2616, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2619, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2621, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2624, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2627, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2632, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2636, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2642, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2645, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2648, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2650, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2652, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2654, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2675, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2678, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2680, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2685, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2688, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2693, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2697, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2699, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2701, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2705, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2709, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2714, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2717, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2721, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2726, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2728, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2732, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2777, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2777, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2782, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2785, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6838,24 +6840,24 @@ const char *const carillon_field_deprecations[] = {
   [1612] = "A cluster has no name. Use its ID in `cluster`.",
   [1719] = "Use the time of the event `zones.updated`.",
   [1740] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2415] = "Use `Job.isolation`.",
-  [2420] = "Use `Job.labels`.",
-  [2428] = "Use `Job.description`.",
-  [2738] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2416] = "Use `Job.isolation`.",
+  [2421] = "Use `Job.labels`.",
+  [2429] = "Use `Job.description`.",
   [2739] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2740] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2740] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [2741] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2755] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2760] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2742] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2756] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [2761] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2762] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2764] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2765] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2766] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2767] = "Use `retention`.",
+  [2762] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2763] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2765] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2766] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2767] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [2768] = "Use `retention`.",
-  [2772] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2787] = NULL,
+  [2769] = "Use `retention`.",
+  [2773] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2788] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

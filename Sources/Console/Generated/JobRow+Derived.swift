@@ -100,6 +100,7 @@ extension FormRow<Job> {
     case "success_exit_codes": numbers(for: info, \.successExitCodes)
     case "launcher": text(for: info, \.launcher)
     case "launcher_options": labels(for: info, \.launcherOptions)
+    case "reuse": checkbox(for: info, \.reuse)
     default: nil
     }
   }

@@ -113,8 +113,8 @@ public struct Capabilities: WireMessage {
   /// worker only if the worker names the job's handler.
   public var runtimes: [String] = []
   /// The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`),
-  /// `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes` and `parameters` (the
-  /// worker honours those fields of `Launch`).
+  /// `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse` and
+  /// `parameters` (the worker honours those fields of `Launch`).
   /// For jobs with strict limits, the list also names the limits that the
   /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
   /// Each of the worker's launchers is listed as `launcher:NAME`.
@@ -154,6 +154,9 @@ public struct Launch: WireMessage {
   public var successExitCodes: [Int32] = []
   public var launcher: String = ""
   public var launcherOptions: [Label] = []
+  public var reuse: Bool = false
+  /// The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
+  public var jobId: String = ""
   /// The job's payload schema, if it has parameters. The worker validates the payload against it, and
   /// sets a variable for each top-level property that has `"x-variable": true`.
   public var parameterSchema: Bytes = []
@@ -161,7 +164,7 @@ public struct Launch: WireMessage {
   /// The payload must satisfy them too.
   public var flowParameterSchemas: [String] = []
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], parameterSchema: Bytes = [], flowParameterSchemas: [String] = []) {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = []) {
     self.command = command
     self.shell = shell
     self.input = input
@@ -175,6 +178,8 @@ public struct Launch: WireMessage {
     self.successExitCodes = successExitCodes
     self.launcher = launcher
     self.launcherOptions = launcherOptions
+    self.reuse = reuse
+    self.jobId = jobId
     self.parameterSchema = parameterSchema
     self.flowParameterSchemas = flowParameterSchemas
   }
@@ -1891,6 +1896,8 @@ extension Launch: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_launcher_options > 0 {
       self.launcherOptions = try unsafe Reading.labels(c.pointee.n_launcher_options, "launcher_options") { place in unsafe (c.pointee.launcher_options[place]?.pointee.key, c.pointee.launcher_options[place]?.pointee.value) }
     }
+    self.reuse = unsafe c.pointee.reuse != 0
+    if unsafe c.pointee.job_id.len > 0 { self.jobId = try unsafe Reading.text(c.pointee.job_id, "job_id") }
     if unsafe c.pointee.parameter_schema.len > 0 { self.parameterSchema = unsafe Reading.bytes(c.pointee.parameter_schema) }
     if unsafe c.pointee.n_flow_parameter_schemas > 0 {
       self.flowParameterSchemas = try unsafe Reading.texts(c.pointee.n_flow_parameter_schemas, c.pointee.flow_parameter_schemas, "flow_parameter_schemas")
@@ -1945,6 +1952,10 @@ extension Launch: @unsafe ProtobufCBacked {
         unsafe entry.pointee.value = value
       }
     }
+    unsafe c.pointee.reuse = reuse ? 1 : 0
+    if !jobId.isEmpty {
+      unsafe c.pointee.job_id = Writing.bytes(jobId)
+    }
     if !parameterSchema.isEmpty {
       unsafe c.pointee.parameter_schema = Writing.bytes(parameterSchema)
     }
@@ -1969,6 +1980,8 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("successExitCodes", successExitCodes)
     writer.field("launcher", launcher)
     writer.field("launcherOptions", labels: launcherOptions)
+    writer.field("reuse", reuse)
+    writer.field("jobId", jobId)
     writer.field("parameterSchema", json: parameterSchema, contentType: "")
     writer.field("flowParameterSchemas", flowParameterSchemas)
     writer.endObject()

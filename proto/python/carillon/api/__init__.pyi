@@ -2407,6 +2407,8 @@ class Launch(_Message):
     success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
     launcher: _b.str
     launcher_options: _t.MutableMapping[_b.str, _b.str]
+    reuse: _b.bool
+    job_id: _b.str
     parameter_schema: _b.bytes
     flow_parameter_schemas: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
@@ -2423,6 +2425,8 @@ class Launch(_Message):
         success_exit_codes: _t.Iterable[_b.int] | None = ...,
         launcher: _b.str | None = ...,
         launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
+        reuse: _b.bool | None = ...,
+        job_id: _b.str | None = ...,
         parameter_schema: _b.bytes | None = ...,
         flow_parameter_schemas: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
@@ -4601,6 +4605,7 @@ class Job(_Message):
     import_record: _b.str
     launcher: _b.str
     launcher_options: _t.MutableMapping[_b.str, _b.str]
+    reuse: _b.bool
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -4671,6 +4676,7 @@ class Job(_Message):
         import_record: _b.str | None = ...,
         launcher: _b.str | None = ...,
         launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
+        reuse: _b.bool | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,

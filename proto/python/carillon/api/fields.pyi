@@ -57,6 +57,7 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "import_record": "str | None",
     "launcher": "str | None",
     "launcher_options": "_t.Mapping[str, str] | None",
+    "reuse": "bool | None",
 }, total=False)
 ConsumerKeywords = _t.TypedDict("ConsumerKeywords", {
     "mode": "int | str | None",

@@ -352,7 +352,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__desc
   (ProtobufCMessageInit) carillon__v1__job__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[69] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[70] =
 {
   {
     "name",
@@ -1182,6 +1182,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[69] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "reuse",
+    74,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, reuse),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1235,6 +1247,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   23,   /* field[23] = resources */
   26,   /* field[26] = retention */
   10,   /* field[10] = retry */
+  69,   /* field[69] = reuse */
   50,   /* field[50] = runtime */
   13,   /* field[13] = schedule */
   27,   /* field[27] = secrets */
@@ -1258,7 +1271,7 @@ static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
-  { 0, 69 }
+  { 0, 70 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1268,7 +1281,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  69,
+  70,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   2,  carillon__v1__job__number_ranges,

@@ -966,7 +966,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__d
   (ProtobufCMessageInit) carillon__v1__launch__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[17] =
 {
   {
     "command",
@@ -1125,6 +1125,30 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[15
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "reuse",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, reuse),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job_id",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, job_id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "parameter_schema",
     20,
     PROTOBUF_C_LABEL_NONE,
@@ -1153,13 +1177,15 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   0,   /* field[0] = command */
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
-  14,   /* field[14] = flow_parameter_schemas */
+  16,   /* field[16] = flow_parameter_schemas */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
+  14,   /* field[14] = job_id */
   9,   /* field[9] = keep_background */
   11,   /* field[11] = launcher */
   12,   /* field[12] = launcher_options */
-  13,   /* field[13] = parameter_schema */
+  15,   /* field[15] = parameter_schema */
+  13,   /* field[13] = reuse */
   1,   /* field[1] = shell */
   10,   /* field[10] = success_exit_codes */
   5,   /* field[5] = user */
@@ -1170,8 +1196,8 @@ static const ProtobufCIntRange carillon__v1__launch__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 14, 11 },
-  { 20, 13 },
-  { 0, 15 }
+  { 20, 15 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1181,7 +1207,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  15,
+  17,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
   3,  carillon__v1__launch__number_ranges,

@@ -240,13 +240,15 @@ struct  Carillon__V1__Launch
   ProtobufCBinaryData launcher;
   size_t n_launcher_options;
   Carillon__V1__Launch__LauncherOptionsEntry **launcher_options;
+  protobuf_c_boolean reuse;
+  ProtobufCBinaryData job_id;
   ProtobufCBinaryData parameter_schema;
   size_t n_flow_parameter_schemas;
   ProtobufCBinaryData *flow_parameter_schemas;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__Welcome
