@@ -62,6 +62,7 @@ public enum Reason: String, Hashable, Sendable, CaseIterable {
   case queueFull = "QUEUE_FULL"
   case rateLimited = "RATE_LIMITED"
   case quotaExceeded = "QUOTA_EXCEEDED"
+  case overloaded = "OVERLOADED"
   case offsetTrimmed = "OFFSET_TRIMMED"
   case logGap = "LOG_GAP"
   case consumerUnknown = "CONSUMER_UNKNOWN"
