@@ -6079,6 +6079,7 @@ const uint16_t carillon_value_rules[] = {
   10,
   10,
   10,
+  10,
   0,
   1,
   1,
@@ -6441,6 +6442,7 @@ const char *const carillon_value_names[] = {
   "WORKERS_DRAINING",
   "IDEMPOTENCY_KEYS_HIGH",
   "STEP_JOB_MISSING",
+  "OVERLOADED",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -6736,57 +6738,57 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 9}, /* carillon.v1.Access.Role */
-  {9, 59}, /* carillon.v1.Warning.Code */
-  {68, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {71, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {74, 7}, /* carillon.v1.Deduplication.Conflict */
-  {81, 4}, /* carillon.v1.Target.Mode */
-  {85, 3}, /* carillon.v1.Isolation.Mode */
-  {88, 9}, /* carillon.v1.NotifyPolicy.Kind */
-  {97, 6}, /* carillon.v1.JobHealth.State */
-  {103, 10}, /* carillon.v1.JobHealth.Reason */
-  {113, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {116, 11}, /* carillon.v1.Operation.Kind */
-  {127, 6}, /* carillon.v1.Operation.State */
-  {133, 10}, /* carillon.v1.Execution.State */
-  {143, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {147, 11}, /* carillon.v1.Execution.Origin */
-  {158, 21}, /* carillon.v1.Waiting.Reason */
-  {179, 5}, /* carillon.v1.Waiting.Subject */
-  {184, 9}, /* carillon.v1.Attempt.Outcome */
-  {193, 5}, /* carillon.v1.ApprovalState.Decision */
-  {198, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {205, 4}, /* carillon.v1.LogLine.Stream */
-  {209, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {214, 7}, /* carillon.v1.Schedule.Overlap */
-  {221, 4}, /* carillon.v1.Schedule.CatchUp */
-  {225, 8}, /* carillon.v1.Interval.Unit */
-  {233, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {237, 11}, /* carillon.v1.Skip.Reason */
-  {248, 5}, /* carillon.v1.Hold.Scope */
-  {253, 3}, /* carillon.v1.LogChunk.Compression */
-  {256, 3}, /* carillon.v1.CrashReport.Evidence */
-  {259, 6}, /* carillon.v1.Worker.State */
-  {265, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {270, 8}, /* carillon.v1.ClusterMember.Role */
-  {278, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {282, 4}, /* carillon.v1.ClusterMember.Transport */
-  {286, 6}, /* carillon.v1.CertificateTerm.Use */
-  {292, 6}, /* carillon.v1.Alert.Kind */
-  {298, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {302, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {306, 4}, /* carillon.v1.Consumer.Mode */
-  {310, 3}, /* carillon.v1.Host.State */
-  {313, 4}, /* carillon.v1.Host.AwayReason */
-  {317, 4}, /* carillon.v1.FlowStep.When */
-  {321, 8}, /* carillon.v1.JobRevision.Cause */
-  {329, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {333, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {338, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {342, 3}, /* carillon.v1.Module.State */
-  {345, 4}, /* carillon.v1.Module.Route.SignatureScheme */
-  {349, 3}, /* carillon.v1.NoticeChannel.Format */
-  {352, 7}, /* carillon.v1.JobNotice.State */
+  {9, 60}, /* carillon.v1.Warning.Code */
+  {69, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {72, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {75, 7}, /* carillon.v1.Deduplication.Conflict */
+  {82, 4}, /* carillon.v1.Target.Mode */
+  {86, 3}, /* carillon.v1.Isolation.Mode */
+  {89, 9}, /* carillon.v1.NotifyPolicy.Kind */
+  {98, 6}, /* carillon.v1.JobHealth.State */
+  {104, 10}, /* carillon.v1.JobHealth.Reason */
+  {114, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {117, 11}, /* carillon.v1.Operation.Kind */
+  {128, 6}, /* carillon.v1.Operation.State */
+  {134, 10}, /* carillon.v1.Execution.State */
+  {144, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {148, 11}, /* carillon.v1.Execution.Origin */
+  {159, 21}, /* carillon.v1.Waiting.Reason */
+  {180, 5}, /* carillon.v1.Waiting.Subject */
+  {185, 9}, /* carillon.v1.Attempt.Outcome */
+  {194, 5}, /* carillon.v1.ApprovalState.Decision */
+  {199, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {206, 4}, /* carillon.v1.LogLine.Stream */
+  {210, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {215, 7}, /* carillon.v1.Schedule.Overlap */
+  {222, 4}, /* carillon.v1.Schedule.CatchUp */
+  {226, 8}, /* carillon.v1.Interval.Unit */
+  {234, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {238, 11}, /* carillon.v1.Skip.Reason */
+  {249, 5}, /* carillon.v1.Hold.Scope */
+  {254, 3}, /* carillon.v1.LogChunk.Compression */
+  {257, 3}, /* carillon.v1.CrashReport.Evidence */
+  {260, 6}, /* carillon.v1.Worker.State */
+  {266, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {271, 8}, /* carillon.v1.ClusterMember.Role */
+  {279, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {283, 4}, /* carillon.v1.ClusterMember.Transport */
+  {287, 6}, /* carillon.v1.CertificateTerm.Use */
+  {293, 6}, /* carillon.v1.Alert.Kind */
+  {299, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {303, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {307, 4}, /* carillon.v1.Consumer.Mode */
+  {311, 3}, /* carillon.v1.Host.State */
+  {314, 4}, /* carillon.v1.Host.AwayReason */
+  {318, 4}, /* carillon.v1.FlowStep.When */
+  {322, 8}, /* carillon.v1.JobRevision.Cause */
+  {330, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {334, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {339, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {343, 3}, /* carillon.v1.Module.State */
+  {346, 4}, /* carillon.v1.Module.Route.SignatureScheme */
+  {350, 3}, /* carillon.v1.NoticeChannel.Format */
+  {353, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6861,13 +6863,13 @@ const char *const carillon_field_deprecations[] = {
 };
 
 const char *const carillon_value_deprecations[] = {
-  [124] = "Retention runs continuously, and is not an operation.",
-  [125] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [126] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [155] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [255] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [263] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [264] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [275] = "A node that is not a member is not listed.",
-  [359] = NULL,
+  [125] = "Retention runs continuously, and is not an operation.",
+  [126] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [127] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [156] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [256] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [264] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [265] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [276] = "A node that is not a member is not listed.",
+  [360] = NULL,
 };

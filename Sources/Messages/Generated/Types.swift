@@ -122,6 +122,8 @@ public struct Warning: WireMessage {
     case idempotencyKeysHigh
     /// A step runs a job that does not exist, so the flow cannot run. The subject is that job.
     case stepJobMissing
+    /// The leader has recently rejected new work because it is overloaded. The subject is that node.
+    case overloaded
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -166,6 +168,7 @@ public struct Warning: WireMessage {
       case 56: self = .workersDraining
       case 57: self = .idempotencyKeysHigh
       case 58: self = .stepJobMissing
+      case 59: self = .overloaded
       default: self = .unrecognized(rawValue)
       }
     }
@@ -211,6 +214,7 @@ public struct Warning: WireMessage {
       case .workersDraining: 56
       case .idempotencyKeysHigh: 57
       case .stepJobMissing: 58
+      case .overloaded: 59
       case .unrecognized(let value): value
       }
     }
@@ -256,11 +260,12 @@ public struct Warning: WireMessage {
       case .workersDraining: "WORKERS_DRAINING"
       case .idempotencyKeysHigh: "IDEMPOTENCY_KEYS_HIGH"
       case .stepJobMissing: "STEP_JOB_MISSING"
+      case .overloaded: "OVERLOADED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded]
   }
 
   /// The kind of warning.

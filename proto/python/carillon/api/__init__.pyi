@@ -89,6 +89,7 @@ class Warning(_Message):
     WORKERS_DRAINING: _b.int
     IDEMPOTENCY_KEYS_HIGH: _b.int
     STEP_JOB_MISSING: _b.int
+    OVERLOADED: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str

@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[39] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[40] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -324,11 +324,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "WORKERS_DRAINING", "CARILLON__V1__WARNING__CODE__WORKERS_DRAINING", 56 },
   { "IDEMPOTENCY_KEYS_HIGH", "CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH", 57 },
   { "STEP_JOB_MISSING", "CARILLON__V1__WARNING__CODE__STEP_JOB_MISSING", 58 },
+  { "OVERLOADED", "CARILLON__V1__WARNING__CODE__OVERLOADED", 59 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{40, 20},{0, 39}
+{0, 0},{40, 20},{0, 40}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[39] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[40] =
 {
   { "ADMIN_TOKEN_EXPIRING", 31 },
   { "CERTIFICATE_FILES", 27 },
@@ -354,6 +355,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "NOTIFICATIONS_BLOCKED", 10 },
   { "NO_MAIL_DOMAIN", 9 },
   { "NO_WORKER", 11 },
+  { "OVERLOADED", 39 },
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
   { "PLAINTEXT_ALLOWED", 28 },
@@ -377,9 +379,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  39,
+  40,
   carillon__v1__warning__code__enum_values_by_number,
-  39,
+  40,
   carillon__v1__warning__code__enum_values_by_name,
   2,
   carillon__v1__warning__code__value_ranges,
