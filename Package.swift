@@ -29,6 +29,15 @@ let checksExclusivityInDebugOnly: [SwiftSetting] =
   isUnoptimized
   ? [] : [.unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))]
 
+/// For `clusterctl`, whose start is most of a command's cost. It loads only the libraries that it calls
+/// directly, and exports no symbols, because the Swift runtime searches all of them at every start.
+let startsQuickly: [LinkerSetting] = [
+  .unsafeFlags([
+    "-Xclang-linker", "--config=\(Context.packageDirectory)/Sources/CLazyRocksDB/link.cfg",
+    "-Xlinker", "--no-export-dynamic",
+  ])
+]
+
 let nio: [Target.Dependency] = [
   .product(name: "NIOCore", package: "swift-nio"),
   .product(name: "NIOPosix", package: "swift-nio"),
@@ -118,6 +127,7 @@ let package = Package(
     systemModule("CYaml", pkgConfig: "yaml-0.1", package: "libyaml-dev"),
     .target(name: "CChecksums"),
     .target(name: "CLinux"),
+    .target(name: "CLazyRocksDB", dependencies: ["CRocksDB"], exclude: ["link.cfg"]),
     .target(name: "CFaultLab"),
     .target(name: "CSlowDisk"),
     .target(name: "CMessages", dependencies: ["CProtobufC"]),
@@ -261,7 +271,9 @@ let package = Package(
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ] + nio),
-    program("clusterctl", ["Control", "Sandbox", arguments]),
+    .executableTarget(
+      name: "clusterctl", dependencies: ["Control", "Sandbox", "CLazyRocksDB", arguments],
+      swiftSettings: strict, linkerSettings: startsQuickly),
     program(
       "simulate",
       ["Files", "Simulator", "Checkers", "Raft", "RaftScripts", "Replica", "Units", arguments]),
@@ -436,7 +448,9 @@ let package = Package(
         "TestKit", "NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Checkers",
         "Carillon", "Units", logging,
       ] + nio),
-  ]
+  ],
+  // The standard with which `tools/build` precompiles the headers of the C++ library.
+  cxxLanguageStandard: .cxx17
 )
 
 // MARK: Smaller builds
