@@ -12,7 +12,7 @@ extension Job {
       waitForBackground: waitForBackground, isolation: isolation, writablePaths: writablePaths,
       keepBackground: keepBackground, successExitCodes: successExitCodes)
     (launch.launcher, launch.launcherOptions) = (launcher, launcherOptions)
-    if reuse { (launch.reuse, launch.jobId) = (true, id) }
+    launch.reuse = reuse
     return launch == Launch() ? nil : launch
   }
 }

@@ -56,6 +56,11 @@ public struct HandlerStart: Hashable, Sendable {
   public var isUnconfined = false
   /// Whether the program starts and runs even without a lease, because it only cleans up.
   public var ignoresLease = false
+  /// If positive, the program speaks the protocol of `CallChannel`. After each successful attempt, it
+  /// waits this long for a `HandlerCall`.
+  public var maxIdleTime = TimeSpan.zero
+
+  public var isReusable: Bool { maxIdleTime > .zero }
 
   /// The reason why a supervisor running as this user cannot start the attempt, or nil if it can.
   var problem: String? {
@@ -67,6 +72,9 @@ public struct HandlerStart: Hashable, Sendable {
     }
     if keepsBackground, waitsForBackground || sandbox != nil {
       return "keepBackground cannot be combined with waitForBackground or a sandbox"
+    }
+    if isReusable, !descriptors.isEmpty {
+      return "a reused process cannot receive secrets on file descriptors"
     }
     if !descriptors.keys.allSatisfy(HandlerStart.extraDescriptors.contains) {
       return "a handler's extra file descriptors must be in the range 5 to 9"

@@ -65,6 +65,11 @@ public enum HostFiles {
     guard result == 0 else { throw Failure("rename", path, result) }
   }
 
+  /// Changes the owner of a file in a directory that only this user can write to.
+  public static func give(_ path: String, to user: HostUser) throws {
+    try Kernel.give(path, to: user)
+  }
+
   public static func setMode(_ path: String, _ mode: UInt32) throws(Failure) {
     let result = Kernel.setMode(path, mode)
     guard result == 0 else { throw Failure("change the permissions of", path, result) }

@@ -52,7 +52,7 @@ struct RunningAttempt {
   var keeper: Int32
   /// The pipe on which the keeper reports how the handler ended.
   let keeperReport: Int32
-  let began: Monotonic
+  var began: Monotonic
   var deadline: Monotonic
   var phase = Phase.running
   /// The reason why the attempt was stopped, or nil if nothing has stopped it.
@@ -83,6 +83,7 @@ struct RunningAttempt {
   var measurement: (pid: Int32, answer: Int32)?
   var space: SpaceMeter?
   var throttle: CPUThrottle?
+  var reuse: Reuse?
   /// The name of the attempt's directory in `SharedMemorySecrets`.
   var secrets: String?
   /// The next time to check the attempt for changes that the kernel does not report.
@@ -162,7 +163,7 @@ struct RunningAttempt {
     guard let end else { return .exited }
     // Part of the work was not done, whatever exit code the handler returned.
     if memoryKills > 0 { return .memory }
-    if start.limits.cpuSeconds > 0 {
+    if start.limits.cpuSeconds > 0, reuse == nil {
       let spent = UInt64(max(0, end.cpu_microseconds)) >= start.limits.cpuSeconds * 1_000_000
       if end.signal == SIGXCPU || end.signal == SIGKILL && spent { return .cpu }
     }
@@ -198,6 +199,7 @@ extension RunningAttempt {
   /// Returns the number of bytes to read from a stream at once, which is 0 while the worker has too
   /// much unacknowledged output. Bytes beyond the limit are dropped, so they are always read.
   func readLimit(for channel: Channel) -> Int {
+    if isBetweenCalls { return 0 }
     let ahead = start.limits.unconsumedOutput.rawValue
     guard channel.isOutput, ahead > 0, room(for: channel) > 0 else { return SupervisorLoop.chunk }
     return Int(min(ahead - min(ahead, unconsumed), UInt64(SupervisorLoop.chunk)))

@@ -5,6 +5,7 @@ public import Units
 /// arrays have a length prefix (u32).
 public enum SupervisorCommand: Hashable, Sendable {
   case start(HandlerStart)
+  case call(HandlerCall)
   /// All leases are valid until this time on CLOCK_BOOTTIME. Attempts that are still running then
   /// are killed, each after its `beyondLease`.
   case lease(until: Monotonic)
@@ -37,7 +38,11 @@ public enum SupervisorCommand: Hashable, Sendable {
       writer.integer(start.deadline.nanoseconds)
       writer.integer(start.grace.microseconds)
       writer.integer(start.beyondLease.microseconds)
+      writer.integer(start.maxIdleTime.microseconds)
       start.writeAccess(to: &writer)
+    case .call(let call):
+      writer.begin(6)
+      call.write(to: &writer)
     case .lease(let until):
       writer.begin(2)
       writer.integer(until.nanoseconds)
@@ -73,6 +78,7 @@ public enum SupervisorCommand: Hashable, Sendable {
     case 5:
       self = .outputConsumed(
         attempt: try reader.integer(UInt64.self), bytes: try reader.integer(UInt64.self))
+    case 6: self = .call(try HandlerCall(&reader))
     default: throw FrameError()
     }
     try reader.end()
@@ -108,6 +114,7 @@ extension HandlerStart {
       deadline: Monotonic(nanoseconds: try reader.integer(UInt64.self)),
       grace: TimeSpan(microseconds: try reader.integer(Int64.self)))
     beyondLease = TimeSpan(microseconds: try reader.integer(Int64.self))
+    maxIdleTime = TimeSpan(microseconds: try reader.integer(Int64.self))
     try readAccess(from: &reader)
   }
 

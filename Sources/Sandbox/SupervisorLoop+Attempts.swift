@@ -47,6 +47,7 @@ extension SupervisorLoop {
       for number in HandlerStart.extraDescriptors {
         childDescriptors.append(try start.descriptors[number].map(Kernel.memoryFile) ?? -1)
       }
+      let calls = start.isReusable ? try CallChannel(connecting: &childDescriptors) : nil
       var spawn = Kernel.Spawn(
         arguments: start.arguments, environment: start.environment, directory: start.directory,
         directoryIsOptional: start.directoryIsHome, programRole: start.programRole,
@@ -54,7 +55,7 @@ extension SupervisorLoop {
       let variable = start.keepsBackground ? BackgroundProcesses.variable : SupervisorID.variable
       spawn.environment.append("\(variable)=\(identity.marker(start.attempt))")
       spawn.groups = try groups.make(start.attempt, start.limits)
-      spawn.limits = limits(start.limits)
+      spawn.limits = limits(start.limits, limitsCPUTime: !start.isReusable)
       spawn.diesWithParent = true
       spawn.adjustsMemoryKiller = true
       spawn.waitsForAll = start.waitsForBackground
@@ -82,6 +83,7 @@ extension SupervisorLoop {
         memory: MemoryMeter(limit: samplesMemory ? start.limits.memory.rawValue : nil),
         now: began)
       attempt.secrets = secrets
+      attempt.reuse = calls.map { RunningAttempt.Reuse(channel: $0) }
       attempt.space = space.map { RunningAttempt.SpaceMeter(initial: $0) }
       if start.limits.cpuPermille > 0, !groups.limitsCPU {
         attempt.throttle = CPUThrottle(permille: start.limits.cpuPermille, now: began)
@@ -118,9 +120,9 @@ extension SupervisorLoop {
     }
   }
 
-  private func limits(_ limits: HandlerLimits) -> [Kernel.Limit] {
+  private func limits(_ limits: HandlerLimits, limitsCPUTime: Bool) -> [Kernel.Limit] {
     var list = [Kernel.Limit(CARILLON_CORE, 0)]
-    if limits.cpuSeconds > 0 {
+    if limitsCPUTime, limits.cpuSeconds > 0 {
       // SIGXCPU comes first, and SIGKILL if the process ignores it.
       list.append(Kernel.Limit(CARILLON_CPU, limits.cpuSeconds, hard: limits.cpuSeconds + 2))
     }
@@ -247,6 +249,9 @@ extension SupervisorLoop {
     if case .finishing = attempts[index].phase { return attempts[index].beginCleanUp() }
     // A handler that has not started yet needs no grace period.
     if attempts[index].starting != nil { return kill(index, reason) }
+    readReplies(index)
+    if attempts[index].isBetweenCalls { return kill(index, reason) }
+    if case .returned = attempts[index].reuse?.stage { dismiss(index) }
     guard attempts[index].phase == .running else {
       // A second request may only shorten the remaining time.
       if case .stopping(let killAt) = attempts[index].phase {

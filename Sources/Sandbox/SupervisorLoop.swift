@@ -84,6 +84,7 @@ struct SupervisorLoop {
       readEnds()
       // Data that is not read in this turn can still be read in the next one.
       for entry in set where entry.revents != 0 && hasRoom { readChannel(entry.fd) }
+      serveCalls()
       if closing { for index in attempts.indices { kill(index, .leaseLost) } }
       enforceDeadlines(now)
       finish()
@@ -103,6 +104,9 @@ struct SupervisorLoop {
     watch(timer, POLLIN)
     for attempt in attempts where attempt.end == nil {
       watch(attempt.starting?.descriptor ?? attempt.keeperReport, POLLIN)
+    }
+    for attempt in attempts where attempt.starting == nil {
+      if let reuse = attempt.reuse, reuse.stage != .idle { watch(reuse.channel.replies, POLLIN) }
     }
     for measurement in attempts.flatMap(\.measurements) { watch(measurement.answer, POLLIN) }
     if sent < outgoing.count { watch(reports, POLLOUT) }
@@ -150,6 +154,7 @@ struct SupervisorLoop {
   private mutating func execute(_ command: SupervisorCommand) {
     switch command {
     case .start(let start): self.start(start)
+    case .call(let call): self.call(call)
     case .lease(let until): lease = until
     case .terminate(let attempt, let grace):
       if let index = attemptIndex(of: attempt) { stop(index, .terminated, grace: grace) }
@@ -287,6 +292,7 @@ struct SupervisorLoop {
         attempts[index].sampleAt = windowEnd
         continue
       }
+      readReplies(index)
       // The number of reads is limited, because a kept process, or another attempt that inherited
       // the pipe, may still be writing. A pipe holds at most 16 chunks unless root has enlarged it.
       for descriptor in attempts[index].channels.map(\.descriptor) where descriptor >= 0 {
@@ -309,9 +315,6 @@ struct SupervisorLoop {
   }
 
   private mutating func conclude(_ attempt: RunningAttempt, _ now: Monotonic) {
-    func dropped(_ streams: Set<HandlerStream>) -> UInt64 {
-      attempt.channels.filter { streams.contains($0.stream) }.reduce(0) { $0 + $1.dropped }
-    }
     if let refusal = attempt.refusal {
       return report(.refused(attempt: attempt.start.attempt, message: refusal))
     }
@@ -324,10 +327,12 @@ struct SupervisorLoop {
           attempt: attempt.start.attempt,
           reason: attempt.endReason(memoryKills: memoryKills),
           exitCode: end?.exit_code ?? -1, signal: end?.signal ?? 0,
-          cpu: cpuTime(of: attempt), wall: (attempt.goneAt ?? now) - attempt.began,
+          cpu: attempt.share(ofCPU: cpuTime(of: attempt)),
+          wall: (attempt.goneAt ?? now) - attempt.began,
           peakMemory: peakMemory(of: attempt, wasKilledByGroup: memoryKills > 0),
-          droppedOutput: dropped([.output, .error]), droppedResult: dropped([.result]),
-          droppedEvents: dropped([.events]),
+          droppedOutput: attempt.dropped([.output, .error]),
+          droppedResult: attempt.dropped([.result]),
+          droppedEvents: attempt.dropped([.events]),
           survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept)))
   }
 

@@ -20,7 +20,7 @@ public enum SupervisorReport: Hashable, Sendable {
   /// The handler has exited, and the attempt is only waiting for these processes.
   case waiting(attempt: UInt64, processes: ProcessList)
   /// The attempt has ended and all its output has been reported. All its processes have exited,
-  /// except the background processes that it keeps.
+  /// except the background processes that it keeps, or a process with `idleMemory`.
   case ended(HandlerExit)
 
   /// The text in `ready` that says that the test of a protection timed out.
@@ -87,6 +87,8 @@ public enum SupervisorReport: Hashable, Sendable {
       writer.integer(end.droppedEvents)
       writer.integer(end.survivorsKilled)
       end.kept.write(to: &writer)
+      writer.flag(end.idleMemory != nil)
+      if let memory = end.idleMemory { writer.integer(memory.rawValue) }
     }
     return writer.finished
   }
@@ -123,7 +125,8 @@ public enum SupervisorReport: Hashable, Sendable {
           droppedOutput: try reader.integer(UInt64.self),
           droppedResult: try reader.integer(UInt64.self),
           droppedEvents: try reader.integer(UInt64.self),
-          survivorsKilled: try reader.integer(UInt32.self), kept: try ProcessList(&reader)))
+          survivorsKilled: try reader.integer(UInt32.self), kept: try ProcessList(&reader),
+          idleMemory: try reader.flag() ? ByteCount(reader.integer(UInt64.self)) : nil))
     case 6: self = .warning(attempt: try reader.integer(UInt64.self), message: try reader.text())
     case 7:
       self = .skipped(
@@ -170,6 +173,8 @@ public struct HandlerExit: Hashable, Sendable {
   public var survivorsKilled: UInt32
   /// The processes that keep running (`HandlerStart.keepsBackground`).
   public var kept: ProcessList
+  /// The memory of the process, if it now waits for a `HandlerCall`. Its exit gets another report.
+  public var idleMemory: ByteCount?
 
   /// Whether the kernel killed the handler for exceeding the file size limit.
   public var exceededFileSize: Bool { signal == SIGXFSZ }
@@ -179,7 +184,7 @@ public struct HandlerExit: Hashable, Sendable {
     cpu: TimeSpan = .zero,
     wall: TimeSpan = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
     droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0,
-    kept: ProcessList = ProcessList()
+    kept: ProcessList = ProcessList(), idleMemory: ByteCount? = nil
   ) {
     self.attempt = attempt
     self.reason = reason
@@ -193,5 +198,6 @@ public struct HandlerExit: Hashable, Sendable {
     self.droppedEvents = droppedEvents
     self.survivorsKilled = survivorsKilled
     self.kept = kept
+    self.idleMemory = idleMemory
   }
 }

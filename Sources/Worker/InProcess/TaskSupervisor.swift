@@ -92,7 +92,7 @@ final class TaskSupervisor {
     case .terminate(let token, let grace): cancel(token, .terminated, grace: grace)
     case .outputConsumed(let token, let bytes): running[token]?.attempt.consumed(logBytes: bytes)
     case .extend(let token, let deadline): running[token]?.deadline = deadline
-    case .start:
+    case .start, .call:
       preconditionFailure("WorkerState starts attempts with an action, not with a command")
     }
   }
