@@ -81,6 +81,13 @@ public struct CallRetryPolicy: Hashable, Sendable {
     _ outcome: Outcome, attempt: Int, elapsed: TimeSpan, isRepeatable: Bool, left: TimeSpan,
     jitter: Int64
   ) -> Decision {
+    if outcome.reason == .overloaded, let delay = outcome.retryAfter {
+      // An overloaded cluster accepts a share of the calls, so only the deadline limits the attempts. The
+      // jitter spreads out the clients that were rejected together.
+      let wait = delay + .microseconds(delay.milliseconds * min(max(jitter, 0), 1_000) / 2)
+      // A retry without time to complete would replace this error with an unknown outcome.
+      return waitsForQuota && attempts > 1 && wait + delay < left ? .sameAddress(after: wait) : .giveUp
+    }
     let mayRetryUnprocessed =
       elapsed < unprocessedRetryTime && attempts > 1 && isCertainlyUnprocessed(outcome)
     guard left > .zero, attempt < attempts || mayRetryUnprocessed else { return .giveUp }

@@ -14,6 +14,8 @@ public final class UnaryCall {
   private var completion: ((Result<Reply, CallError>) -> Void)?
   /// The number of attempts so far, including hedged ones.
   public private(set) var attempts = 0
+  /// The attempts that an overloaded cluster rejected, which do not count towards the limit.
+  private var overloadedAttempts = 0
   /// The open attempts, each with the index of its address and its call.
   private var open: [(number: Int, index: Int, call: ClientCall)] = []
   private var timer: Scheduled<Void>?
@@ -100,6 +102,11 @@ public final class UnaryCall {
       wasNotProcessed: reply.wasNotProcessed, isFromServer: reply.isFromServer,
       isOutcomeUnknown: failure.metadata.contains { $0.key == "outcome" && $0.value == "unknown" })
     if outcome.code == .unavailable { channel.avoid(index) }
+    if failure.reason == .overloaded {
+      overloadedAttempts += 1
+      // Further hedged attempts would reach the same leader.
+      timer?.cancel()
+    }
     let error = CallError(
       status: reply.status, address: channel.addresses[index], attempts: attempts,
       isFromServer: reply.isFromServer, trailers: reply.trailers)
@@ -112,7 +119,7 @@ public final class UnaryCall {
       channel.isClosed || refusals.areFinal(at: channel.usable, channel.turn.now)
       ? CallRetryPolicy.Decision.giveUp
       : options.retry.decide(
-        outcome, attempt: attempts,
+        outcome, attempt: attempts - overloadedAttempts,
         elapsed: options.timeout - (deadline - channel.turn.now),
         isRepeatable: options.isRepeatable, left: deadline - channel.turn.now,
         jitter: channel.jitter())

@@ -40,6 +40,31 @@ struct TrailerCache {
   }
 }
 
+/// Caches the response to calls that are rejected with RESOURCE_EXHAUSTED, because an overloaded server
+/// sends the same one thousands of times per second.
+struct RejectionCache {
+  private var last: (status: Status, custom: Metadata, common: Metadata?)?
+  private var block: HeaderBlock?
+
+  /// Returns the complete response if it repeats the previous rejection, and otherwise nil. Its message
+  /// and details enter the header compression table, which reduces each of them to one byte.
+  mutating func response(_ status: Status, _ custom: Metadata, _ common: Metadata?) -> HeaderBlock? {
+    guard status.code == .resourceExhausted else { return nil }
+    guard let last, last.status == status, last.custom == custom, last.common == common else {
+      self.last = (status, custom, common)
+      block = nil
+      return nil
+    }
+    if let block { return block }
+    var response = ResponseHeaders.okHeaders
+    status.append(to: &response, isVolatile: false)
+    response.append(custom.block)
+    if let common { response.append(common.block) }
+    block = response
+    return response
+  }
+}
+
 extension Status {
   fileprivate var isPlainOK: Bool { isOK && message.isEmpty && details.isEmpty }
 }

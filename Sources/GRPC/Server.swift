@@ -46,6 +46,7 @@ public final class Server {
   var callsStarted: UInt64 = 0
   var callsRunning = 0
   var trailerCache = TrailerCache()
+  var rejectionCache = RejectionCache()
   private var nextTicked = 0
   var plainResponses: UInt64 = 0
   private var missingTE: UInt64 = 0

@@ -230,6 +230,9 @@ final class ServerStream: CallStream {
       trailersBlock = owner.server.trailerCache.trailers(status, trailers, common)
       isFinishing = true
       connection?.resume(self)
+    } else if let block = owner.server.rejectionCache.response(status, trailers, common) {
+      headersSent = true
+      connection?.submitResponse(self, block, hasBody: false)
     } else {
       // Trailers-only: one HEADERS with END_STREAM.
       headersSent = true

@@ -8,18 +8,18 @@ extension Status {
   static let maxEncodedSize = 4_096
 
   /// Appends `grpc-status`, and the message and details if there are any.
-  func append(to block: inout HeaderBlock) {
+  func append(to block: inout HeaderBlock, isVolatile: Bool = true) {
     block.add("grpc-status", String(code.rawValue))
     var room = Status.maxEncodedSize
     if !message.isEmpty {
       let text = Status.percentEncode(message, limit: room)
       room -= text.count
-      block.add("grpc-message", bytes: text, isVolatile: true)
+      block.add("grpc-message", bytes: text, isVolatile: isVolatile)
     }
     if !details.isEmpty {
       let text = BinaryField.encode(details)
       if text.count <= room {
-        block.add("grpc-status-details-bin", bytes: text, isVolatile: true)
+        block.add("grpc-status-details-bin", bytes: text, isVolatile: isVolatile)
       }
     }
   }

@@ -54,6 +54,7 @@ extension ClusterService {
         .nodeWorkerFailed, about: [ownName],
         "the worker on \(ownName) is not accepting jobs: \(failure.withoutNUL)")
     }
+    if let text = node.overloadWarning { warn(.overloaded, about: [ownName], text.withoutNUL) }
     if let text = node.adminWarning { warn(.adminTokenExpiring, text) }
     if node.readMachine({ !$0.noticeSettings.heartbeatError.isEmpty }) == true {
       warn(

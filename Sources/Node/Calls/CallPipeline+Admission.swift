@@ -170,6 +170,7 @@ extension CallPipeline {
     switch status.code {
     case .unauthenticated: reason = .unauthenticated
     case .permissionDenied: reason = .permissionDenied
+    case .resourceExhausted where status == .overloaded: return
     case .resourceExhausted where Failure(status).reason == .rateLimited: reason = .rateLimited
     default: return
     }

@@ -28,6 +28,8 @@ final class CallPipeline {
   /// Streams that are proxied to the leader.
   var passedStreams: Set<PassedStream> = []
 
+  var overload = OverloadEpisodes()
+
   /// Set to nil when the leader or an address has changed; see `commonTrailers`.
   var cachedTrailers: Metadata?
   private var maxRequest: (method: String, bytes: Int) = ("", 0)

@@ -104,6 +104,7 @@ extension Node {
       pending.complete(
         NodeAnswer(.success(bytes), at: LogPosition(term: term, index: index)))
     case .failure(let failure, let index, let term):
+      if case .overloaded = failure.reason { countOverloadRejection() }
       pending.complete(
         NodeAnswer(.failure(failure), at: LogPosition(term: term, index: index)))
     case .refused(let refusal, let index, let term):

@@ -29,7 +29,7 @@ enum Trailers {
   static let outcome = "carillon-outcome"
 
   /// From gRPC's retry design: a negative value stops a client whose service config retries
-  /// UNAVAILABLE from repeating a call that may have taken effect.
+  /// UNAVAILABLE from repeating a call that may have taken effect. Other values are the time to wait.
   static let pushback = "grpc-retry-pushback-ms"
 
   static func of(_ position: LogPosition) -> Metadata {

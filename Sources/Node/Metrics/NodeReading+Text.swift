@@ -7,6 +7,7 @@ import Units
 extension NodeReading {
   func write(to text: inout MetricsText) {
     text.add(Family.waitingCalls, count: status.waitingCalls)
+    text.add(Family.overloadRejections, count: overloadRejections)
     outcomes.write(namedJobs, to: &text)
     if let work {
       writeTotals(work, to: &text)

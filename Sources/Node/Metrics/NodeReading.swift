@@ -16,6 +16,7 @@ struct NodeReading: Sendable {
   var gauge: DiskGauge
   var outcomes: JobOutcomes
   var namedJobs: [(id: RecordID, name: String)]
+  var overloadRejections: UInt64 = 0
   /// This property and the following ones are set only on the leader.
   var work: WorkStatistics?
   var consumers: [ConsumerStatistics] = []
@@ -44,6 +45,7 @@ extension Node {
       turns: turnStatistics.turns, unsyncedFor: now - (metrics?.disk.unsyncedSince ?? now),
       gauge: maintenance.gauge, outcomes: outcomes,
       namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
+    reading.overloadRejections = pipeline.overload.total
     guard isLeading, end == nil, let replicaBox else { return reading }
     reading.work = replicaBox.read { $0.machine.workStatistics() }
     reading.consumers = replicaBox.read { $0.machine.consumerStatistics() }

@@ -19,7 +19,7 @@ final class PeerLink {
   private let security: ClientSecurity
   private let handshake: () -> Metadata
   private let connection: ClientConnection
-  private var callConnection: ClientConnection?
+  private let callConnections = CallConnections()
   private var stream: ClientCall?
   private var isAccepted = false
   private var isClosed = false
@@ -91,7 +91,7 @@ final class PeerLink {
   /// Whether a call to the peer is likely to arrive.
   var isReachable: Bool { connection.state == .ready }
   /// Whether the link can be closed without interrupting anything.
-  var isUnused: Bool { stream == nil && callConnection?.openCalls ?? 0 == 0 }
+  var isUnused: Bool { stream == nil && callConnections.openCalls == 0 }
 
   /// The node name that the peer's certificate must contain. Nil if any node is accepted or TLS is
   /// off.
@@ -100,9 +100,10 @@ final class PeerLink {
     return name
   }
 
-  /// The connection for calls.
-  func connectionForCalls() -> ClientConnection {
-    if let callConnection { return callConnection }
+  /// Returns the connection for the next call.
+  func connectionForCalls() -> ClientConnection { callConnections.connection(open: openForCalls) }
+
+  private func openForCalls() -> ClientConnection {
     var options = PeerLink.options(security)
     options.tcpUserTimeout = .zero
     // Servers refuse clients that ping too often while no data flows, so the interval is long.
@@ -111,7 +112,6 @@ final class PeerLink {
     options.maxMessage = .mebibytes(16)
     let made = ClientConnection(turn: turn, address: address, options: options)
     made.connect()
-    callConnection = made
     return made
   }
 
@@ -179,7 +179,7 @@ final class PeerLink {
     onState = nil
     onAltered = nil
     connection.close()
-    callConnection?.close()
+    callConnections.close()
   }
 
   /// Reconnects without waiting. Called when the peer has connected to this node and is therefore
@@ -187,7 +187,7 @@ final class PeerLink {
   func reconnect() {
     guard !isClosed else { return }
     connection.connect()
-    callConnection?.connect()
+    callConnections.connect()
   }
 
   private func handle(_ event: ClientConnection.Event) {
@@ -199,7 +199,7 @@ final class PeerLink {
     case .connected:
       wasReady = true
       attemptEnded(nil)
-      callConnection?.connect()
+      callConnections.connect()
       openStream()
     case .goAway:
       // A graceful close does not suggest a failure. The old stream is used until the next one is

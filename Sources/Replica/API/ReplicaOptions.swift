@@ -18,6 +18,7 @@ public struct ReplicaIdentity: Hashable, Sendable {
 public struct ReplicaLimits: Hashable, Sendable {
   public var raft = Limits()
   public var pacing = PacingLimits()
+  public var overload = OverloadLimits()
   /// The maximum number of pending calls. Further calls are rejected with RESOURCE_EXHAUSTED.
   public var waitingCalls = 65_536
   /// The maximum size of the commands that wait to be proposed in each `Lane`. Further commands are

@@ -8,7 +8,7 @@ enum Lane: Int, CaseIterable, Sendable {
   case ordinary
   case bulk
 
-  /// Only `EnqueueBatch` may be overtaken, because its calls are independent of each other, unlike
+  /// `EnqueueBatch` may be overtaken, because its calls are independent of each other, unlike
   /// the messages of a worker's stream or the leader's own commands.
   init(of command: Command) {
     let isLarge =
@@ -52,6 +52,7 @@ struct Batch: Sendable {
 struct BatchQueue: Sendable {
   private(set) var batches: Deque<Batch> = []
   private(set) var bytes = 0
+  private(set) var calls = 0
 
   /// Whether the queue is a single open batch that contains only changes of definitions.
   var hasOnlyDefinitions: Bool {
@@ -67,6 +68,7 @@ struct BatchQueue: Sendable {
       batches.append(Batch())
     }
     bytes += command.size
+    calls += 1
   }
 
   /// Stamps the first batch and returns its bytes. The batch stays in the queue until Raft has
@@ -79,6 +81,7 @@ struct BatchQueue: Sendable {
   mutating func popFirst() -> Batch? {
     guard let batch = batches.popFirst() else { return nil }
     bytes -= batch.size
+    calls -= batch.callers.count
     return batch
   }
 }

@@ -10,7 +10,12 @@ struct Caller: Sendable {
 
   var call: CallID
   var hasKey: Bool
+  /// For new work, its `NewWorkQueue.cost`. Zero for other commands.
+  var newWorkCost = 0
+  /// For new work with an idempotency key, half of the key's hash.
+  var keyHash: UInt64 = 0
 
+  var isNewWork: Bool { newWorkCost > 0 }
   var isOwn: Bool { call == Caller.own.call }
 }
 
@@ -68,6 +73,11 @@ struct HeldAnswer: Sendable {
 struct Proposals: Sendable {
   /// Batches that are not proposed yet, by lane.
   private var queues = Lane.allCases.map { _ in BatchQueue() }
+  var newWork = NewWorkQueue()
+  /// The controls by lane. Empty until this leader has applied new work.
+  var overload: [OverloadControl] = []
+  /// The number of unapplied calls with each `Caller.keyHash`. Nil unless there is an overload.
+  var pendingKeys: [UInt64: Int]?
   /// The lane of the last entry that was proposed.
   private var lastLane = Lane.bulk
   /// Until this time, only one entry of the bulk lane may be in flight, because every other command

@@ -11,22 +11,27 @@ extension Replica {
       return effects.append(.answer(call, .notLeader(raft.leader)))
     }
     let lane = Lane(of: command)
-    if let refusal = refusal(of: command, queued: proposals[lane].bytes) {
+    let isNewWork = command.header.kind.isNewWork
+    let queued = proposals[lane].bytes + (isNewWork && lane == .ordinary ? proposals.newWork.bytes : 0)
+    if let refusal = refusal(of: command, queued: queued) {
       return effects.append(.answer(call, failure(refusal)))
+    }
+    if isNewWork, rejectsNewWork(key: command.header.idempotency, in: lane, at: now) {
+      return effects.append(.answer(call, failure(.overloaded)))
     }
     proposals.calls += 1
     if lane == .ordinary {
       proposals.bulkYieldsUntil = now + limits.bulkYield
       pacing.called(command.header, at: now)
     }
-    proposals[lane].append(
-      command, Caller(call: call, hasKey: command.header.idempotency != nil), [],
-      maximum: limits.batchCommands)
+    let caller = Caller(call: call, hasKey: command.header.idempotency != nil)
+    if isNewWork { return acceptNewWork(command, caller, in: lane) }
+    proposals[lane].append(command, caller, [], maximum: limits.batchCommands)
   }
 
   /// Returns the reason for rejecting the command, or nil if it is accepted.
   ///
-  /// - Parameter queued: The number of bytes that are waiting in the command's lane.
+  /// - Parameter queued: The number of bytes that are waiting ahead of the command.
   private func refusal(of command: Command, queued: Int) -> Failure? {
     if digests.isDisputed { return Replica.disputed }
     if let full = spaceFailure(for: command) { return full }
@@ -80,6 +85,7 @@ extension Replica {
     guard leadership.reading != nil || machine.time > .epoch || proposals.lastStamp > .epoch else {
       return
     }
+    releaseNewWork()
     let term = leadership.term
     while leadership.term == term,
       let lane = proposals.nextLane(
@@ -138,6 +144,7 @@ extension Replica {
     precondition(
       outcomes.count == entry.callers.count,
       "\(outcomes.count) outcomes for \(entry.callers.count) commands at \(entry.position)")
+    newWorkApplied(in: entry)
     for (index, (caller, outcome)) in zip(entry.callers, outcomes).enumerated()
     where !caller.isOwn {
       // Hold the response only on the leader. On another node, the entry that completes the batch
@@ -222,5 +229,12 @@ extension Replica {
         }
       }
     }
+    while let (_, caller) = proposals.newWork.popFirst() {
+      proposals.calls -= 1
+      effects.append(.answer(caller.call, answer))
+    }
+    proposals.newWork = NewWorkQueue()
+    proposals.overload = []
+    proposals.pendingKeys = nil
   }
 }

@@ -27,6 +27,7 @@ extension Replica {
       leadership.sessions[index].inFlight += 1
     }
     leadership.granting = pairs
+    proposals.newWork.granting(pairs.count, batchCommands: limits.batchCommands, at: now)
     if leadership.areGrantsSpread, pacing.isBacklog(grantedAt: now) { load.markHeavy(at: now) }
     propose(Command(CommandHeader(.grant), body: GrantCommand(pairs: pairs).encoded()), .grants)
   }

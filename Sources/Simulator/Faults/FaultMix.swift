@@ -139,6 +139,11 @@ extension FaultMix {
     limits.raft.inflightMessages = [2, 8, 256][Int(generator.below(3))]
     limits.raft.appendEntries = [1, 3, 64, 4_096][Int(generator.below(4))]
     limits.raft.catchUpEntries = Int(generator.draw(4...64))
+    // With these limits, the few clients of a run are enough to overload the leader.
+    guard age % 5 == 0 else { return }
+    (limits.overload.window, limits.overload.congestedWindows) = (.milliseconds(1), 1)
+    (limits.overload.minWaiting, limits.overload.minWaitingBatches) = (0, 0)
+    (limits.overload.startWait, limits.overload.targetWait) = (.zero, .zero)
   }
 
   /// Draws pacing limits that are low enough for the few clients of a run to reach each of them.

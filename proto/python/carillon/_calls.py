@@ -109,9 +109,13 @@ def retried(
         if error.code == grpc.StatusCode.DEADLINE_EXCEEDED:
             patience = max(patience, min(patience * 2, 60))
         wait = max(error.retry_after or 0, pause * random.uniform(0.5, 1))
+        needed = 0.05
+        if error.reason == "OVERLOADED":
+            # Calls are slower under overload, and clients that were rejected together must spread out.
+            needed, wait = wait, wait * random.uniform(1, 1.5)
         spent = time.monotonic() - start
         # A retry that has no time to complete would only replace this error with a timeout.
-        if spent + wait + 0.05 >= timeout:
+        if spent + wait + needed >= timeout:
             raise error
         if spent >= QUIET_OUTAGE and not has_warned:
             has_warned = True

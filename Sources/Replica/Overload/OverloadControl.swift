@@ -1,0 +1,65 @@
+import Units
+
+/// Decides whether a queue of new work accepts another call (decision 0059).
+///
+/// The expected wait of a call is the queue's length divided by the rate at which calls are served.
+/// Unlike the age of the oldest call, it reacts immediately to a rejection, so the control does not
+/// oscillate. Measurements are taken only when calls are served, so a stall of any length counts as
+/// one measurement.
+struct OverloadControl: Sendable {
+  private let limits: OverloadLimits
+  private let minWaiting: Int
+  private var window = (start: Monotonic.zero, waiting: 0, served: 0)
+  /// The calls served per second in the last five windows. One stall does not change their median.
+  private var rates: [Int] = []
+  /// Rises with each window in which a long queue did not drain, and falls with each in which it did.
+  private var congestion = 0
+  /// During an overload, the length of the queue above which calls are rejected.
+  private var target = 0
+  /// The rejections that are due before the next call is accepted, in thousandths.
+  private var rejectionsDue = 0
+  private var activeUntil = Monotonic.zero
+
+  init(_ limits: OverloadLimits, minWaiting: Int) {
+    self.limits = limits
+    self.minWaiting = minWaiting
+  }
+
+  func isActive(at now: Monotonic) -> Bool { now < activeUntil }
+
+  /// Whether the next call must be rejected, given the number of calls in the queue.
+  func rejects(waiting: Int, at now: Monotonic) -> Bool {
+    isActive(at: now) && waiting > target && (rejectionsDue >= 1_000 || waiting >= 2 * target)
+  }
+
+  mutating func rejected(at now: Monotonic) {
+    rejectionsDue = max(0, rejectionsDue - 1_000)
+    activeUntil = now + limits.recovery
+  }
+
+  /// The share of rejected calls rises evenly from none at `target` to all at twice that length. With a
+  /// fixed limit, the connections that a turn reads first would take all the free capacity.
+  mutating func accepted(waiting: Int, at now: Monotonic) {
+    guard isActive(at: now), waiting > target, waiting < 2 * target else { return }
+    rejectionsDue = min(rejectionsDue + 1_000 * (waiting - target) / (2 * target - waiting), 32_000)
+  }
+
+  /// Records that `count` calls were applied, while `waiting` calls are still in the queue.
+  mutating func served(_ count: Int, waiting: Int, at now: Monotonic) {
+    window.served += count
+    let duration = now - window.start
+    guard duration >= limits.window, duration > .zero else { return }
+    rates = rates.suffix(4) + [window.served * 1_000_000 / Int(duration.microseconds)]
+    let isDraining = window.waiting - waiting > window.served / 10
+    window = (now, waiting, 0)
+
+    let rate = rates.sorted()[rates.count / 2]
+    func calls(in wait: TimeSpan) -> Int { rate * Int(wait.milliseconds) / 1_000 }
+    target = max(minWaiting / 2, calls(in: limits.targetWait))
+    congestion += isDraining ? -1 : 1
+    congestion = waiting > minWaiting ? min(max(congestion, 0), limits.congestedWindows) : 0
+    if congestion == limits.congestedWindows, waiting > calls(in: limits.startWait) {
+      activeUntil = now + limits.recovery
+    }
+  }
+}

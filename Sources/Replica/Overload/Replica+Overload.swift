@@ -1,0 +1,116 @@
+import DequeModule
+package import Messages
+package import StateMachine
+package import Units
+
+extension Failure {
+  /// The response to new work during an overload. It never varies, so that it is encoded only once. It
+  /// speaks only of this attempt, because another attempt of the same call may still be on its way.
+  package static let overloaded = Failure(
+    .resourceExhausted, .overloaded,
+    "the cluster is overloaded and is limiting new work: repeat the request in \(overloadDelay)",
+    retryAfter: overloadDelay)
+
+  package static let overloadDelay = TimeSpan.milliseconds(500)
+}
+
+/// Delays new work in favor of all other commands, and rejects it during an overload.
+extension Replica {
+  /// Whether the next small call with new work would be rejected, unless it is a retry.
+  package func limitsNewWork(at time: Monotonic) -> Bool { limitsNewWork(in: .ordinary, at: time) }
+
+  /// Lets a node reject a small call before it decodes the request. If the result is true, the node must
+  /// respond with `Failure.overloaded`. Otherwise it submits the command as usual.
+  package mutating func rejectsNewWork(key: CommandHeader.Idempotency?, at time: Monotonic) -> Bool {
+    rejectsNewWork(key: key, in: .ordinary, at: time)
+  }
+
+  mutating func rejectsNewWork(key: CommandHeader.Idempotency?, in lane: Lane, at time: Monotonic)
+    -> Bool
+  {
+    guard limitsNewWork(in: lane, at: time) else { return false }
+    // A retry of an accepted call gets that call's response.
+    if let key, proposals.pendingKeys?[key.scope.low] != nil || machine.knows(key) { return false }
+    proposals.overload[lane.rawValue].rejected(at: time)
+    return true
+  }
+
+  private func limitsNewWork(in lane: Lane, at time: Monotonic) -> Bool {
+    proposals.pendingKeys != nil
+      && proposals.overload[lane.rawValue].rejects(waiting: waitingNewWork(in: lane), at: time)
+  }
+
+  private func waitingNewWork(in lane: Lane) -> Int {
+    lane == .bulk ? proposals[.bulk].calls : proposals.newWork.waiting.count
+  }
+
+  mutating func acceptNewWork(_ command: Command, _ caller: Caller, in lane: Lane) {
+    var caller = caller
+    caller.newWorkCost = NewWorkQueue.cost(of: command, batchCommands: limits.batchCommands)
+    caller.keyHash = command.header.idempotency?.scope.low ?? 0
+    if proposals.pendingKeys != nil {
+      if caller.hasKey { proposals.pendingKeys?[caller.keyHash, default: 0] += 1 }
+      let waiting = waitingNewWork(in: lane)
+      proposals.overload[lane.rawValue].accepted(waiting: waiting, at: now)
+    }
+    if lane == .ordinary {
+      guard proposals.newWork.waiting.isEmpty, laneTakesNewWork else {
+        return proposals.newWork.append(command, caller)
+      }
+      proposals.newWork.enteredLane(caller)
+    }
+    proposals[lane].append(command, caller, [], maximum: limits.batchCommands)
+  }
+
+  private var laneTakesNewWork: Bool {
+    proposals.newWork.hasCapacity(
+      batchCommands: limits.batchCommands, entries: limits.entriesInFlight, at: now)
+  }
+
+  /// Moves waiting calls to the ordinary lane, behind the reports and grants of this turn.
+  mutating func releaseNewWork() {
+    while laneTakesNewWork, let (command, caller) = proposals.newWork.popFirst() {
+      proposals.newWork.enteredLane(caller)
+      proposals[.ordinary].append(command, caller, [], maximum: limits.batchCommands)
+    }
+  }
+
+  mutating func newWorkApplied(in entry: ProposedEntry) {
+    guard isLeader, entry.position.term == leadership.term else { return }
+    var count = 0
+    for caller in entry.callers where caller.isNewWork {
+      count += 1
+      if entry.lane == .ordinary { proposals.newWork.applied(caller) }
+      if caller.hasKey, let calls = proposals.pendingKeys?[caller.keyHash] {
+        proposals.pendingKeys?[caller.keyHash] = calls > 1 ? calls - 1 : nil
+      }
+    }
+    guard count > 0 else { return }
+    if proposals.overload.isEmpty {
+      let limits = limits.overload
+      proposals.overload = Lane.allCases.map {
+        OverloadControl(limits, minWaiting: $0 == .bulk ? limits.minWaitingBatches : limits.minWaiting)
+      }
+    }
+    let (waiting, time) = (waitingNewWork(in: entry.lane), now)
+    proposals.overload[entry.lane.rawValue].served(count, waiting: waiting, at: time)
+    if !proposals.overload.contains(where: { $0.isActive(at: time) }) {
+      proposals.pendingKeys = nil
+    } else if proposals.pendingKeys == nil {
+      proposals.pendingKeys = proposals.countPendingKeys()
+    }
+  }
+}
+
+extension Proposals {
+  fileprivate func countPendingKeys() -> [UInt64: Int] {
+    var callers = newWork.waiting.map { $0.caller }
+    for lane in Lane.allCases { callers += self[lane].batches.flatMap(\.callers) }
+    callers += proposed.flatMap(\.callers)
+    var keys: [UInt64: Int] = [:]
+    for caller in callers where caller.isNewWork && caller.hasKey {
+      keys[caller.keyHash, default: 0] += 1
+    }
+    return keys
+  }
+}
