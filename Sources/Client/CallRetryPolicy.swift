@@ -86,7 +86,8 @@ public struct CallRetryPolicy: Hashable, Sendable {
       // jitter spreads out the clients that were rejected together.
       let wait = delay + .microseconds(delay.milliseconds * min(max(jitter, 0), 1_000) / 2)
       // A retry without time to complete would replace this error with an unknown outcome.
-      return waitsForQuota && attempts > 1 && wait + delay < left ? .sameAddress(after: wait) : .giveUp
+      return waitsForQuota && attempts > 1 && wait + delay < left
+        ? .sameAddress(after: wait) : .giveUp
     }
     let mayRetryUnprocessed =
       elapsed < unprocessedRetryTime && attempts > 1 && isCertainlyUnprocessed(outcome)

@@ -48,7 +48,8 @@ struct RejectionCache {
 
   /// Returns the complete response if it repeats the previous rejection, and otherwise nil. Its message
   /// and details enter the header compression table, which reduces each of them to one byte.
-  mutating func response(_ status: Status, _ custom: Metadata, _ common: Metadata?) -> HeaderBlock? {
+  mutating func response(_ status: Status, _ custom: Metadata, _ common: Metadata?) -> HeaderBlock?
+  {
     guard status.code == .resourceExhausted else { return nil }
     guard let last, last.status == status, last.custom == custom, last.common == common else {
       self.last = (status, custom, common)

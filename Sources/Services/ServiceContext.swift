@@ -71,7 +71,9 @@ struct ServiceContext {
     let inlineLimit = isBatch ? ServiceContext.largeBatchSize : ServiceContext.largeRequestSize
     if call.request.count > inlineLimit { return handleLarge(call, method, kind, proceed, convert) }
     // `proceed` may change the idempotency key, so only the replica can recognize a retry of such a call.
-    if proceed == nil, node.rejectIfOverloaded(call, kind, header: { try? header(kind, call, method) }) {
+    if proceed == nil,
+      node.rejectIfOverloaded(call, kind, header: { try? header(kind, call, method) })
+    {
       return
     }
     do throws(Failure) {

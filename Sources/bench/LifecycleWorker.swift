@@ -11,6 +11,8 @@ final class LifecycleWorker {
   /// If set, the worker opens a new session whenever its session ends, as it does when the leader
   /// changes.
   var reopensOn: (any EventLoop)?
+  /// The longest time from sending a `Complete` to its acknowledgement.
+  private(set) var maxReportWait = TimeSpan.zero
 
   private let name: String
   private let queue: String
@@ -24,7 +26,7 @@ final class LifecycleWorker {
   private var beats: UInt64 = 0
   private var sinceCredit: UInt32 = 0
   /// Maps the sequence number of each unacknowledged `Complete` to its execution.
-  private var unanswered: [UInt64: RecordID] = [:]
+  private var unanswered: [UInt64: (execution: RecordID, sent: Monotonic)] = [:]
 
   init(name: String, queue: String, connection: ClientConnection, capacity: UInt32) {
     self.name = name
@@ -108,7 +110,10 @@ final class LifecycleWorker {
     case .lease(let lease): onLease?(lease)
     case .results(let results):
       for result in results.results {
-        guard let execution = unanswered.removeValue(forKey: result.sequence) else { continue }
+        guard let (execution, sent) = unanswered.removeValue(forKey: result.sequence) else {
+          continue
+        }
+        maxReportWait = max(maxReportWait, connection.turn.now - sent)
         onCompleted?(execution, result.error.map { "\($0.reason): \($0.message)" })
       }
     case .beat, .cancel, .drain, .redirect: break
@@ -126,7 +131,7 @@ final class LifecycleWorker {
     }
     lastGrant = max(lastGrant, grant)
     sequence += 1
-    unanswered[sequence] = execution
+    unanswered[sequence] = (execution, connection.turn.now)
     var request = Bytes()
     request.reserveCapacity(64)
     request.appendField(1, varint: sequence)

@@ -77,7 +77,8 @@ actor OpenLoad {
 
   private func addWorker(_ connection: ClientConnection) {
     let worker = LifecycleWorker(
-      name: "open-\(workers.count)", queue: LifecycleLoad.queue, connection: connection, capacity: 1_024)
+      name: "open-\(workers.count)", queue: LifecycleLoad.queue, connection: connection,
+      capacity: 1_024)
     worker.onCompleted = { [self] _, error in
       if let error { meter.fail("Complete: \(error)") } else { counts.completed += 1 }
     }
@@ -127,7 +128,9 @@ actor OpenLoad {
     while counts.accepted + counts.rejected < counts.sent
       || !workers.isEmpty && counts.completed < counts.accepted
     {
-      guard turn.now < deadline else { throw BenchFailure("the work did not finish in 60 s: \(counts)") }
+      guard turn.now < deadline else {
+        throw BenchFailure("the work did not finish in 60 s: \(counts)")
+      }
       try await tick()
     }
     for worker in workers { worker.close() }

@@ -24,7 +24,8 @@ struct OverloadCommand: AsyncParsableCommand {
   @Option(name: .shortAndLong, help: "Output format.") var output = LoadCommand.Output.table
 
   func run() async throws {
-    guard (0.1...10).contains(factor), (0.1...600).contains(seconds), (2...4_096).contains(payload) else {
+    guard (0.1...10).contains(factor), (0.1...600).contains(seconds), (2...4_096).contains(payload)
+    else {
       throw ValidationError(
         """
         --factor must be between 0.1 and 10, --seconds between 0.1 and 600, and --payload between 2 and \
@@ -60,7 +61,8 @@ struct OverloadCommand: AsyncParsableCommand {
       ("finished_per_s", "\(Int(result.finished))"),
       ("share_of_top", "\((result.finished / top).rounded(to: 2))"),
       ("accepted_p50_ms", "\(result.medianWait)"), ("accepted_max_ms", "\(result.maxWait)"),
-      ("report_max_ms", "\(result.maxReportWait)"), ("generator_max_ms", "\(result.maxGeneratorWait)"),
+      ("report_max_ms", "\(result.maxReportWait)"),
+      ("generator_max_ms", "\(result.maxGeneratorWait)"),
     ]
     if output == .table {
       print("\(work.rawValue):" + figures.map { "\n  \($0.name): \($0.value)" }.joined())

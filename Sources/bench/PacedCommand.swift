@@ -12,6 +12,10 @@ struct PacedCommand: AsyncParsableCommand {
       counts the jobs that went from enqueue to completion, and `errors` counts the failed \
       calls. If a worker's stream ends, for example because the leader changes, the run exits \
       with status 1.
+
+      Latencies count from the time at which a job should have been enqueued. `generator_*` is the part \
+      before the accepted call was sent, and `cluster_*` is the rest. `rejected` counts the calls that \
+      an overloaded cluster rejected, which are repeated.
       """)
 
   @Option(help: "Node addresses, comma-separated.") var endpoints: String

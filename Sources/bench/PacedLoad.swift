@@ -19,7 +19,10 @@ actor PacedLoad {
   private var workers: [LifecycleWorker] = []
   private var requests: [(enqueue: Bytes, publish: Bytes)] = []
   private var meter = Meter()
-  private var dueTimes: [RecordID: Monotonic] = [:]
+  /// The parts of the latency before and after the accepted call was sent.
+  private var (inGenerator, inCluster) = (Meter(), Meter())
+  private var rejected = 0
+  private var times: [RecordID: (due: Monotonic, sent: Monotonic)] = [:]
   /// Executions that completed before their enqueue response arrived.
   private var early: Set<RecordID> = []
   private var (open, events, beats) = (0, 0, 0)
@@ -83,8 +86,9 @@ actor PacedLoad {
     var (begun, last) = (0, start)
     for end in Array(stride(from: options.interval, to: seconds, by: options.interval)) + [seconds]
     {
-      (meter, events) = (Meter(), 0)
+      (meter, events, rejected) = (Meter(), 0, 0)
       meter.isOpen = true
+      (inGenerator, inCluster) = (meter, meter)
       while turn.now < start + .seconds(Int64(end)) {
         while rate > 0, open < Self.maxOpenLifecycles,
           case let due = start + .microseconds(Int64(begun * 1_000_000 / rate)), due <= turn.now
@@ -101,6 +105,9 @@ actor PacedLoad {
       BenchCommand.printAtOnce(
         """
         {"seconds":\(duration),"lives":\(meter.operations),"events":\(events),"errors":\(meter.errors),\
+        "generator_p99_us":\(inGenerator.percentile(99)),"generator_max_us":\(inGenerator.slowest),\
+        "cluster_p99_us":\(inCluster.percentile(99)),"cluster_max_us":\(inCluster.slowest),\
+        "rejected":\(rejected),\
         "p50_us":\(meter.percentile(50)),"p99_us":\(meter.percentile(99)),"max_us":\(meter.slowest)}
         """)
     }
@@ -132,29 +139,48 @@ actor PacedLoad {
       callers[number / 64 % callers.count], requests[number % requests.count]
     )
     open += 1
-    caller.call(Work.life.path, request.enqueue) { [self] result in
+    call(caller, Work.life.path, request.enqueue) { [self] result, sent in
       guard let id = meter.execution(in: result) else {
         open -= 1
         return
       }
-      if early.remove(id) == nil { dueTimes[id] = due } else { end(due) }
+      if early.remove(id) == nil { times[id] = (due, sent) } else { end(due, sent) }
     }
     guard let lives = options.lifecyclesPerEvent, number.isMultiple(of: lives) else { return }
-    caller.call(Work.publish.path, request.publish) { [self] result in
+    call(caller, Work.publish.path, request.publish) { [self] result, _ in
       if case .failure(let error) = result { meter.fail("\(error)") } else { events += 1 }
+    }
+  }
+
+  /// Repeats a call while the cluster is overloaded. `completion` also gets the time of the last attempt.
+  private func call(
+    _ caller: any Caller, _ path: String, _ request: Bytes,
+    completion: @escaping (Result<ArraySlice<UInt8>, BenchFailure>, Monotonic) -> Void
+  ) {
+    let sent = turn.now
+    caller.call(path, request) { [self] result in
+      guard case .failure(let error) = result, case .overloaded(let delay) = error.cause else {
+        return completion(result, sent)
+      }
+      rejected += 1
+      eventLoop.assumeIsolated().scheduleTask(in: .microseconds(delay.microseconds)) { [self] in
+        call(caller, path, request, completion: completion)
+      }
     }
   }
 
   private func completed(_ execution: RecordID, _ error: String?) {
     if let error { meter.fail("Complete: \(error)") }
-    if let due = dueTimes.removeValue(forKey: execution) {
-      end(due)
+    if let (due, sent) = times.removeValue(forKey: execution) {
+      end(due, sent)
     } else {
       early.insert(execution)
     }
   }
 
-  private func end(_ due: Monotonic) {
+  private func end(_ due: Monotonic, _ sent: Monotonic) {
+    inGenerator.record(sent - due)
+    inCluster.record(turn.now - sent)
     open -= 1
     meter.record(turn.now - due)
   }

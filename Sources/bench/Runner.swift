@@ -6,8 +6,20 @@ import NIOCore
 import Units
 
 struct BenchFailure: Error, CustomStringConvertible {
+  enum Cause: Equatable {
+    case overloaded(retryAfter: TimeSpan)
+    /// The node responded with an error that the caller does not decode.
+    case undecodedStatus
+    case other
+  }
+
   let description: String
-  init(_ description: String) { self.description = description }
+  let cause: Cause
+
+  init(_ description: String, cause: Cause = .other) {
+    self.description = description
+    self.cause = cause
+  }
 }
 
 /// Runs one setting after another. Its executor is the event loop that all clients run on.

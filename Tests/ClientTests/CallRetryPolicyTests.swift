@@ -20,7 +20,16 @@ import Units
 
   static let first = TimeSpan.microseconds(20_000)
 
+  static let overloaded = CallRetryPolicy.Outcome(
+    code: .resourceExhausted, reason: .overloaded, retryAfter: .milliseconds(500))
+
   static let cases: [Case] = [
+    Case(
+      name: "overload is retried beyond the limit of attempts, with jitter", outcome: overloaded,
+      attempt: 9, decision: .sameAddress(after: .milliseconds(625))),
+    Case(
+      name: "overload is reported if a retry could not complete", outcome: overloaded,
+      left: .seconds(1), decision: .giveUp),
     Case(
       name: "a call that never left goes elsewhere at once, whatever it is",
       outcome: .init(code: .unavailable, wasNotProcessed: true, isFromServer: false),

@@ -43,7 +43,8 @@ import Units
   @Test func operatorGoesFirstAndNewWorkKeepsItsOrder() throws {
     let leader = Self.leader()
     let calls = try Self.overload(leader)
-    let pause = Command(CommandHeader(.pauseQueue), body: PauseQueueRequest(queue: "default").encoded())
+    let pause = Command(
+      CommandHeader(.pauseQueue), body: PauseQueueRequest(queue: "default").encoded())
     #expect(try leader.call(pause).took <= .milliseconds(150))
     leader.wait(.milliseconds(800))
     let ids = try calls.map {
@@ -110,7 +111,9 @@ import Units
       simulation.step(try cluster.leader, .command(CallID(last), Self.enqueue(key)))
       cluster.wait(.milliseconds(5))
     }
-    func answers(_ key: Int) -> [CallAnswer?] { calls[key].map { simulation.clients.directAnswers[$0] } }
+    func answers(_ key: Int) -> [CallAnswer?] {
+      calls[key].map { simulation.clients.directAnswers[$0] }
+    }
     for key in 0..<200 {
       calls.append([])
       try send(key)

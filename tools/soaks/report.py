@@ -3,12 +3,15 @@
 import json
 import sys
 
+LATENCIES = ("p50", "p99", "max", "generator_p99", "cluster_p99", "cluster_max")
+
 
 def life_figures(interval: dict) -> dict:
     return {
         "lives_per_s": round(interval["lives"] / interval["seconds"]),
-        **{f"{name}_ms": round(interval[f"{name}_us"] / 1000, 1) for name in ("p50", "p99", "max")},
+        **{f"{name}_ms": round(interval[f"{name}_us"] / 1000, 1) for name in LATENCIES},
         "cpu_us_per_life": round(interval["cpu"] * 1e6 / max(1, interval["lives"]), 1),
+        "rejected": interval["rejected"],
         "errors": interval["errors"],
     }
 

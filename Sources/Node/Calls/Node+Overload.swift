@@ -73,7 +73,9 @@ extension Node {
   private func awaitEndOfOverload() {
     turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
       guard let self, end == nil else { return }
-      guard let episode = pipeline.overload.popEnded(at: turn.now) else { return awaitEndOfOverload() }
+      guard let episode = pipeline.overload.popEnded(at: turn.now) else {
+        return awaitEndOfOverload()
+      }
       logger.info(
         "this node has stopped rejecting new work",
         metadata: [

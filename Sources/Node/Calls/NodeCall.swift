@@ -63,7 +63,9 @@ public struct NodeCall {
 
   /// Ends the call with the failure's status and details.
   public func fail(_ failure: Failure, at position: LogPosition = .zero) {
-    if case .overloaded = failure.reason { return finish(.overloaded, trailers: Trailers.overloaded) }
+    if case .overloaded = failure.reason {
+      return finish(.overloaded, trailers: Trailers.overloaded)
+    }
     finish(Status(failure), trailers: Trailers.of(position))
   }
 

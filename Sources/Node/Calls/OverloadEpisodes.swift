@@ -18,7 +18,8 @@ struct OverloadEpisodes {
   /// Counts a rejected call, and returns whether it begins an episode.
   mutating func count(at now: Monotonic) -> Bool {
     total += 1
-    current = Episode(first: current?.first ?? now, last: now, rejected: (current?.rejected ?? 0) + 1)
+    current = Episode(
+      first: current?.first ?? now, last: now, rejected: (current?.rejected ?? 0) + 1)
     return current?.rejected == 1
   }
 

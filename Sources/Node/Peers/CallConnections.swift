@@ -26,7 +26,8 @@ final class CallConnections {
       }
       lastFull = first.turn.now
     }
-    if let free = connections.first(where: { $0.openCalls < CallConnections.streamsPerConnection }) {
+    if let free = connections.first(where: { $0.openCalls < CallConnections.streamsPerConnection })
+    {
       return free
     }
     if connections.count < CallConnections.maxConnections { connections.append(open()) }

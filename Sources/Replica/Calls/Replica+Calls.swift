@@ -12,7 +12,8 @@ extension Replica {
     }
     let lane = Lane(of: command)
     let isNewWork = command.header.kind.isNewWork
-    let queued = proposals[lane].bytes + (isNewWork && lane == .ordinary ? proposals.newWork.bytes : 0)
+    let queued =
+      proposals[lane].bytes + (isNewWork && lane == .ordinary ? proposals.newWork.bytes : 0)
     if let refusal = refusal(of: command, queued: queued) {
       return effects.append(.answer(call, failure(refusal)))
     }

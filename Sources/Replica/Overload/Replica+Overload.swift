@@ -21,7 +21,8 @@ extension Replica {
 
   /// Lets a node reject a small call before it decodes the request. If the result is true, the node must
   /// respond with `Failure.overloaded`. Otherwise it submits the command as usual.
-  package mutating func rejectsNewWork(key: CommandHeader.Idempotency?, at time: Monotonic) -> Bool {
+  package mutating func rejectsNewWork(key: CommandHeader.Idempotency?, at time: Monotonic) -> Bool
+  {
     rejectsNewWork(key: key, in: .ordinary, at: time)
   }
 
@@ -89,7 +90,8 @@ extension Replica {
     if proposals.overload.isEmpty {
       let limits = limits.overload
       proposals.overload = Lane.allCases.map {
-        OverloadControl(limits, minWaiting: $0 == .bulk ? limits.minWaitingBatches : limits.minWaiting)
+        OverloadControl(
+          limits, minWaiting: $0 == .bulk ? limits.minWaitingBatches : limits.minWaiting)
       }
     }
     let (waiting, time) = (waitingNewWork(in: entry.lane), now)

@@ -56,6 +56,7 @@ struct FaultMix: Sendable {
   /// Removes all faults and shortens the intervals, for directed tests.
   mutating func removeFaults() {
     for kind in FaultKind.allCases { set(kind, 0) }
+    limits.overload = OverloadLimits()
     drops = 0
     load = 1_000
     recordsMembers = false

@@ -1,4 +1,5 @@
 import GRPC
+import Messages
 import Units
 
 /// A connection on which a load generator makes unary calls. Confined to one event loop.
@@ -26,9 +27,12 @@ final class LibraryCaller: Caller {
       _ = metadata.add(RandomKeys.header, String(decoding: key, as: UTF8.self), isVolatile: true)
     }
     connection.unary(path, request, metadata: metadata, waitForReady: true) {
-      completion(
-        $0.status.isOK ? .success($0.message[...]) : .failure(BenchFailure("\(path): \($0.status)"))
-      )
+      if $0.status.isOK { return completion(.success($0.message[...])) }
+      let failure = Failure(code: .unknown, message: "", details: $0.status.details)
+      let cause: BenchFailure.Cause =
+        failure.reason == .overloaded
+        ? .overloaded(retryAfter: failure.retryAfter ?? .zero) : .other
+      completion(.failure(BenchFailure("\(path): \($0.status)", cause: cause)))
     }
   }
 

@@ -110,7 +110,10 @@ final class LeanCaller: Caller {
       call.completion(
         frame == .headers && call.body.count >= 5
           ? .success(call.body[5...])
-          : .failure(BenchFailure("a call failed: use --client library to see the reason")))
+          : .failure(
+            BenchFailure(
+              "a call failed: use --client library to see the reason",
+              cause: frame == .headers ? .undecodedStatus : .other)))
     case .settings where flags & Self.acknowledgement == 0:
       socket.write { Self.begin(.settings, length: 0, flags: Self.acknowledgement, in: &$0) }
       for (path, request, completion) in waiting.take() ?? [] {
