@@ -15,7 +15,6 @@ package struct FieldInfo: Sendable {
   /// The field's path in an update mask, such as `retry.max_delay`.
   package let path: String
   package let field: Field
-  package let label: String
   /// The flag without its leading dashes.
   package let flag: String
   /// The flag with which an update removes the value.
@@ -23,27 +22,52 @@ package struct FieldInfo: Sendable {
   package let group: FieldGroup
   /// Whether the field has a flag and a form row of its own.
   package let isEditable: Bool
-  package let choices: [Choice]
+  private let parentName: String
+  /// The full name of the field's declaration. Its comment is looked up on demand, because a command of
+  /// `clusterctl` needs few of the texts.
+  private let declaration: String
+  /// The parent's summary, if the field's message occurs several times. The field's own comment cannot
+  /// say which occurrence this is.
+  private let parentSummary: String?
+
+  package var label: String {
+    field.options.label.map { Self.filling($0, with: parentName) } ?? Self.words(field.name)
+  }
+
+  package var choices: [Choice] { Schema.api.enumType(of: field).map(Self.choices(of:)) ?? [] }
+
   /// The first paragraph of the comment without its default, as Markdown.
-  package private(set) var summary: String
+  package var summary: String { firstParagraph.summary }
+
   /// The text after `Default:` in the first paragraph, as Markdown.
-  package private(set) var defaultText: String?
+  package var defaultText: String? { firstParagraph.defaultText }
+
   /// The remaining paragraphs, which only the references show.
-  package let details: [String]
+  package var details: [String] { Array(Comments.paragraphs(on: declaration).dropFirst()) }
 
   /// The summary as plain text.
-  package var plainSummary: String { summary.filter { $0 != "`" } }
+  package var plainSummary: String { Self.plain(summary) }
 
   /// The summary and the default as plain text, for help texts and hints.
   package var help: String {
-    plainSummary + (defaultText.map { " Default: \($0.filter { $0 != "`" })." } ?? "")
+    let (summary, defaultText) = firstParagraph
+    return Self.plain(summary + (defaultText.map { " Default: \($0)." } ?? ""))
+  }
+
+  private var firstParagraph: (summary: String, defaultText: String?) {
+    let text = Comments.paragraphs(on: declaration).first ?? ""
+    let parts = Self.splitting(text, at: " Default: ")
+    let summary = (parts?.before ?? text) + (parentSummary.map { " " + $0 } ?? "")
+    return (summary, parts.map { String($0.after.dropLast()) })
   }
 
   /// Whether the field holds a list or a map.
   package var isList: Bool { field.options.isRepeated || field.kind == .map }
 
   /// The choice that applies if the field is not set, unless the default depends on something else.
-  package var defaultChoice: Choice? { choices.first { "`\($0.word)`" == defaultText } }
+  package var defaultChoice: Choice? {
+    defaultText.flatMap { text in choices.first { "`\($0.word)`" == text } }
+  }
 
   /// All writable fields of a job, by group. A field that holds a message precedes the fields inside it.
   package static let job: [FieldInfo] = {
@@ -79,9 +103,8 @@ package struct FieldInfo: Sendable {
     let options = field.options
     let path = (parent.map { $0.path + "." } ?? "") + field.name
     let parentName = parent?.field.name ?? ""
-    (self.path, self.field) = (path, field)
-    label = options.label?.replacing("%s", with: parentName) ?? Self.words(field.name)
-    flag = options.flag?.replacing("%s", with: parentName) ?? Self.dashed(path)
+    (self.path, self.field, self.parentName) = (path, field, parentName)
+    flag = options.flag.map { Self.filling($0, with: parentName) } ?? Self.dashed(path)
     let isList = options.isRepeated || field.kind == .map
     clearFlag = options.clearFlag ?? (isList ? "no-" + Self.dashed(path) : nil)
     let ownGroup = options.fieldGroup.map { name -> FieldGroup in
@@ -94,17 +117,34 @@ package struct FieldInfo: Sendable {
     group = ownGroup ?? (isCommon ? .common : parent?.group ?? .other)
     let isContainer = !isList && Schema.api.type(of: field) != nil
     isEditable = !options.hasNoFlag && (!isContainer || options.label != nil)
-    choices = (Schema.api.enumType(of: field).map(Self.choices(of:))) ?? []
+    declaration = "\(type.name).\(field.name)"
+    parentSummary = Self.splitting(options.flag ?? "", at: "%s") == nil ? nil : parent?.summary
+  }
 
-    let paragraphs = Comments.paragraphs(on: "\(type.name).\(field.name)")
-    details = Array(paragraphs.dropFirst())
-    summary = paragraphs.first ?? ""
-    if let marker = summary.firstRange(of: " Default: ") {
-      defaultText = String(summary[marker.upperBound...].dropLast())
-      summary = String(summary[..<marker.lowerBound])
-    }
-    // The comment of a message that occurs several times cannot say which occurrence this is.
-    if options.flag?.contains("%s") == true, let parent { summary += " " + parent.summary }
+  /// Splits a text around the first occurrence of a marker. This and the following functions work on
+  /// bytes, which is many times faster than working on characters.
+  private static func splitting(_ text: String, at marker: String) -> (
+    before: String, after: String
+  )? {
+    let (bytes, marker) = (Array(text.utf8), Array(marker.utf8))
+    let start = bytes.indices.first { bytes[$0] == marker[0] && bytes[$0...].starts(with: marker) }
+    guard let start else { return nil }
+    let after = bytes[(start + marker.count)...]
+    return (
+      String(decoding: bytes[..<start], as: UTF8.self), String(decoding: after, as: UTF8.self)
+    )
+  }
+
+  /// Replaces each `%s` in the value of an option.
+  private static func filling(_ template: String, with name: String) -> String {
+    splitting(template, at: "%s").map { $0.before + name + filling($0.after, with: name) }
+      ?? template
+  }
+
+  private static func plain(_ markdown: String) -> String {
+    var bytes = Array(markdown.utf8)
+    bytes.removeAll { $0 == UInt8(ascii: "`") }
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   private static func choices(of type: EnumType) -> [Choice] {
@@ -114,7 +154,9 @@ package struct FieldInfo: Sendable {
   }
 
   private static func dashed(_ name: String) -> String {
-    String(name.map { $0 == "_" || $0 == "." ? "-" : $0 })
+    let (underscore, dot, dash) = (UInt8(ascii: "_"), UInt8(ascii: "."), UInt8(ascii: "-"))
+    return String(
+      decoding: name.utf8.map { $0 == underscore || $0 == dot ? dash : $0 }, as: UTF8.self)
   }
 
   /// Returns "Open files" for `open_files` and for `OPEN_FILES`.

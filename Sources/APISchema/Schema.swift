@@ -1,16 +1,23 @@
 import Messages
 import Units
 
-/// The message types of the API, read once from the embedded descriptors. The field numbers in this
-/// file are those of descriptor.proto.
+/// The message types of the API. Each is read from the embedded descriptors when it is first used,
+/// because a command of `clusterctl` needs only a few. The field numbers in this file are those of
+/// descriptor.proto.
 package final class Schema: Sendable {
   package static let api = Schema()
 
-  package let messages: [MessageType]
-  package let enums: [EnumType]
-  private let places: [String: Int]
+  package let messages: LazyTable<MessageType>
+  package let enums: LazyTable<EnumType>
+  private let kinds: [String: Field.Kind]
 
-  package subscript(name: String) -> MessageType? { places[name].map { messages[$0] } }
+  package subscript(name: String) -> MessageType? { index(of: name).map { messages[$0] } }
+
+  /// Returns the index in `messages` of the message that has this full name.
+  package func index(of name: String) -> Int? {
+    guard case .message(let index)? = kinds[name] else { return nil }
+    return index
+  }
 
   /// Returns the message type of a field, or nil if the field does not hold a message.
   package func type(of field: Field) -> MessageType? {
@@ -29,19 +36,18 @@ package final class Schema: Sendable {
   }
 
   private init() {
-    var declared = Declarations()
-    for name in Descriptors.fileNames where Schema.isUsed(name) {
-      let file = WireView(Descriptors.file(named: name) ?? [])
-      declared.add(messages: file.messages(4), enums: file.messages(5), in: file.text(2))
+    let declared = Declarations(files: Descriptors.fileNames.filter(Schema.isUsed))
+    let fields = LazyTable(count: declared.messages.count) {
+      declared.fields(of: declared.messages[$0].descriptor)
     }
-    let fields = declared.messages.map { declared.fields(of: $0.descriptor) }
-    messages = declared.messages.enumerated().map { index, message in
-      MessageType(
-        name: message.name, fields: fields[index],
-        aliases: ShortNames.spellings(of: message.name, fields[index]) { fields[$0] })
+    messages = LazyTable(count: declared.messages.count) { index in
+      let name = declared.messages[index].name
+      return MessageType(
+        name: name, fields: fields[index],
+        aliases: ShortNames.spellings(of: name, fields[index]) { fields[$0] })
     }
-    enums = declared.enums
-    places = declared.messageIndexes
+    enums = LazyTable(count: declared.enums.count) { declared.enumType(at: $0) }
+    kinds = declared.named
   }
 
   private static func isUsed(_ file: String) -> Bool {
@@ -67,34 +73,25 @@ private struct Declarations {
   ]
 
   private(set) var messages: [(name: String, descriptor: WireView)] = []
-  private(set) var messageIndexes: [String: Int] = [:]
-  private(set) var enums: [EnumType] = []
-  private var named: [String: Field.Kind] = [
+  private(set) var enums: [(name: String, descriptor: WireView)] = []
+  private(set) var named: [String: Field.Kind] = [
     "google.protobuf.Timestamp": .timestamp, "google.protobuf.Duration": .duration,
     "google.protobuf.FieldMask": .mask,
   ]
 
-  mutating func add(messages new: [WireView], enums newEnums: [WireView], in scope: String) {
+  init(files: [String]) {
+    for name in files {
+      let file = WireView(Descriptors.file(named: name) ?? [])
+      add(messages: file.messages(4), enums: file.messages(5), in: file.text(2))
+    }
+  }
+
+  private mutating func add(messages new: [WireView], enums newEnums: [WireView], in scope: String)
+  {
     for descriptor in newEnums {
       let name = "\(scope).\(descriptor.text(1))"
-      let values = descriptor.messages(2).map {
-        (name: $0.text(1), number: Int32(truncatingIfNeeded: $0.number(2)))
-      }
       named[name] = .enumeration(enums.count)
-      let withoutSince = descriptor.messages(2).filter {
-        $0.number(2) != 0 && $0.messages(3).first?.last(Declarations.valueSince) == nil
-      }
-      let deprecated = withoutSince.filter {
-        $0.messages(3).first?.number(Declarations.deprecatedValue) == 1
-      }
-      var labels: [String: String] = [:]
-      for value in descriptor.messages(2) {
-        labels[value.text(1)] = value.messages(3).first?.option(Declarations.valueLabel)
-      }
-      enums.append(
-        EnumType(
-          name: name, values: values, valuesWithoutSince: withoutSince.map { $0.text(1) },
-          deprecatedValues: deprecated.map { $0.text(1) }, labels: labels))
+      enums.append((name, descriptor))
     }
     for descriptor in new {
       let name = "\(scope).\(descriptor.text(1))"
@@ -103,10 +100,28 @@ private struct Declarations {
         continue
       }
       named[name] = .message(messages.count)
-      messageIndexes[name] = messages.count
       messages.append((name, descriptor))
       add(messages: descriptor.messages(3), enums: descriptor.messages(4), in: name)
     }
+  }
+
+  func enumType(at index: Int) -> EnumType {
+    let values = enums[index].descriptor.messages(2)
+    let withoutSince = values.filter {
+      $0.number(2) != 0 && $0.messages(3).first?.last(Declarations.valueSince) == nil
+    }
+    let deprecated = withoutSince.filter {
+      $0.messages(3).first?.number(Declarations.deprecatedValue) == 1
+    }
+    var labels: [String: String] = [:]
+    for value in values {
+      labels[value.text(1)] = value.messages(3).first?.option(Declarations.valueLabel)
+    }
+    return EnumType(
+      name: enums[index].name,
+      values: values.map { (name: $0.text(1), number: Int32(truncatingIfNeeded: $0.number(2))) },
+      valuesWithoutSince: withoutSince.map { $0.text(1) },
+      deprecatedValues: deprecated.map { $0.text(1) }, labels: labels)
   }
 
   func fields(of message: WireView) -> [Field] {

@@ -51,12 +51,15 @@ struct MessageType: Sendable {
   init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
 
   init(named name: String) {
-    guard let type = MessageType.all[name] else { preconditionFailure("unknown message \(name)") }
-    self = type
+    guard let index = Schema.api.index(of: name) else {
+      preconditionFailure("unknown message \(name)")
+    }
+    self = MessageType.all[index]
   }
 
-  private static let all = Dictionary(
-    uniqueKeysWithValues: Schema.api.messages.map { ($0.name, MessageType(declared: $0)) })
+  private static let all = LazyTable(count: Schema.api.messages.count) {
+    MessageType(declared: Schema.api.messages[$0])
+  }
 
   private init(declared: APISchema.MessageType) {
     name = declared.name
@@ -87,7 +90,8 @@ struct MessageType: Sendable {
   /// Returns the field at a path, or nil if a request cannot set it.
   subscript(path: String) -> Field? {
     let parts = path.split(separator: ".", maxSplits: 1)
-    guard let field = fields.first(where: { $0.name == parts.first ?? "" }) else { return nil }
+    let first = String(parts.first ?? "")
+    guard let field = fields.first(where: { $0.name == first }) else { return nil }
     guard parts.count == 2 else { return field }
     guard case .message(let name) = field.kind else { return nil }
     return MessageType(named: name)[String(parts[1])]
