@@ -8,6 +8,9 @@ internal import Units
 /// A command's connection to the cluster, with typed calls that throw readable errors. The generic
 /// calls are not specialized, because a copy for each method took a sixth of this module's code.
 struct Cluster {
+  /// One thread serves all connections. NIO's shared group would start a thread for each core.
+  static let eventLoops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+
   let client: Client
   let context: Context
   /// The options with which the client connected.
@@ -32,7 +35,7 @@ struct Cluster {
     let timeout = try options.callTimeout()
     let client = try await Client.connect(
       to: context.addresses, options: clientOptions,
-      on: MultiThreadedEventLoopGroup.singleton.any())
+      on: Cluster.eventLoops.any())
     return Cluster(
       client: client, context: context, options: clientOptions, timeout: timeout,
       limit: options.timeout == nil ? nil : timeout, output: options.outputFormat)

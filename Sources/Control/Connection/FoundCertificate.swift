@@ -69,7 +69,7 @@ struct FoundCertificate {
   ) async throws(Problem) -> [FoundCertificate] {
     do {
       return try await TLSProbe.certificates(
-        of: address, on: MultiThreadedEventLoopGroup.singleton.any(), within: limit
+        of: address, on: Cluster.eventLoops.any(), within: limit
       ).get().map { FoundCertificate(place: address.description, certificate: $0) }
     } catch let problem as CertificateProblem {
       throw Problem(problem, status: .unavailable)

@@ -133,7 +133,7 @@ extension Cluster {
       var options = options
       try options.setToken(options.token, for: [address])
       let made = try await Client.connect(
-        to: [address], options: options, on: MultiThreadedEventLoopGroup.singleton.any())
+        to: [address], options: options, on: Cluster.eventLoops.any())
       client = made
       result = .success(try await body(made, call))
     } catch let error as CallError {
