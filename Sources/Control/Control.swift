@@ -87,7 +87,7 @@ public enum Control {
     Terminal.ignoreBrokenPipes()
     let arguments = normalized(arguments)
     do {
-      var command = try await Clusterctl.asyncParseAsRoot(arguments)
+      var command = try await parse(arguments)
       // The parser returns its own `help` command for `--help`, and a group if it has no subcommand to
       // run.
       let configuration = type(of: command).configuration
@@ -116,6 +116,11 @@ public enum Control {
       }
       return code.rawValue
     }
+  }
+
+  private static func parse(_ arguments: [String]) async throws -> any ParsableCommand {
+    if let command = await DirectParse.command(arguments) { return command }
+    return try await Clusterctl.asyncParseAsRoot(arguments)
   }
 
   static func warnIfUnoptimized() {

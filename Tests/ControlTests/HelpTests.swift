@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: paths)
-  func everyExampleParses(_ words: [String]) async {
+  func everyExampleParsesAndTheDirectParseAgrees(_ words: [String]) async {
     for example in Discussion(CommandPath.resolve(words).path.configuration.discussion).examples {
       let all = invocations(in: example)
       #expect(!all.isEmpty, "\(example)")
@@ -38,8 +38,12 @@ import Testing
         // Parsing from the root is slow, so start at the command that the words select.
         let (path, rest) = CommandPath.resolve(Control.normalized(arguments))
         await #expect(throws: Never.self, "\(example)") {
-          _ = try await (path.command as? any AsyncParsableCommand.Type ?? Clusterctl.self)
+          let command = try await
+            (path.command as? any AsyncParsableCommand.Type ?? Clusterctl.self)
             .asyncParseAsRoot(rest)
+          let direct = await DirectParse.command(path.words + rest)
+          #expect(
+            DirectParseTests.contents(direct) == DirectParseTests.contents(command), "\(example)")
         }
       }
     }

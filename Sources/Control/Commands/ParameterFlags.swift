@@ -100,7 +100,10 @@ enum ParameterFlags {
 /// which `clusterctl run` needs for the command after `--`, so this type has an argument for each
 /// possible value.
 struct ParameterArguments: ParsableArguments, CustomReflectable {
-  private static let keys = (1...JobParameters.maxCount).map { "value\($0)" }
+  private static var keys: [String] {
+    let count = min(DirectParse.current?.wordCount ?? .max, JobParameters.maxCount)
+    return (0..<count).map { "value\($0 + 1)" }
+  }
 
   private(set) var words: [String] = []
 
@@ -114,10 +117,11 @@ struct ParameterArguments: ParsableArguments, CustomReflectable {
   }
 
   var customMirror: Mirror {
-    let children = Self.keys.map { key -> Mirror.Child in
+    let keys = Self.keys
+    let children = keys.map { key -> Mirror.Child in
       let help = ArgumentHelp(
         ParameterFlags.valueHelp.abstract, valueName: "key=value...",
-        visibility: key == Self.keys[0] ? .default : .private)
+        visibility: key == keys[0] ? .default : .private)
       return (key, Argument<String?>(help: help))
     }
     return Mirror(self, children: children)

@@ -39,6 +39,9 @@ struct FlagRow: Sendable {
     (self.clearFlag, self.read) = (clearFlag, read)
   }
 
+  /// All names of the flag, without their dashes.
+  var names: [String] { [flag] + aliases + (flag == "zone" ? ["timezone", "tz"] : []) }
+
   /// Returns the row with further names for its flag.
   func alsoNamed(_ names: String...) -> FlagRow {
     var row = self
@@ -90,14 +93,18 @@ enum Updating<Table: FlagTable>: FlagTable {
 struct FieldFlags<Table: FlagTable>: ParsableArguments, CustomReflectable {
   private(set) var given = GivenFields(type: Table.type)
 
+  private static var rows: [FlagRow] {
+    DirectParse.current.map { Table.rows.filter($0.needs) } ?? Table.rows
+  }
+
   init() {}
 
   init(from decoder: any Decoder) throws {
-    try given.decode(Table.rows, isUpdate: Table.isUpdate, from: decoder)
+    try given.decode(Self.rows, isUpdate: Table.isUpdate, from: decoder)
   }
 
   var customMirror: Mirror {
-    Mirror(self, children: Table.rows.flatMap { $0.arguments(Table.type, Table.isUpdate) })
+    Mirror(self, children: Self.rows.flatMap { $0.arguments(Table.type, Table.isUpdate) })
   }
 }
 
@@ -226,10 +233,8 @@ extension FlagRow {
 
   fileprivate func arguments(_ type: MessageType, _ isUpdate: Bool) -> [Mirror.Child] {
     let kind = kind(in: type)
-    let isZone = flag == "zone"
-    let names = [flag] + aliases + (isZone ? ["timezone", "tz"] : [])
     let name = NameSpecification(names.map { NameSpecification.Element.customLong($0) })
-    var (text, completion) = (help, isZone ? Completion.zones : completion)
+    var (text, completion) = (help, flag == "zone" ? Completion.zones : completion)
     switch kind {
     case .choice(let choices), .choices(let choices):
       let words = choices.map { FieldValue.word($0.name) }

@@ -146,7 +146,9 @@ extension FieldValues {
 
 extension String {
   /// Whether this path is `parent` or names a field in it.
-  func isOrIsIn(_ parent: String) -> Bool { self == parent || hasPrefix(parent + ".") }
+  func isOrIsIn(_ parent: String) -> Bool {
+    hasPrefix(parent) && (self == parent || hasPrefix(parent + "."))
+  }
 
   /// The first component of a path: `retry` for `retry.delay`.
   var topLevelField: String { String(prefix { $0 != "." }) }

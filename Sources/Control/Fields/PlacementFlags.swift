@@ -45,7 +45,7 @@ struct PlacementFlags: ParsableArguments {
           "--\(flag) '\(text)' has no value",
           hint: "use a host name such as db1, or a label such as rack=b4", status: .usage)
       }
-      guard let (_, key, value) = text.wholeMatch(of: /([\w.\/-]+)=([^\s"'\\(),=]+)/)?.output else {
+      guard let (key, value) = label(text) else {
         groups.append((nil, [text]))
         continue
       }
@@ -62,12 +62,25 @@ struct PlacementFlags: ParsableArguments {
     }.joined(separator: " AND ")
   }
 
+  /// Splits `KEY=VALUE`. Returns nil for any other selector.
+  private static func label(_ text: String) -> (key: Substring, value: Substring)? {
+    // Compiling the regular expression is slow, and the usual labels do not need it.
+    let parts = text.split(separator: "=", omittingEmptySubsequences: false)
+    let arePlain = parts.allSatisfy { part in
+      !part.isEmpty && part.allSatisfy { $0.isASCII && isPartOfName($0) }
+    }
+    if parts.count == 2, arePlain { return (parts[0], parts[1]) }
+    return text.wholeMatch(of: /([\w.\/-]+)=([^\s"'\\(),=]+)/).map { ($0.output.1, $0.output.2) }
+  }
+
+  private static func isPartOfName(_ character: Character) -> Bool {
+    character.isLetter || character.isNumber || "._-".contains(character)
+  }
+
   /// Turns `db1` or `db1,db2` into `host=` labels, and returns any other text unchanged.
   private static func expandingHosts(_ text: String) -> [String] {
     let names = text.split(separator: ",", omittingEmptySubsequences: false)
-    let areHosts = names.allSatisfy { name in
-      !name.isEmpty && name.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
-    }
+    let areHosts = names.allSatisfy { !$0.isEmpty && $0.allSatisfy(isPartOfName) }
     return areHosts ? names.map { "host=\($0)" } : [text]
   }
 }

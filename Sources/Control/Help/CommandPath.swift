@@ -35,7 +35,11 @@ struct CommandPath {
 
   /// Returns the subcommand that has this name or alias.
   func child(named word: String) -> CommandPath? {
-    children.first { $0.name == word || $0.configuration.aliases.contains(word) }
+    // Reading a group's configuration sets up the types of its commands, so stop at the first match.
+    configuration.subcommands.first {
+      let configuration = $0.configuration
+      return configuration.commandName == word || configuration.aliases.contains(word)
+    }.map(child)
   }
 
   private func child(_ command: any ParsableCommand.Type) -> CommandPath {

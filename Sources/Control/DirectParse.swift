@@ -1,0 +1,42 @@
+internal import ArgumentParser
+
+/// Parses a command line with only the command that it selects, and only the generated flags that it
+/// mentions.
+///
+/// From the root, ArgumentParser builds the tree of all commands, and reflects several times over every
+/// flag of the commands along the way. That takes longer than running most commands.
+struct DirectParse: Sendable {
+  /// The parse in progress, for the types that generate their arguments. If it is nil, they declare all
+  /// of their arguments, as help and completion require.
+  @TaskLocal static var current: DirectParse?
+
+  /// The long options on the command line, without their dashes and values.
+  private let flags: [String]
+  /// An upper bound for the number of positional arguments.
+  let wordCount: Int
+
+  /// Returns the command that parsing from the root would return. Returns nil if the line needs the whole
+  /// tree of commands or is invalid, so that every error comes from the complete parser.
+  static func command(_ arguments: [String]) async -> (any ParsableCommand)? {
+    let (typed, rest) = CommandPath.resolve(arguments)
+    let path = typed.defaultChild ?? typed
+    // The parser treats `---completion` as a request from a shell if it is the first word.
+    guard !path.isGroup, rest.first != "---completion",
+      let command = path.command as? any AsyncParsableCommand.Type
+    else { return nil }
+    let flags = rest.filter { $0.hasPrefix("--") }
+      .map { String($0.dropFirst(2).prefix { $0 != "=" }) }
+    return await $current.withValue(DirectParse(flags: flags, wordCount: rest.count)) {
+      try? await command.asyncParseAsRoot(rest)
+    }
+  }
+
+  /// Whether the row can affect the result of the parse.
+  func needs(_ row: FlagRow) -> Bool {
+    row.isRequired
+      || flags.contains { flag in
+        flag == row.clearFlag || row.names.contains(flag)
+          || flag.hasPrefix("no-") && row.names.contains(String(flag.dropFirst(3)))
+      }
+  }
+}
