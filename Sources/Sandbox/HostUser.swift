@@ -1,4 +1,6 @@
 import Glibc
+import Synchronization
+import Units
 
 /// A user account on this host.
 public struct HostUser: Hashable, Sendable {
@@ -32,7 +34,22 @@ public struct HostUser: Hashable, Sendable {
   }
 
   /// The user of this process, or nil if the user has no account, as in some containers.
-  public static var current: HostUser? { find(nil) }
+  ///
+  /// The answer is reused for five seconds, unless /etc/passwd changes. Other users are never cached,
+  /// because their groups become a job's permissions.
+  public static var current: HostUser? {
+    let now = Kernel.now()
+    let version = Kernel.status("/etc/passwd").map { [$0.st_ctim.tv_sec, $0.st_ctim.tv_nsec] }
+    if let known = cachedCurrent.withLock({ $0 }), now < known.expiry, known.version == version {
+      return known.user
+    }
+    guard let user = find(nil) else { return nil }
+    cachedCurrent.withLock { $0 = (user, version, now + .seconds(5)) }
+    return user
+  }
+
+  private static let cachedCurrent = Mutex<(user: HostUser, version: [Int]?, expiry: Monotonic)?>(
+    nil)
 
   private static func find(_ name: String?, id: UInt32 = geteuid()) -> HostUser? {
     // The entry's strings point into this buffer, and are copied before it is freed.

@@ -77,7 +77,7 @@ public struct ScratchSpace: Sendable {
   private static func remove(
     _ name: RawPath, in space: OpenDirectory, at root: String
   ) throws(Failure) {
-    if space.removeFile(name) == 0 { return }
+    if space.removeFile(name) == 0 || removeShallow(name, in: space) { return }
     let path = RawPath(root).appending(name)
     try unmount(in: path)
     let top = OpenDirectory(name, in: space)
@@ -87,6 +87,18 @@ public struct ScratchSpace: Sendable {
       let entry = top?.names.first.map { " (it still contains \(path.appending($0).text))" } ?? ""
       throw Failure(description: "cannot remove \(path.text)\(entry): \(Kernel.describe(result))")
     }
+  }
+
+  /// Removes a directory that contains only files and empty directories, as most do. Returns whether
+  /// it is gone. This needs no mount table, because it enters no subdirectory, and because the kernel
+  /// answers EBUSY to the removal of a mount point.
+  private static func removeShallow(_ name: RawPath, in space: OpenDirectory) -> Bool {
+    let result = space.removeDirectory(name)
+    guard result == ENOTEMPTY, let top = OpenDirectory(name, in: space) else {
+      return result == 0 || result == ENOENT
+    }
+    return top.names.allSatisfy { top.removeFile($0) == 0 || top.removeDirectory($0) == 0 }
+      && space.removeDirectory(name) == 0
   }
 
   /// Each pass empties the directories directly in `top`. Subdirectories that are not empty move up
