@@ -453,6 +453,11 @@ let package = Package(
   cxxLanguageStandard: .cxx17
 )
 
+// A keeper runs without most shared libraries, so it cannot bind symbols lazily (see SmallFork.c).
+for target in package.targets where ["clusterd", "SandboxHost"].contains(target.name) {
+  target.linkerSettings = [.unsafeFlags(["-Xlinker", "-z", "-Xlinker", "now"])]
+}
+
 // MARK: Smaller builds
 
 /// What a test target runs without importing it.

@@ -1,9 +1,39 @@
 // Functions that the C files of this target share. They run between fork and execve, where only
-// async-signal-safe calls are allowed.
+// async-signal-safe calls are allowed, and where the heap may not exist.
 #ifndef CARILLON_AFTER_FORK_H
 #define CARILLON_AFTER_FORK_H
 
 #include "include/CLinux.h"
+
+// The descriptors that follow the program's own in a new process. All but the first belong to the keeper.
+enum { CARILLON_PROGRESS = CARILLON_DESCRIPTORS, CARILLON_REPORT, CARILLON_KEEPER_DESCRIPTORS = 4 };
+
+// Like fork, with further flags of clone(2), but runs no atfork handlers.
+pid_t carillon_clone(long flags);
+
+// Chooses whether the next `carillon_clone` may leave out the heap and the shared libraries.
+void carillon_prepare_fork(bool is_small);
+
+// Reports errno and the stage that failed, and exits.
+_Noreturn void carillon_fail(int channel, int32_t stage);
+
+// Moves the descriptors of `spawn` and the progress pipe to their numbers, and closes all others. This
+// must precede anything that may hang, because readers of the caller's pipes wait until every copy is
+// closed.
+void carillon_arrange_descriptors(const carillon_spawn_t *spawn, int channel);
+
+// Confines this process, whose descriptors are already arranged, and runs the program.
+_Noreturn void carillon_exec(const carillon_spawn_t *spawn, pid_t parent);
+
+// Forks a keeper, and returns its pid or -1 with errno.
+pid_t carillon_start_keeper(const carillon_spawn_t *spawn, int channel);
+
+// Starts the keeper's handler, and returns its pid or -1 with errno. This may block until the handler
+// has called execve or has exited.
+pid_t carillon_start_handler(const carillon_spawn_t *spawn);
+
+// Appends a number in decimal, because snprintf is not safe here. Returns the new end.
+char *carillon_append_number(char *end, uint32_t number);
 
 // Writes to an existing file in one call. Returns 0, or -1 with errno.
 int carillon_write_text(const char *path, const char *text);

@@ -23,18 +23,17 @@
 enum { READ_ONLY = 1, NO_SETUID = 2, NO_DEVICES = 4 };
 enum { COPY_TREE = 1, FROM_DESCRIPTOR = 0x4, TO_DESCRIPTOR = 0x40, SET_GROUP = 0x100 };
 
-// Appends a number in decimal, because snprintf is not safe here. Returns the new end.
-static char *append_number(char *end, uint32_t number) {
-  if (number >= 10) end = append_number(end, number / 10);
+char *carillon_append_number(char *end, uint32_t number) {
+  if (number >= 10) end = carillon_append_number(end, number / 10);
   *end = (char)('0' + number % 10);
   return end + 1;
 }
 
 static int map_id(const char *path, uint32_t id) {
   char text[32];
-  char *end = append_number(text, id);
+  char *end = carillon_append_number(text, id);
   *end++ = ' ';
-  memcpy(append_number(end, id), " 1", 3);
+  memcpy(carillon_append_number(end, id), " 1", 3);
   return carillon_write_text(path, text);
 }
 
@@ -85,7 +84,7 @@ int32_t carillon_make_user_namespace(void) {
   int status;
   if (waitpid(child, &status, WUNTRACED) != child || !WIFSTOPPED(status)) return -1;
   char path[32] = "/proc/";
-  memcpy(append_number(path + strlen(path), (uint32_t)child), "/ns/user", sizeof "/ns/user");
+  memcpy(carillon_append_number(path + strlen(path), (uint32_t)child), "/ns/user", sizeof "/ns/user");
   int namespace = open(path, O_RDONLY | O_CLOEXEC);
   kill(child, SIGKILL);
   waitpid(child, NULL, 0);
@@ -102,10 +101,18 @@ static int restrict_mount(int at, const char *path, unsigned flags, uint64_t att
 // Creates the parent directories. Errors are ignored, because most of them already exist and the step
 // itself fails if one is missing.
 static void make_parents(const char *path) {
-  char text[PATH_MAX] = "/";
-  for (size_t i = 1; path[i] && i + 1 < sizeof text; i++) {
-    if (path[i] == '/') mkdir(text, 0111);
-    text[i] = path[i];
+  char text[PATH_MAX];
+  size_t length = strlen(path), end = length;
+  if (length == 0 || length >= sizeof text) return;
+  memcpy(text, path, length + 1);
+  // Goes up until a directory exists, and then down again.
+  while (--end > 0) {
+    if (path[end] != '/') continue;
+    text[end] = 0;
+    if (mkdir(text, 0111) == 0 || errno != ENOENT) break;
+  }
+  for (text[end] = path[end]; ++end < length; text[end] = path[end]) {
+    if (path[end] == '/') mkdir(text, 0111);
   }
 }
 

@@ -16,16 +16,23 @@ struct Confinement {
     var mayFail = false
   }
 
-  /// The result of `plan`.
+  /// The mounts of a process, and the paths that they hide and show.
   struct Plan {
     var steps: [Step]
-    var hidesDirectory = false
+    var hidden: [String]
+    var shown: [String]
   }
 
-  /// Plans the mounts. This runs in the new process, because it accesses paths that the job names,
-  /// and a hanging file system must not delay other attempts. If nil, the process keeps the host's
-  /// mounts.
-  var plan: (() throws(Kernel.Failure) -> Plan)?
+  enum Mounts {
+    /// The process keeps the host's mounts.
+    case unchanged
+    case planned(Plan)
+    /// The new process makes the plan, because a hanging file system must not delay other attempts.
+    /// This is slower, because the process needs a complete copy of the supervisor.
+    case deferred(() throws(Kernel.Failure) -> Plan)
+  }
+
+  var mounts = Mounts.unchanged
   var sandbox: SandboxPolicy?
   var user: HostUser?
   var userNamespace: Int32?

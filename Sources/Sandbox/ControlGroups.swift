@@ -21,6 +21,15 @@ struct ControlGroups {
     var servesEveryAttempt: Bool { limitsMemory || limitsProcesses || kills }
   }
 
+  /// The groups that a new process enters.
+  struct Membership {
+    /// The `tasks` files of cgroup v1 groups. A new process has only one thread, and moving a thread
+    /// avoids the host-wide lock that `cgroup.procs` takes.
+    var taskFiles: [String] = []
+    /// The directory of the cgroup v2 group.
+    var unified: String?
+  }
+
   private(set) var hierarchies: [Hierarchy] = []
   /// The reason why one of this host's hierarchies is unused or enforces no limits.
   private(set) var problem: String?
@@ -93,9 +102,9 @@ struct ControlGroups {
     }
   }
 
-  /// Creates an attempt's groups with their limits. Returns the `cgroup.procs` files to enter.
-  func make(_ attempt: UInt64, _ limits: HandlerLimits) throws(Kernel.Failure) -> [String] {
-    var entries: [String] = []
+  /// Creates an attempt's groups with their limits.
+  func make(_ attempt: UInt64, _ limits: HandlerLimits) throws(Kernel.Failure) -> Membership {
+    var membership = Membership()
     for hierarchy in hierarchies where hierarchy.servesEveryAttempt || limits.cpuPermille > 0 {
       let path = "\(hierarchy.path)/\(attempt)"
       let made = Kernel.makeDirectory(path)
@@ -137,9 +146,13 @@ struct ControlGroups {
           }
         }
       }
-      entries.append(path + "/cgroup.procs")
+      if hierarchy.isVersion2 {
+        membership.unified = path
+      } else {
+        membership.taskFiles.append(path + "/tasks")
+      }
     }
-    return entries
+    return membership
   }
 
   /// The number of the attempt's processes that the kernel killed because memory ran out.

@@ -1,4 +1,5 @@
 import CLinux
+import Files
 import Glibc
 import Units
 
@@ -43,7 +44,7 @@ extension FileView {
       guard seen.count < FileView.maxSSHFiles, !name.leads(toOneOf: mounts),
         let path = HostFiles.resolved(name), !hidden.contains(where: path.isWithin),
         let status = Kernel.status(path), status.st_mode & S_IFMT == S_IFREG,
-        seen.insert(path).inserted, let text = Kernel.contents(path, limit: 1 << 20)
+        seen.insert(path).inserted, let text = Files.readRegular(path, limit: 1 << 20)
       else { return }
       // A sandbox's keeper is already in its user namespace, where root cannot be recognized.
       if isChecked, status.st_uid != geteuid(), status.st_mode & 0o022 == 0 {

@@ -64,7 +64,7 @@ extension FileView {
       [start.directory] + (start.sandbox?.writablePaths ?? []) + words.prefix(256).map(String.init)
     for path in Set(paths) where path.leads(toOneOf: automounts) {
       // Only a lookup that continues into a directory triggers its mount.
-      _ = Kernel.reaching(as: start.user) { Kernel.status(path + "/.") }
+      _ = Kernel.reaching(as: lookupUser) { Kernel.status(path + "/.") }
     }
   }
 

@@ -12,6 +12,8 @@ struct FileView {
 
   let start: HandlerStart
   let hidden: Set<String>
+  /// The user with whose permissions a failed lookup is repeated.
+  let lookupUser: HostUser?
   /// The steps that run while the host's files are still visible.
   var first = [Step(action: CARILLON_ISOLATE)]
   var layers: [Step] = []
@@ -25,12 +27,13 @@ struct FileView {
 
   /// - Parameter temporary: the directory that a sandbox sees as `/tmp`.
   static func plan(
-    for start: HandlerStart, hiding hidden: HiddenPaths, temporary: String?
+    for start: HandlerStart, hiding hidden: HiddenPaths, temporary: String?,
+    retryingAs user: HostUser? = nil
   ) throws(Kernel.Failure) -> Confinement.Plan {
-    var view = FileView(start: start, hidden: hidden.paths)
-    let scratch = start.scratchDirectory.withoutLinks
+    var view = FileView(start: start, hidden: hidden.paths, lookupUser: user)
     let own = [start.scratchDirectory] + start.readable
     view.shown = own.map(\.withoutLinks)
+    let scratch = view.shown[0]
     var writablePaths: [String] = []
     if let sandbox = start.sandbox {
       view.triggerAutomounts(hidden.automounts)
@@ -39,11 +42,13 @@ struct FileView {
     }
     view.coverClosedDirectories()
     for path in view.hidden.sorted() { view.hide(path) }
-    for path in start.readable { view.show(path.withoutLinks, isWritable: false) }
+    for path in view.shown.dropFirst() { view.show(path, isWritable: false) }
     view.show(scratch, isWritable: true)
     view.add(start.secretFiles, at: HandlerStart.secretsDirectory(in: scratch))
     if !Kernel.isRoot { view.copySSHSettings(avoiding: hidden.foreignMounts, staging: scratch) }
-    for path in own where path != path.withoutLinks { view.repeatMount(at: path) }
+    for (path, resolved) in zip(own, view.shown) where path != resolved {
+      view.repeatMount(at: path)
+    }
     if start.sandbox != nil {
       let movable = HiddenPaths.movable(above: view.hidden)
         .filter { writablePaths.contains(where: $0.isWithin) }
@@ -60,17 +65,15 @@ struct FileView {
     }
     // The sort is stable, so the later of two layers at the same path ends up on top.
     let layers = view.layers.sorted { $0.path.utf8.count < $1.path.utf8.count }
-    let directory = view.resolved(start.directory) ?? "/"
     return Confinement.Plan(
       steps: view.first + layers + view.additions + view.last,
-      hidesDirectory: view.hidden.contains(where: directory.isWithin)
-        && !view.shown.contains(where: directory.isWithin))
+      hidden: Array(view.hidden), shown: view.shown)
   }
 
   /// Returns the path with symbolic links resolved, if the worker or the handler's user can access
   /// it.
   func resolved(_ path: String) -> String? {
-    Kernel.reaching(as: start.user) { HostFiles.resolved(path) }.map { $0.isEmpty ? "/" : $0 }
+    Kernel.reaching(as: lookupUser) { HostFiles.resolved(path) }.map { $0.isEmpty ? "/" : $0 }
   }
 
   mutating func newSlot() -> Int32 {
@@ -119,7 +122,7 @@ struct FileView {
     {
       return
     }
-    let kind = Kernel.reaching(as: start.user) { [Kernel.kind(path)].first { $0 != 0 } }
+    let kind = Kernel.reaching(as: lookupUser) { [Kernel.kind(path)].first { $0 != 0 } }
     switch kind {
     case nil: break
     case S_IFDIR:
@@ -183,7 +186,8 @@ struct FileView {
   /// Mounts made by a root handler must reach the host, but the covers must not. These mounts
   /// therefore leave their peer groups only while the covers are being created.
   private mutating func share(_ mounts: [String]) {
-    for path in mounts where !(covered + shown + hidden).contains(where: path.isWithin) {
+    let replaced = covered + shown + hidden
+    for path in mounts where !replaced.contains(where: path.isWithin) {
       let slot = newSlot()
       first.insert(Step(action: CARILLON_TAKE_PEER, path: path, slot: slot, mayFail: true), at: 0)
       last.append(Step(action: CARILLON_REJOIN, path: path, slot: slot, mayFail: true))

@@ -31,6 +31,9 @@ struct HiddenPaths {
   private let files: [String]
   private var neighbours: [String] = []
   private var refreshAt = Monotonic.zero
+  private let mountWatch = MountTable.Watch()
+  /// Whether no hidden path led to one of the `foreignMounts` at the last refresh.
+  private(set) var areLocal = false
   /// For a root worker, the mounts that propagate a handler's mounts to the host.
   private(set) var sharedMounts: [String] = []
   /// The mounts that may hang, except those that contain the worker's own directory. Code that runs
@@ -71,9 +74,9 @@ struct HiddenPaths {
     }.filter { !paths.contains(where: $0.isWithin) && HostFiles.isDirectory($0) }
   }
 
-  /// Rereads the host's mounts and neighbors, unless that was done recently.
+  /// Rereads the host's mounts and neighbors, unless that was done recently and no mount has changed.
   mutating func refresh(_ now: Monotonic) {
-    guard now >= refreshAt else { return }
+    guard mountWatch.takeChange() || now >= refreshAt else { return }
     refreshAt = now + HiddenPaths.refreshInterval
     readMounts()
     // Known neighbors stay hidden, however many entries a handler adds to their parent directory.
@@ -81,6 +84,7 @@ struct HiddenPaths {
     for path in listedByNeighbours() where neighbours.count < HiddenPaths.maxNeighbourPaths {
       if !(own + neighbours).contains(where: path.isWithin) { neighbours.append(path) }
     }
+    areLocal = !(own + neighbours + files).contains { $0.leads(toOneOf: foreignMounts) }
   }
 
   private mutating func readMounts() {

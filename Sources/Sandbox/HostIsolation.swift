@@ -1,5 +1,3 @@
-import CLinux
-import Glibc
 import Units
 
 /// Determines how much isolation this host supports. The host is tested once. After that, a handler
@@ -25,20 +23,11 @@ struct HostIsolation {
       attempt: 0, arguments: [], environment: [], directory: hidden.worker, deadline: .zero)
     start.sandbox = sandbox
     do {
-      let pipe = try Kernel.pipe()
-      defer { for end in [pipe.read, pipe.write] { Kernel.close(end) } }
-      var spawn = Kernel.Spawn(arguments: [], environment: [], descriptors: [], report: pipe.write)
-      spawn.confinement = Confinement(
-        plan: plan(for: start, temporary: nil), sandbox: sandbox, hidesProcesses: Kernel.isRoot,
-        forbidsPrivileges: true)
-      let keeper = try Kernel.spawn(spawn, within: .seconds(30))
       // A seccomp filter may kill the process instead of returning an error.
-      let end = Kernel.readEnd(pipe.read) ?? .killed
-      let signal = end.signal
-      Kernel.kill(keeper, SIGKILL)
-      _ = Kernel.wait(keeper)
-      // Outside a sandbox, the test process has now become a child of this process.
-      if sandbox == nil, end.pid > 0 { _ = Kernel.wait(end.pid) }
+      let signal = try Kernel.test(
+        Confinement(
+          mounts: try mounts(for: start, temporary: nil), sandbox: sandbox,
+          hidesProcesses: Kernel.isRoot, forbidsPrivileges: true))
       return signal == 0
         ? nil : "the test process was killed by signal \(signal) while it was creating namespaces"
     } catch {
@@ -46,12 +35,23 @@ struct HostIsolation {
     }
   }
 
-  private func plan(
+  private func mounts(
     for start: HandlerStart, temporary: String?
-  ) -> () throws(Kernel.Failure) -> Confinement.Plan {
-    { [hidden] () throws(Kernel.Failure) in
-      try FileView.plan(for: start, hiding: hidden, temporary: temporary)
+  ) throws(Kernel.Failure) -> Confinement.Mounts {
+    if canPlanInSupervisor(start) {
+      return .planned(try FileView.plan(for: start, hiding: hidden, temporary: temporary))
     }
+    return .deferred { [hidden] () throws(Kernel.Failure) in
+      try FileView.plan(for: start, hiding: hidden, temporary: temporary, retryingAs: start.user)
+    }
+  }
+
+  /// Whether planning needs neither a file system that may hang nor the permissions of the job's
+  /// user. A sandbox's plan follows paths that the job controls, so it never qualifies.
+  private func canPlanInSupervisor(_ start: HandlerStart) -> Bool {
+    start.sandbox == nil && hidden.areLocal
+      && !start.readable.contains { $0.leads(toOneOf: hidden.foreignMounts) }
+      && (start.user == nil || hidden.paths.allSatisfy(Kernel.canLookUp))
   }
 
   func hidesFiles(from start: HandlerStart) -> Bool {
@@ -77,7 +77,7 @@ struct HostIsolation {
     }
     if hidesFiles(from: start) {
       hidden.refresh(Kernel.now())
-      confinement.plan = plan(for: start, temporary: scratch + "/tmp")
+      confinement.mounts = try mounts(for: start, temporary: scratch + "/tmp")
       // Commands may use `fuser` and `start-stop-daemon`, which would report a hidden daemon as not
       // running.
       confinement.hidesProcesses = Kernel.isRoot && !start.isCommand

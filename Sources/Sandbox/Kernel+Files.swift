@@ -118,6 +118,14 @@ extension Kernel {
     return count < 0 ? nil : RawPath(bytes: bytes[..<count] + [0]).text
   }
 
+  /// Whether this process can determine if `path` exists.
+  static func canLookUp(_ path: String) -> Bool {
+    var status = stat()
+    return unsafe path.withCString {
+      unsafe fstatat(AT_FDCWD, $0, &status, 0) == 0 || errno == ENOENT
+    }
+  }
+
   static func hasAttribute(_ name: String, at path: String) -> Bool {
     unsafe carillon_has_attribute(path, name)
   }

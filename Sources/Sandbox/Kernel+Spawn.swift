@@ -17,7 +17,7 @@ extension Kernel {
     /// The descriptors that become 0 to 9 in the new process. A value of -1 leaves that descriptor
     /// closed.
     var descriptors: [Int32]
-    var groups: [String] = []
+    var groups = ControlGroups.Membership()
     var limits: [Limit] = []
     var diesWithParent = false
     var adjustsMemoryKiller = false
@@ -68,6 +68,32 @@ extension Kernel {
     }
   }
 
+  /// Starts a process without a program under a keeper, and waits for both to end. Returns the
+  /// signal that killed the process, or 0.
+  static func test(_ confinement: Confinement) throws(Failure) -> Int32 {
+    let pipe = try pipe()
+    defer { close(pipe.read) }
+    var request = Spawn(arguments: [], environment: [], descriptors: [], report: pipe.write)
+    request.confinement = confinement
+    let keeper: Int32
+    do {
+      defer { close(pipe.write) }
+      keeper = try spawn(request, within: .seconds(30))
+    }
+    let end = readEnd(pipe.read) ?? .killed
+    kill(keeper, SIGKILL)
+    _ = wait(keeper)
+    // Outside a sandbox, the test process has now become a child of this process.
+    if confinement.sandbox == nil, end.pid > 0 { _ = wait(end.pid) }
+    return end.signal
+  }
+
+  /// Makes this process fork small keepers from now on, if they work on this host.
+  static func useSmallKeepers() {
+    guard carillon_use_small_forks(true), (try? test(Confinement())) != 0 else { return }
+    _ = carillon_use_small_forks(false)
+  }
+
   /// Forks a process and returns immediately.
   static func beginSpawn(_ request: Spawn) throws(Failure) -> ProcessStart {
     // The parent owns these copies. The child sees them in its copy of memory until execve.
@@ -81,7 +107,8 @@ extension Kernel {
     unsafe spawn.environment = memory.texts(request.environment)
     let closed = [Int32](repeating: -1, count: CARILLON_DESCRIPTORS - request.descriptors.count)
     unsafe spawn.descriptors = memory.array(request.descriptors + closed)
-    unsafe spawn.groups = memory.texts(request.groups)
+    unsafe spawn.groups = memory.texts(request.groups.taskFiles)
+    if let group = request.groups.unified { unsafe spawn.unified_group = memory.text(group) }
     unsafe spawn.limits = memory.array(
       request.limits.map { carillon_limit(resource: $0.resource, soft: $0.soft, hard: $0.hard) })
     unsafe spawn.limit_count = Int32(request.limits.count)
@@ -96,7 +123,10 @@ extension Kernel {
         user_namespace: release.userNamespace ?? -1)
     }
     unsafe spawn.confinement = copy(request.confinement, into: memory)
-    if let plan = request.confinement.plan {
+    switch request.confinement.mounts {
+    case .unchanged: break
+    case .planned(let plan): unsafe add(plan, to: &spawn, memory)
+    case .deferred(let plan):
       unsafe memory.plan = plan
       unsafe spawn.plan_context = Unmanaged.passUnretained(memory).toOpaque()
       unsafe spawn.plan = { unsafe Kernel.complete($0) }
@@ -124,21 +154,27 @@ extension Kernel {
       .takeUnretainedValue()
     do throws(Failure) {
       guard let plan = unsafe try memory.plan?() else { return nil }
-      let steps = unsafe plan.steps.map { step in
-        unsafe carillon_step(
-          action: step.action, path: memory.text(step.path), type: memory.text(step.type),
-          data: memory.text(step.data), size: step.data.count, slot: step.slot,
-          creates: step.creates,
-          is_read_only: step.isReadOnly, refuses_links: step.refusesLinks,
-          may_be_absent: step.mayBeAbsent, may_fail: step.mayFail)
-      }
-      unsafe spawn.pointee.confinement.steps = memory.array(steps)
-      unsafe spawn.pointee.confinement.step_count = Int32(steps.count)
-      unsafe spawn.pointee.directory_is_hidden = plan.hidesDirectory
+      unsafe add(plan, to: &spawn.pointee, memory)
       return nil
     } catch {
       return unsafe memory.text(error.description)
     }
+  }
+
+  private static func add(
+    _ plan: Confinement.Plan, to spawn: inout carillon_spawn_t, _ memory: CMemory
+  ) {
+    let steps = unsafe plan.steps.map { step in
+      unsafe carillon_step(
+        action: step.action, path: memory.text(step.path), type: memory.text(step.type),
+        data: memory.text(step.data), size: step.data.count, slot: step.slot,
+        creates: step.creates, is_read_only: step.isReadOnly, refuses_links: step.refusesLinks,
+        may_be_absent: step.mayBeAbsent, may_fail: step.mayFail)
+    }
+    unsafe spawn.confinement.steps = memory.array(steps)
+    unsafe spawn.confinement.step_count = Int32(steps.count)
+    unsafe spawn.hidden_paths = memory.texts(plan.hidden)
+    unsafe spawn.shown_paths = memory.texts(plan.shown)
   }
 
   private static func copy(_ from: Confinement, into memory: CMemory) -> carillon_confinement {
@@ -153,15 +189,34 @@ extension Kernel {
   }
 }
 
-/// Holds copies of values for C, and frees them when it is deallocated.
+/// Holds copies of values for C, and frees them when it is deallocated. The copies have their own
+/// mappings, because a keeper does not inherit the heap.
 @unsafe private final class CMemory {
-  private var blocks: [UnsafeMutableRawPointer] = unsafe []
+  private var blocks: [(start: UnsafeMutableRawPointer, size: Int)] = unsafe []
+  /// The number of bytes in use in the last block.
+  private var used = 0
   var plan: (() throws(Kernel.Failure) -> Confinement.Plan)?
 
+  private func allocate(_ count: Int) -> UnsafeMutableRawPointer {
+    let aligned = (count + 15) & ~15
+    if let block = unsafe blocks.last, unsafe used + aligned <= block.size {
+      defer { unsafe used += aligned }
+      return unsafe block.start + used
+    }
+    let size = max(aligned, 65_536)
+    let start = unsafe mmap(nil, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)
+    guard let start = unsafe start, Int(bitPattern: start) != -1 else {
+      // Every other allocation in Swift also ends the process when it fails.
+      fatalError("out of memory")
+    }
+    unsafe blocks.append((start, size))
+    unsafe used = aligned
+    return unsafe start
+  }
+
   func array<Value>(_ values: [Value]) -> UnsafePointer<Value> {
-    let copy = UnsafeMutablePointer<Value>.allocate(capacity: values.count)
-    unsafe copy.initialize(from: values, count: values.count)
-    unsafe blocks.append(UnsafeMutableRawPointer(copy))
+    let copy = unsafe allocate(values.count * MemoryLayout<Value>.stride)
+      .initializeMemory(as: Value.self, from: values, count: values.count)
     return unsafe UnsafePointer(copy)
   }
 
@@ -176,5 +231,9 @@ extension Kernel {
     unsafe array(strings.map { unsafe UnsafeMutablePointer(mutating: text($0)) } + [nil])
   }
 
-  deinit { for index in unsafe blocks.indices { unsafe blocks[index].deallocate() } }
+  deinit {
+    for index in unsafe blocks.indices {
+      _ = unsafe munmap(blocks[index].start, blocks[index].size)
+    }
+  }
 }

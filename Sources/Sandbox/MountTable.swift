@@ -1,3 +1,4 @@
+import Glibc
 import Units
 
 /// The file systems that this process sees, from /proc/self/mountinfo.
@@ -16,6 +17,20 @@ struct MountTable {
     var path: String { mountPoint.isEmpty ? "/" : String(decoding: mountPoint, as: UTF8.self) }
     /// Whether this file system depends on a server or a program, so that access to it may hang.
     var mayHang: Bool { !mountPoint.isEmpty && !MountTable.localTypes.contains(type) }
+  }
+
+  /// Detects that a file system was mounted or unmounted, without reading the table.
+  final class Watch {
+    private let descriptor = Kernel.open("/proc/self/mountinfo") ?? -1
+
+    deinit { Kernel.close(descriptor) }
+
+    /// Returns whether the table has changed since the last call.
+    func takeChange() -> Bool {
+      var set = [pollfd(fd: descriptor, events: Int16(POLLPRI), revents: 0)]
+      Kernel.poll(&set, milliseconds: 0)
+      return set[0].revents != 0
+    }
   }
 
   private static let localTypes: Set = [

@@ -88,6 +88,13 @@ enum ProcessTable {
     return children
   }
 
+  /// Whether a single-threaded process has no child other than `child`. Returns false if the kernel
+  /// does not list children.
+  static func hasNoChildren(_ pid: Int32, except child: Int32) -> Bool {
+    let list = Kernel.contents("/proc/\(pid)/task/\(pid)/children", limit: 64)
+    return list == [] || list == Bytes("\(child) ".utf8)
+  }
+
   /// Returns a process and its live descendants, at most `limit` entries in all.
   static func tree(from pid: Int32, limit: Int = 65_536) -> [Entry] {
     var found: [Entry] = []

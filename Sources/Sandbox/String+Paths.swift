@@ -3,7 +3,10 @@
 extension String {
   /// Whether this path is `folder` or is inside it.
   func isWithin(_ folder: String) -> Bool {
-    folder == "/" || (self + "/").utf8.starts(with: (folder + "/").utf8)
+    if folder == "/" { return true }
+    let (bytes, length) = (utf8, folder.utf8.count)
+    return (bytes.count == length || bytes.dropFirst(length).first == UInt8(ascii: "/"))
+      && bytes.starts(with: folder.utf8)
   }
 
   /// The directories above this path, outermost first, excluding `/`.

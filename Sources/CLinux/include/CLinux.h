@@ -94,16 +94,21 @@ struct carillon_release {
 
 enum { CARILLON_HELD_NAMESPACE = 3 };
 
-// The process to start. All pointers are only read during the call.
+// The process to start. All pointers are only read during the call. They must not point into the heap,
+// which a keeper may lack (see `carillon_use_small_forks`).
 typedef struct carillon_spawn_t {
   const char *path;          // NULL: the process exits instead of running a program
   char *const *arguments;    // ends with NULL
   char *const *environment;  // ends with NULL
   const char *directory;     // NULL: the caller's working directory
   bool directory_is_optional;  // if `directory` cannot be entered, report that and start in /
-  bool directory_is_hidden;    // treat `directory` as one that cannot be entered
+  // `directory` cannot be entered if it is within a hidden path and not within a shown path. Both lists
+  // are optional, and end with NULL.
+  char *const *hidden_paths;
+  char *const *shown_paths;
   const int32_t *descriptors; // become 0 to 9; all others are closed; -1: closed
-  char *const *groups;       // cgroup.procs files to enter, ends with NULL
+  char *const *groups;       // the `tasks` files of the cgroup v1 groups to enter, ends with NULL
+  const char *unified_group;  // the directory of the cgroup v2 group to enter, or NULL
   const struct carillon_limit *limits;
   int32_t limit_count;
   int32_t dies_with_parent;  // SIGKILL when the calling thread ends
@@ -153,6 +158,11 @@ struct carillon_start_record {
 // If `report` is set, the child is a keeper, which starts the process. The keeper adopts all processes
 // that the program leaves behind, and kills them if the caller dies.
 pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress);
+
+// Sets whether keepers without a `plan` are forked without the caller's heap and without shared libraries
+// other than the C library. Returns whether they are, which also depends on how the program was loaded.
+// The caller must be single-threaded.
+bool carillon_use_small_forks(bool wanted);
 
 // Creates a user namespace that maps only the caller's user and group. Returns a close-on-exec
 // descriptor for it, or -1. The caller must be single-threaded.
