@@ -16,6 +16,7 @@ public enum HostFiles {
 
   /// Creates a directory and its missing parents.
   public static func makeDirectories(_ path: String) throws(Failure) {
+    if path.hasPrefix("/"), [0, EEXIST].contains(Kernel.makeDirectory(path)) { return }
     var prefix = ""
     for part in path.split(separator: "/") {
       prefix += "/" + part

@@ -41,12 +41,12 @@ enum ProcessTable {
 
   /// Returns the entry for a process, or nil if the process does not exist.
   static func entry(_ pid: Int32) -> Entry? {
-    guard let bytes = Kernel.contents("/proc/\(pid)/stat"),
+    guard let bytes = Kernel.contents("/proc/\(pid)/stat", limit: 2_048),
       // The name is in parentheses and may contain any character, including parentheses and spaces.
       let close = bytes.lastIndex(of: UInt8(ascii: ")"))
     else { return nil }
-    let fields = String(decoding: bytes[(close + 1)...], as: UTF8.self)
-      .split(whereSeparator: { $0 == " " || $0 == "\n" })
+    let fields = bytes[(close + 1)...].split(separator: UInt8(ascii: " "), maxSplits: 22)
+      .map { String(decoding: $0, as: UTF8.self) }
     // proc(5) counts fields from 1. The first one here is number 3, the state.
     guard fields.count > 21, let state = fields[0].utf8.first, let parent = Int32(fields[1]),
       let session = Int32(fields[3]), let threads = UInt64(fields[17]),
@@ -88,11 +88,10 @@ enum ProcessTable {
     return children
   }
 
-  /// Whether a single-threaded process has no child other than `child`. Returns false if the kernel
-  /// does not list children.
-  static func hasNoChildren(_ pid: Int32, except child: Int32) -> Bool {
-    let list = Kernel.contents("/proc/\(pid)/task/\(pid)/children", limit: 64)
-    return list == [] || list == Bytes("\(child) ".utf8)
+  /// Whether `child` is the only child of a single-threaded process. Returns false if the kernel does
+  /// not list children.
+  static func isOnlyChild(_ child: Int32, of pid: Int32) -> Bool {
+    Kernel.contents("/proc/\(pid)/task/\(pid)/children", limit: 64) == Bytes("\(child) ".utf8)
   }
 
   /// Returns a process and its live descendants, at most `limit` entries in all.

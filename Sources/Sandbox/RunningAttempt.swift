@@ -62,6 +62,8 @@ struct RunningAttempt {
   /// `HandlerLimits.unconsumedOutput`).
   var unconsumed: UInt64 = 0
   var end: carillon_end?
+  /// Whether the handler ended as the attempt's only process, so that nothing is left to search for.
+  var endedAlone = false
   var survivors: Set<Int32> = []
   /// The time at which the keeper was released. `kept` lists the processes released with it.
   var releasedAt: Monotonic?

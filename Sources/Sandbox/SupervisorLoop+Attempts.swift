@@ -101,10 +101,14 @@ extension SupervisorLoop {
 
   /// Reports the attempts whose handlers are now running their programs. An attempt that failed to
   /// start is cleaned up like any other, and is then reported as refused.
-  mutating func readStarts() {
+  mutating func readStarts(_ ready: Set<Int32>) {
     for index in attempts.indices {
-      guard var process = attempts[index].starting else { continue }
+      guard var process = attempts[index].starting, ready.contains(process.descriptor) else {
+        continue
+      }
       let (state, number) = (process.read(), attempts[index].start.attempt)
+      // The attempt may have been killed before its keeper had created the handler.
+      if attempts[index].phase == .killed { attempts[index].sampleAt = .zero }
       if case .pending = state {
         attempts[index].starting = process
         continue
@@ -315,12 +319,21 @@ extension SupervisorLoop {
     return ProcessTable.tree(from: keeper).filter { $0.pid != keeper }
   }
 
+  /// Whether the handler is dead and has left no process behind, in which case none can appear later.
+  /// The handler is checked first, because its children move to the keeper when it dies.
+  func hasEndedAlone(_ index: Int) -> Bool {
+    let (pid, keeper) = (attempts[index].pid, attempts[index].keeper)
+    return ProcessTable.entry(pid)?.isAlive == false && ProcessTable.isOnlyChild(pid, of: keeper)
+      && groups.members(attempts[index].start.attempt).allSatisfy { $0 == pid }
+  }
+
   /// Whether any process remains of an attempt whose handler has exited.
   ///
   /// Each live process is a child of the keeper or a descendant of a live child. The keeper has
   /// stopped reaping, so its list of children only grows, and a process that forks and exits during
   /// the check appears in the second reading.
   func hasProcesses(_ index: Int) -> Bool {
+    if attempts[index].endedAlone { return false }
     let children = ProcessTable.children(of: attempts[index].keeper)
     if children == [attempts[index].pid] { return false }
     return children.contains { ProcessTable.entry($0)?.isAlive ?? false }
@@ -346,12 +359,14 @@ extension SupervisorLoop {
   var unknownChildren: [Int32] {
     ProcessTable.children(of: identity.pid).filter { child in
       !attempts.contains { $0.keeper == child } && !measurements.contains(child)
-        && !abandoned.contains(child) && !background.drains.contains(child)
+        && !abandoned.contains(child) && !exitingKeepers.contains(child)
+        && !background.drains.contains(child)
     }
   }
 
   /// Kills the processes that the handler left behind. Returns true once none remains.
   mutating func killRemaining(_ index: Int) -> Bool {
+    if attempts[index].endedAlone { return true }
     let found = remainingProcesses(index)
     groups.kill(attempts[index].start.attempt)
     for pid in found { Kernel.kill(pid, SIGSTOP) }

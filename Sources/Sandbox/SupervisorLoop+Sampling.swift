@@ -72,7 +72,8 @@ extension SupervisorLoop {
   /// processes that exited after the handler.
   func cpuTime(of attempt: RunningAttempt) -> TimeSpan {
     let reported = attempt.end.map { $0.cpu_microseconds + $0.orphans_cpu_microseconds } ?? 0
-    let total = ProcessTable.children(of: attempt.keeper).filter { $0 != attempt.pid }
+    let children = attempt.endedAlone ? [] : ProcessTable.children(of: attempt.keeper)
+    let total = children.filter { $0 != attempt.pid }
       .reduce(TimeSpan(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
     // Only a control group accounts for children whose parent ignores SIGCHLD.
     return max(total, groups.cpuTime(attempt.start.attempt) ?? .zero)

@@ -31,6 +31,8 @@ struct SupervisorLoop {
   var measurements: Set<Int32> = []
   /// Killed processes of ended attempts that are still stuck in the kernel, until they are reaped.
   var abandoned: Set<Int32> = []
+  /// The killed keepers of attempts that ended alone, until they are reaped.
+  private(set) var exitingKeepers: Set<Int32> = []
   /// The time at which all attempts are killed unless the lease is renewed. Nothing starts before
   /// the first lease.
   var lease = Monotonic.zero
@@ -78,10 +80,11 @@ struct SupervisorLoop {
           }
         }
       }
+      let ready = Set(set.lazy.filter { $0.revents != 0 }.map(\.fd))
       reap()
-      readStarts()
+      readStarts(ready)
       readMeasurements()
-      readEnds()
+      readEnds(ready)
       // Data that is not read in this turn can still be read in the next one.
       for entry in set where entry.revents != 0 && hasRoom { readChannel(entry.fd) }
       serveCalls()
@@ -89,6 +92,8 @@ struct SupervisorLoop {
       enforceDeadlines(now)
       finish()
     }
+    for keeper in exitingKeepers { _ = Kernel.wait(keeper) }
+    reap()
     groups.removeAll()
   }
 
@@ -202,6 +207,7 @@ struct SupervisorLoop {
       if let index = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[index].keeper = 0 }
       measurements.remove(pid)
       abandoned.remove(pid)
+      exitingKeepers.remove(pid)
       if background.reaped(pid) { hasLostDrain = true }
     }
     guard hasLostDrain else { return }
@@ -213,11 +219,17 @@ struct SupervisorLoop {
     groups.removeBackgroundLeaf()
   }
 
-  private mutating func readEnds() {
+  private mutating func readEnds(_ ready: Set<Int32>) {
+    let now = Kernel.now()
     for index in attempts.indices
     where attempts[index].end == nil && attempts[index].starting == nil {
-      guard let end = Kernel.readEnd(attempts[index].keeperReport) else { continue }
+      // A handler that has just ended must not be reported as stopped by a deadline.
+      let isDue = now >= attempts[index].wakeUp(lease: lease)
+      guard isDue || ready.contains(attempts[index].keeperReport),
+        let end = Kernel.readEnd(attempts[index].keeperReport)
+      else { continue }
       attempts[index].handlerEnded(end, now: Kernel.now())
+      attempts[index].endedAlone = end.pid > 0 && hasEndedAlone(index)
     }
   }
 
@@ -349,6 +361,10 @@ struct SupervisorLoop {
     if attempt.start.keepsBackground { background.end(attempt.start.attempt) }
     if attempt.keeper > 0, attempt.releasedAt == nil {
       Kernel.kill(attempt.keeper, SIGKILL)
+      if attempt.endedAlone {
+        exitingKeepers.insert(attempt.keeper)
+        return
+      }
       // The wait is short, because the keeper is only waiting for the signal. But a sandbox's
       // keeper cannot exit before its stuck processes do.
       if !abandoned.contains(attempt.keeper) { _ = Kernel.wait(attempt.keeper) }
