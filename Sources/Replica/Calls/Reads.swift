@@ -91,6 +91,8 @@ struct StoreRun: Sendable {
   /// The query to continue on another thread, or nil if the results are small enough to process
   /// inline.
   var evaluation: QueryRun? {
+    // Even after a small read, a step of retention may go on to process all that it has read before.
+    if case .retention(_, let query) = purpose { return query }
     guard isLarge, count > StoreRun.smallReadLimit || bytes > StoreRun.smallReadBytes else {
       return nil
     }

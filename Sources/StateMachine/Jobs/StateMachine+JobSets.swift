@@ -19,6 +19,7 @@ extension StateMachine {
     var plans: [JobPlan] = []
     var named: [String: Int] = [:]
     for (index, job) in request.jobs.enumerated() {
+      output.onProgress?()
       let path = "jobs[\(index)]"
       guard named.updateValue(index, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
@@ -45,12 +46,15 @@ extension StateMachine {
     try checkSteps(of: plans.map(\.definition), without: pruned.map { jobs[job: $0].name })
     var response = ApplyJobsResponse()
     for plan in plans {
+      // A dry run or an unchanged job writes nothing, and so would report no progress.
+      output.onProgress?()
       response.items.append(
         carryOut(plan, request, principal: command.principal, &output))
     }
     let broken = warnings(
       aboutRemoving: pruned, beside: plans.map(\.message.name), for: command.principal)
     for slot in pruned {
+      output.onProgress?()
       var before = Rendering.job(self, slot)
       if let warning = broken[slot] { before.codedWarnings.append(warning) }
       response.items.append(
