@@ -4,9 +4,8 @@ internal import Units
 struct ElectionTimer: Sendable {
   var isSet = false
   var deadline = Monotonic.distantFuture
-  /// When the leader's last message arrived. Nil if there is no leader or it is suspected to be
-  /// dead.
-  var lastLeaderMessageAt: Monotonic?
+  /// When the leader was last heard from. Nil if there is no leader or it is suspected to be dead.
+  var leaderContact: Contact?
   /// This node's rank in the order of succession, from the leader's last heartbeat.
   var rank: UInt16 = 0
   var roundTrip = TimeSpan.zero
@@ -35,7 +34,7 @@ extension Raft {
   var hasLiveLeader: Bool {
     if mutations.contains(.ignoresStickiness) { return false }
     if role == .leader { return true }
-    guard leader != nil, let last = election.lastLeaderMessageAt else { return false }
+    guard leader != nil, let last = election.leaderContact?.aliveAt else { return false }
     return now < last + limits.electionTimeout
   }
 
@@ -60,7 +59,7 @@ extension Raft {
   mutating func receivedFromLeader(_ from: NodeID) {
     precondition(role != .leader, "\(from) and \(id) are both leaders of term \(hardState.term)")
     if role != .follower || leader != from { follow(from) }
-    election.lastLeaderMessageAt = now
+    election.leaderContact = Contact(messageAt: now)
     election.suspicions = nil
     resetElectionTimer()
   }
@@ -82,7 +81,7 @@ extension Raft {
     if leader != newLeader {
       failForwardedReads()
       leader = newLeader
-      election.lastLeaderMessageAt = nil
+      election.leaderContact = nil
     }
     if !wasFollower { resetElectionTimer() }
   }
@@ -116,7 +115,7 @@ extension Raft {
     guard role == .follower, leader == peer else { return }
     failForwardedReads()
     leader = nil
-    election.lastLeaderMessageAt = nil
+    election.leaderContact = nil
     election.suspicions = 0
     let unit = suspicionUnit
     let jitter = Int64(generator.below(UInt64(max(1, unit.microseconds))))
@@ -127,17 +126,16 @@ extension Raft {
   /// its peers, because their messages are still unread and the leader may have stalled on the same
   /// entry. Otherwise the node would abandon a working leader.
   mutating func stalled(for duration: TimeSpan) {
-    election.lastLeaderMessageAt = election.lastLeaderMessageAt.map { min(now, $0 + duration) }
+    election.leaderContact?.discount(duration, at: now)
     if election.isSet && election.suspicions == nil && election.deadline < .distantFuture {
       let maxTimeout = limits.electionTimeout + limits.electionJitter
       election.deadline = min(
         election.deadline + duration, max(election.deadline, now + maxTimeout))
     }
-    for slot in tracker.peers.indices {
-      tracker.peers[slot].lastMessageAt = tracker.peers[slot].lastMessageAt.map {
-        min(now, $0 + duration)
-      }
-    }
+    for slot in tracker.peers.indices { tracker.peers[slot].contact?.discount(duration, at: now) }
+    // The disk's results are still unread too.
+    leaderState.stalledSince = leaderState.stalledSince.map { min(now, $0 + duration) }
+    leaderState.overloadedUntil = now + Pulse.grace
   }
 
   private var suspicionUnit: TimeSpan { max(limits.suspicionUnit, election.roundTrip * 2) }
@@ -163,7 +161,7 @@ extension Raft {
     if leader != nil { failForwardedReads() }
     role = .preCandidate
     leader = nil
-    election.lastLeaderMessageAt = nil
+    election.leaderContact = nil
     election.isTransfer = false
     setRetryTimer()
     clearVotes()
@@ -185,7 +183,7 @@ extension Raft {
     matched = .zero
     role = .candidate
     leader = nil
-    election.lastLeaderMessageAt = nil
+    election.leaderContact = nil
     election.isTransfer = isTransfer
     setRetryTimer()
     clearVotes()

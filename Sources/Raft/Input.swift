@@ -46,6 +46,8 @@ public enum Input: Sendable {
   /// A message from the transport, which has already applied the handshake's checks and the
   /// receiving endpoint's limits.
   case message(Message)
+  /// A peer's sign of life, which has no effects of its own.
+  case pulse(Pulse)
   /// The alarm requested by `Effect.alarm` has fired. Early or repeated alarms are harmless.
   case timerFired
   /// Proposes entries in the order given. Each proposal is answered by `accepted` or `rejected` in
@@ -63,7 +65,7 @@ public enum Input: Sendable {
   /// The state machine has applied every entry up to this index.
   case applied(LogIndex)
   /// Requests an index at or above every entry committed before this input. It is always answered
-  /// by `readReady` or `readFailed`, within twice the election timeout.
+  /// by `readReady` or `readFailed`, within twice the election timeout unless pulses extend it.
   case read(ReadID)
   /// The newest connection to `peer` broke without a regular close. If `peer` is the leader, this
   /// node suspects it.

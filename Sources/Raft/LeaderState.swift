@@ -19,6 +19,8 @@ struct LeaderState: Sendable {
   var transfer: Transfer?
   /// The time since which the leader's own disk has been behind the commit index.
   var stalledSince: Monotonic?
+  /// Until this time, the machine counts as overloaded because the node has reported a stall.
+  var overloadedUntil = Monotonic.zero
   /// The number of the newest round of heartbeats (section 6.4).
   var round: UInt64 = 0
   /// Reads that no round includes yet.
@@ -142,18 +144,19 @@ extension Raft {
     replicateToAll()
   }
 
-  /// CheckQuorum (section 6.2): a leader that a majority has not answered within an election
+  /// CheckQuorum (section 6.2): a leader that has not heard from a majority within an election
   /// timeout steps down, so that clients and proposals look elsewhere.
   var hasQuorum: Bool {
     let own = tracker.own
     return tracker.quorum.isReached {
-      $0 == own || tracker.peers[$0].isActive(at: now, within: limits.electionTimeout)
+      $0 == own || tracker.peers[$0].isAlive(at: now, within: limits.electionTimeout)
     }
   }
 
   /// Transfers leadership (section 3.10) if the leader's own disk has been behind a quorum's for an
   /// election timeout, because such a leader serves clients poorly. The thesis does not cover this
-  /// grey failure.
+  /// grey failure. On an overloaded machine, the thread that writes the log may only be waiting for a
+  /// core, so the disk gets more time.
   private mutating func handOverIfStalled() {
     guard persistedIndex < commitIndex else {
       leaderState.stalledSince = nil
@@ -163,7 +166,8 @@ extension Raft {
       leaderState.stalledSince = now
       return
     }
-    if now > since + limits.electionTimeout, leaderState.transfer == nil {
+    let extra = now < leaderState.overloadedUntil ? Pulse.grace : .zero
+    if now > since + limits.electionTimeout + extra, leaderState.transfer == nil {
       transferLeadership(to: nil)
     }
   }

@@ -110,6 +110,7 @@ public struct Raft: Sendable {
   private mutating func process(_ input: Input) {
     switch input {
     case .message(let message): receive(message)
+    case .pulse(let pulse): receive(pulse)
     case .timerFired: timerFired()
     case .propose(let proposals): propose(proposals)
     case .proposeConfiguration(let change): propose(change)

@@ -57,4 +57,6 @@ package struct RaftMutations: OptionSet, Sendable {
   package static let skipsPeriodicWork = RaftMutations(rawValue: 1 << 24)
   /// A learner that should be promoted stays a learner.
   package static let leavesLearners = RaftMutations(rawValue: 1 << 25)
+  /// A follower's pulse confirms the leader's reads, although it may have been sent before they began.
+  package static let readsByPulse = RaftMutations(rawValue: 1 << 26)
 }

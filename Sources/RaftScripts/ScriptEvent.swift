@@ -98,6 +98,7 @@ extension Input {
   package var text: String {
     switch self {
     case .message(let message): "\(message.body.kind) from \(message.from)"
+    case .pulse(let pulse): "pulse from \(pulse.from)"
     case .timerFired: "timer"
     case .propose: "propose"
     case .proposeConfiguration: "change"

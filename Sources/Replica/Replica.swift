@@ -137,7 +137,10 @@ public struct Replica: Sendable {
     case .query(let call, let query, let consistency): receiveQuery(call, query, consistency)
     case .connectionLost(let peer): raftStep(.connectionLost(peer))
     case .peerUnreachable(let peer): raftStep(.peerUnreachable(peer))
-    case .stalled(let duration): raftStep(.stalled(duration))
+    case .stalled(let duration):
+      leadership.clock.stalled(for: duration, tolerance: limits.clockTolerance)
+      raftStep(.stalled(duration))
+    case .pulse(let pulse): raftStep(.pulse(pulse))
     case .peerVersion(let peer, let version): recordVersion(version, of: peer)
     case .entriesWanted(let from, let positions): entriesWanted(positions, by: from)
     case .entriesFound(let from, let entries): entriesFound(entries, by: from)

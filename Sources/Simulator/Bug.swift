@@ -81,6 +81,9 @@ package struct Bug: Sendable {
     raft(
       "reads-by-lease", .readsByLease, "A leader answers reads if its quorum responded recently"),
     raft(
+      "reads-by-pulse", .readsByPulse, "A follower's pulse confirms the leader's reads",
+      needs: [.latePulse, .isolation]),
+    raft(
       "commits-unmatched", .commitsUnmatched,
       "A follower applies the leader's commit index to entries it never compared"),
     raft(

@@ -69,6 +69,7 @@ public final class Simulation {
     report = Report(keepsHistory: options.keepsHistory, echo: options.echo)
     hasMixedBuilds = mix.rate(.upgrade) > 0
     createFirstNodes()
+    if mix.sendsPulses { sendPulses() }
   }
 
   /// The first violation that was found.
@@ -139,6 +140,7 @@ public final class Simulation {
     case .changeTimeout: changeIsUnderWay = false
     case .newcomer: if nodes.count < Simulation.maxMachines { add() }
     case .injectFaults: injectFaults()
+    case .pulses: sendPulses()
     case .leaderDeadline: checkLeader()
     case .setCatchUpTarget: catchUpTarget = nodes.compactMap { $0.replicaBox?.applied }.max()
     }
@@ -267,6 +269,8 @@ extension Simulation {
     /// An announced new member starts.
     case newcomer
     case injectFaults
+    /// All nodes send their pulses.
+    case pulses
     /// The faults ended long enough ago that there must be a leader.
     case leaderDeadline
     /// Clients have worked for a while without faults.
@@ -285,7 +289,7 @@ extension Simulation {
         .join(let index, let generation):
         (index, generation)
       case .client, .recordMembers, .changeTimeout, .newcomer, .injectFaults, .leaderDeadline,
-        .setCatchUpTarget:
+        .setCatchUpTarget, .pulses:
         nil
       }
     }

@@ -55,6 +55,12 @@ struct NodeFlags: ParsableArguments {
 
   @OptionGroup(title: "Job environment options") var worker: WorkerFlags
 
+  @Option(
+    help: ArgumentHelp(
+      "How long the leader may be silent before it is replaced: 200ms to 5s (default: 300ms).",
+      valueName: "duration"))
+  var electionTimeout: String?
+
   @Flag(help: "Create a new cluster if the data directory is empty.")
   var found = false
 

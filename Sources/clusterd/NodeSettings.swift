@@ -21,7 +21,7 @@ struct NodeSettings {
   static let keys =
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
-      "allowPlaintext", "keyFile",
+      "allowPlaintext", "keyFile", "electionTimeout",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "pacing", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
@@ -63,6 +63,7 @@ struct NodeSettings {
     set("advertise", flags.advertise)
     set("data", flags.data)
     set("keyFile", flags.keyFile)
+    set("electionTimeout", flags.electionTimeout)
     for (key, value) in flags.worker.values { set(key, value) }
     set("tls.directory", flags.tlsDirectory)
     set("tls.certificate", flags.tlsCertificate)
@@ -139,6 +140,9 @@ struct NodeSettings {
     }
     if let calls = try reader.int("limits.openCalls", 1...1_000_000) {
       options.limits.openCalls = calls
+    }
+    if let timeout = try reader.duration("electionTimeout", in: .milliseconds(1), 200...5_000) {
+      options.electionTimeout = timeout
     }
     options.isPaced = try reader.bool("pacing") ?? true
     try NodeSettings.readDisk(reader, into: &options)

@@ -129,8 +129,10 @@ import Units
 
   // MARK: Certificates
 
-  @Test("the stream of a member needs the certificate of that member")
-  func streams() async throws {
+  @Test(
+    "the stream of a member needs the certificate of that member",
+    arguments: [Methods.PeerService.replicate.path, Methods.PeerService.sendPulses.path])
+  func streams(_ path: String) async throws {
     let certificates = try TestCertificates(nodes: ["n1", "n2", "n3"], clients: ["alice"])
     let cluster = try await NodeCluster.start(2, with: certificates)
     let second = try #require(try await cluster.status(1))
@@ -145,7 +147,7 @@ import Units
     ] as [(String?, String?)] {
       try cluster.client.show(name, of: certificates)
       let end = try await cluster.client.openPeerStream(
-        cluster.options[0].listen, handshake.metadata)
+        cluster.options[0].listen, handshake.metadata, path: path)
       if let words {
         #expect(end.code == .permissionDenied && end.message.contains(words), "\(end)")
       } else {
@@ -205,14 +207,16 @@ import Units
 extension TestClient {
   /// Opens the stream on which a node sends its messages. Returns OK if it is accepted, otherwise how
   /// it ended.
-  fileprivate func openPeerStream(_ address: Address, _ metadata: Metadata) async throws -> Status {
+  fileprivate func openPeerStream(_ address: Address, _ metadata: Metadata, path: String)
+    async throws -> Status
+  {
     try await loop.flatSubmit { [loop, options] in
       let promise = loop.makePromise(of: Status.self)
       let turn = Turn(eventLoop: loop)
       let connection = ClientConnection(turn: turn, address: address, options: options)
       connection.connect()
       _ = connection.stream(
-        Methods.PeerService.replicate.path, metadata: metadata, deadline: turn.now + .seconds(10),
+        path, metadata: metadata, deadline: turn.now + .seconds(10),
         waitForReady: true,
         handlers: ClientStreamHandlers(
           onMetadata: { _ in promise.succeed(.ok) },

@@ -142,6 +142,11 @@ import Units
     let written = try await writer.stop()
     #expect(written.failures == [] && written.count > 0)
     #expect(await cluster.peerConnections() == streams)
+    await cluster.stop(1)
+    try await cluster.start(1)
+    try await cluster.waitForPulseStreams([2, 2, 2])
+    #expect(
+      await cluster.onLoop(1) { $0.peers.inboundPulses[NodeID(1)]?.certificate == renewed } == true)
     await cluster.stopAll()
     try await cluster.shutDown()
   }

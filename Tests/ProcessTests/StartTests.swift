@@ -51,6 +51,7 @@ extension ProcessTests {
         ),
         (#"{"log": {"level": "loud"}}"#, "log.level: invalid value 'loud': use one of"),
         (#"{"pacing": "sometimes"}"#, "pacing: "),
+        (#"{"electionTimeout": 2}"#, "electionTimeout: 2ms is out of range: use 200ms to 5s"),
       ] as [(String, String)])
     func errorNamesThePlaceOfAnInvalidSetting(_ text: String, _ expected: String) async throws {
       let directory = try TemporaryDirectory()

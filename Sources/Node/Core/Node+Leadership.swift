@@ -49,6 +49,7 @@ extension Node {
     leadership.term = term
     leadership.id = leader
     leadership.isThisNode = isLeading
+    updatePulseRole()
     pipeline.cachedTrailers = nil
     if before != leader {
       leadership.since = turn.now
@@ -83,7 +84,12 @@ extension Node {
   }
 
   /// Called when the latest connection to or from `peer` breaks without being closed cleanly.
+  ///
+  /// The peer is not suspected while its stream of pulses is open, because the death of a process breaks
+  /// that stream too. A Raft connection alone also breaks if its receiver is too busy to read it for the
+  /// TCP user timeout.
   func connectionLost(_ peer: NodeID) {
+    guard peers.inboundPulses[peer] == nil else { return step(.peerUnreachable(peer)) }
     if peer == leaderID { leadership.isDisconnected = true }
     step(.connectionLost(peer))
   }

@@ -276,6 +276,9 @@ extension Node {
     pipeline.endPassedStreams(.shuttingDown)
     for (_, inbound) in peers.inbound.sorted(by: { $0.key < $1.key }) { inbound.call.finish() }
     peers.inbound = [:]
+    for call in exchange(&peers.inboundPulses, with: [:]).values { call.finish() }
+    // This node can no longer respond, so its pulses must not keep anyone waiting for it.
+    peers.pulses.run { $0.role = nil }
   }
 
   /// Stops all activity on the event loop. Returns the disk threads, which write their queued

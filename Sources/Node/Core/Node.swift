@@ -6,6 +6,7 @@ public import Logging
 package import Messages
 import NIOCore
 import NIOPosix
+import Raft
 import Replica
 package import StateMachine
 public import Units
@@ -64,7 +65,7 @@ public final class Node {
 
   // MARK: The cluster
 
-  let peers = Peers()
+  let peers: Peers
   var leadership: KnownLeader
   var membership = Membership()
   /// Set before the node listens. Nil if the node does not use TLS.
@@ -105,6 +106,7 @@ public final class Node {
     self.logger = logger
     address = options.advertise ?? options.listen
     started = turn.now
+    peers = Peers(pulseInterval: options.replica.raft.heartbeat)
     metrics = options.metrics.map(NodeMetrics.init)
     leadership = KnownLeader(since: turn.now)
     turnStatistics = TurnStatistics(threshold: options.limits.slowTurn)

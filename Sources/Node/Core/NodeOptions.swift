@@ -1,5 +1,6 @@
 public import CoreMetrics
 public import GRPC
+import Raft
 public import Replica
 import StateMachine
 public import Telemetry
@@ -31,6 +32,8 @@ public struct NodeOptions: Sendable {
   /// The versions that the node claims to support. Only tests change them.
   package var peerVersion = Handshake.version
   package var machineVersion = StateMachine.newestVersion
+  /// Only tests turn pulses off, to imitate an earlier release.
+  package var usesPulses = true
   /// The release of the software, for the status.
   public var version: String
   /// Worker slots of this node, for the status only.
@@ -64,6 +67,21 @@ public struct NodeOptions: Sendable {
 
 /// Replica limits that an operator can set.
 extension NodeOptions {
+  /// A follower starts an election after its leader has been silent for one to two times this duration.
+  /// Setting it also extends the waits that have to outlast an election. The heartbeat interval stays
+  /// the same, so the nodes of a cluster may use different values.
+  public var electionTimeout: TimeSpan {
+    get { replica.raft.electionTimeout }
+    set {
+      replica.raft.electionTimeout = newValue
+      replica.raft.electionJitter = newValue
+      // This leaves time for a second election after a split vote.
+      let failover = newValue * 4
+      replica.readTimeout = max(replica.readTimeout, failover)
+      replica.replaceAfter = max(replica.replaceAfter, failover)
+      limits.leaderWait = max(limits.leaderWait, failover)
+    }
+  }
   /// How much of the log is kept before the flushed state; the smaller limit applies.
   public var tailBytes: ByteCount {
     get { replica.tailBytes }

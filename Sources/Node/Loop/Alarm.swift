@@ -8,7 +8,8 @@ struct Alarm {
   /// When the replica wants its next `timer` input.
   private(set) var due = Monotonic.distantFuture
   private var scheduled: Scheduled<Void>?
-  private var firesAt = Monotonic.distantFuture
+  /// When the running timer should fire.
+  private(set) var firesAt = Monotonic.distantFuture
   /// Identifies the running timer. NIO runs a task that is due in its current round even if the
   /// task has been cancelled in the meantime.
   private var number: UInt64 = 0

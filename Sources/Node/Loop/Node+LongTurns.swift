@@ -15,12 +15,23 @@ extension Node {
     let (applied, listed) =
       replicaBox?.read { ($0.popLargestCommand(), $0.popList()) } ?? (nil, nil)
     guard end == nil else { return }
+    let now = Clock.monotonic
+    peers.pulses.activity.recordTurnEnd(at: now)
     let work = applied.map { "apply \($0)" } ?? listed.map { "query \($0)" }
     let cause = work ?? (request.isEmpty ? "other" : request)
     let isSlow = turnStatistics.record(elapsed, cause: cause)
     guard isSlow, elapsed >= Node.stall else { return }
-    let now = Clock.monotonic
-    stalled(turnStatistics.uncounted(elapsed, until: now), cause: cause)
+    // The stall may have begun before the turn, and the alarm will not report the time before `now`.
+    let duration = max(elapsed, now - min(now, alarm.firesAt))
+    stalled(turnStatistics.uncounted(duration, until: now), cause: cause)
+    // The next turn may be just as long, and pulses only account for one turn without a message.
+    if duration >= options.electionTimeout { resendHeartbeats(now: now) }
+  }
+
+  /// Reports a stall before a peer's input is stepped, because the loop may read its sockets before it
+  /// runs the overdue alarm.
+  func detectStall() {
+    if alarm.firesAt < turn.now { timerFired(plannedFor: alarm.firesAt) }
   }
 
   /// A late timer reveals a stall outside any turn, such as a task between turns or a process that
@@ -34,7 +45,7 @@ extension Node {
   }
 
   private func stalled(_ duration: TimeSpan, cause: String) {
-    // A stall that is long enough to cost the leadership is always logged.
+    // A stall that approaches the election timeout is always logged.
     let isLong = duration + options.replica.raft.heartbeat >= options.replica.raft.electionTimeout
     if isLong || duration >= Node.stall && turn.now - turnStatistics.loggedAt >= .seconds(1) {
       turnStatistics.loggedAt = turn.now
@@ -58,9 +69,14 @@ extension Node {
   /// they apply the same entry at about the same time.
   func repeatHeartbeats() {
     let now = Clock.monotonic
-    guard let leaderID,
-      now - max(turnStatistics.heartbeatsRepeatedAt, turn.now) >= options.replica.raft.heartbeat
+    guard now - max(turnStatistics.heartbeatsRepeatedAt, turn.now) >= options.replica.raft.heartbeat
     else { return }
+    peers.pulses.activity.recordProgress(at: now)
+    resendHeartbeats(now: now)
+  }
+
+  private func resendHeartbeats(now: Monotonic) {
+    guard let leaderID else { return }
     turnStatistics.heartbeatsRepeatedAt = now
     for link in peers.links where leaderID == id || link.peer == leaderID {
       link.repeatHeartbeat(now: now)

@@ -69,6 +69,9 @@ extension Node {
 
   private func alarmFired(_ number: UInt64) {
     guard let planned = alarm.fired(number), end == nil else { return }
+    // Beginning a turn fixes `turn.now`, so no stall can fall between the check and the timer's step. It
+    // also shows the pulse thread that an idle loop is alive.
+    turn.atEnd {}
     // This comes first, so that Raft does not mistake this node's own stall for the silence of
     // other nodes.
     timerFired(plannedFor: planned)

@@ -67,7 +67,8 @@ extension Node {
   }
 
   /// Transfers leadership to `target`, or by default to the voter with the most recent log. Call
-  /// this on the leader. Completes when another node is the leader, or fails after two seconds.
+  /// this on the leader. Completes when another node is the leader, or fails after two seconds or
+  /// two election timeouts, whichever is longer.
   public func transferLeadership(to target: NodeID?, completion: @escaping NodeCompletion) {
     if target == id, isLeading {
       if let transfer = leadership.transfer {
@@ -88,7 +89,9 @@ extension Node {
     let began = term
     leadership.transfer = Transfer(completion: completion, startTerm: began)
     step(.transferLeadership(to: target))
-    turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(2)) { [weak self] in
+    let timeout = max(.seconds(2), options.electionTimeout * 2)
+    turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(timeout.microseconds)) {
+      [weak self] in
       // The timeout does not apply to a transfer of a later term.
       guard let self, let transfer = leadership.transfer, transfer.startTerm == began else {
         return
@@ -99,7 +102,7 @@ extension Node {
           Failure(
             .deadlineExceeded, .quorumAtRisk,
             """
-            no other voter took over leadership within 2s: check that the other voters are \
+            no other voter took over leadership within \(timeout): check that the other voters are \
             running and have caught up
             """)))
     }

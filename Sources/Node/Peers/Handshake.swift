@@ -6,6 +6,9 @@ import Units
 struct Handshake: Hashable, Sendable {
   /// The version of the messages between nodes. Nodes with another version are refused.
   static let version: UInt32 = 3
+  /// The response header with which a node announces that it accepts pulses. Releases before 0.4.0 do not
+  /// send it.
+  static let pulsesHeader = "carillon-pulses"
 
   var cluster: ClusterID
   var from: NodeID

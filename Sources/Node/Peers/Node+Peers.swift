@@ -74,16 +74,18 @@ extension Node {
     logger.info("current cluster members", metadata: metadata)
   }
 
+  func handshake(to peer: NodeID) -> Handshake {
+    Handshake(
+      cluster: cluster, from: id, incarnation: incarnation, to: peer, address: address.description,
+      versions: options.versions)
+  }
+
   func connect(_ peer: NodeID, _ address: Address) {
     let link = PeerLink(
       peer, at: address, turn: turn, limit: options.limits.peerBytes,
       security: security(toward: recordedName(of: peer)),
-      handshake: { [unowned self] in
-        Handshake(
-          cluster: cluster, from: id, incarnation: incarnation, to: peer,
-          address: self.address.description, versions: options.versions
-        ).metadata
-      })
+      electionTimeout: options.electionTimeout,
+      handshake: { [unowned self] in handshake(to: peer).metadata })
     link.onLost = { [weak self] link in self?.connectionLost(link.peer) }
     link.onDropped = { [weak self] link in self?.step(.peerUnreachable(link.peer)) }
     link.onAltered = { [weak self] link in
@@ -110,6 +112,7 @@ extension Node {
         // have to wait for the next comparison.
         if link.isConnected {
           for claim in replicaBox?.read({ $0.ownClaims }) ?? [] { send(claim, to: link) }
+          updatePulseLink(beside: link)
         }
         logConnectFailure(of: link)
         renewIfOutdated(link)
@@ -170,6 +173,7 @@ extension Node {
     typealias Method = Methods.PeerService
     serve(into: &router, Method.replicate, .local) { [unowned self] in acceptPeer($0.call) }
     serve(into: &router, Method.sendSnapshot, .local) { [unowned self] in acceptSnapshot($0.call) }
+    serve(into: &router, Method.sendPulses, .local) { [unowned self] in acceptPulses($0.call) }
     serveJoins(into: &router)
     serveProposals(into: &router)
   }
@@ -227,7 +231,9 @@ extension Node {
     let inbound = Peers.Inbound(call: call, address: handshake.address, lastMessageAt: turn.now)
     peers.inbound.updateValue(inbound, forKey: peer)?.call.finish()
     step(.peerVersion(peer, handshake.versions.machineVersion))
-    call.sendMetadata(Metadata())
+    var headers = Metadata()
+    if options.usesPulses { headers.add(Handshake.pulsesHeader, "1") }
+    call.sendMetadata(headers)
     // A node that is not a known member is reached at the address that it gives, even if it had
     // another one before.
     let isMember = configuration.configuration.member(peer) != nil
@@ -284,6 +290,7 @@ extension Node {
   }
 
   private func receive(_ bytes: Bytes, from handshake: Handshake, _ call: ServerCall) {
+    detectStall()
     peers.inbound[handshake.from]?.lastMessageAt = turn.now
     guard let message = PeerMessage(checksummed: bytes) else {
       logger.error(

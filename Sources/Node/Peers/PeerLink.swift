@@ -16,12 +16,14 @@ final class PeerLink {
   /// The maximum number of bytes queued for the peer. Further messages are dropped.
   let limit: Int
   private let turn: Turn
-  private let security: ClientSecurity
+  let options: ClientOptions
   private let handshake: () -> Metadata
   private let connection: ClientConnection
   private let callConnections = CallConnections()
   private var stream: ClientCall?
   private var isAccepted = false
+  /// Whether the peer announced that it accepts pulses when it last accepted the stream.
+  private(set) var acceptsPulses = false
   private var isClosed = false
   /// The number of the newest stream; events of older ones are ignored.
   private var streamNumber = 0
@@ -57,30 +59,31 @@ final class PeerLink {
 
   init(
     _ peer: NodeID, at address: Address, turn: Turn, limit: ByteCount, security: ClientSecurity,
-    handshake: @escaping () -> Metadata
+    electionTimeout: TimeSpan, handshake: @escaping () -> Metadata
   ) {
     self.peer = peer
     self.address = address
     self.turn = turn
     self.limit = Int(limit.rawValue)
-    self.security = security
+    options = PeerLink.options(security, electionTimeout: electionTimeout)
     self.handshake = handshake
-    connection = ClientConnection(
-      turn: turn, address: address, options: PeerLink.options(security))
+    connection = ClientConnection(turn: turn, address: address, options: options)
     connection.onEvent = { [weak self] event in self?.handle(event) }
     connection.connect()
   }
 
-  private static func options(_ security: ClientSecurity) -> ClientOptions {
+  private static func options(_ security: ClientSecurity, electionTimeout: TimeSpan)
+    -> ClientOptions
+  {
     var options = ClientOptions()
     options.security = security
-    options.connectTimeout = .seconds(1)
+    options.connectTimeout = max(.seconds(1), electionTimeout)
     options.minBackoff = .milliseconds(10)
     options.maxBackoff = .milliseconds(300)
     // Raft detects a silent peer by its heartbeats.
     options.keepalive = .zero
     options.usesChecksums = true
-    options.tcpUserTimeout = .seconds(3)
+    options.tcpUserTimeout = max(.seconds(3), electionTimeout * 2)
     options.highWatermark = .mebibytes(4)
     return options
   }
@@ -96,7 +99,9 @@ final class PeerLink {
   /// The node name that the peer's certificate must contain. Nil if any node is accepted or TLS is
   /// off.
   var expectedName: String? {
-    guard case .tls(_, expects: .node(let name), orPlaintext: _) = security else { return nil }
+    guard case .tls(_, expects: .node(let name), orPlaintext: _) = options.security else {
+      return nil
+    }
     return name
   }
 
@@ -104,7 +109,7 @@ final class PeerLink {
   func connectionForCalls() -> ClientConnection { callConnections.connection(open: openForCalls) }
 
   private func openForCalls() -> ClientConnection {
-    var options = PeerLink.options(security)
+    var options = self.options
     options.tcpUserTimeout = .zero
     // Servers refuse clients that ping too often while no data flows, so the interval is long.
     options.keepalive = .seconds(11)
@@ -240,13 +245,14 @@ final class PeerLink {
     stream = connection.stream(
       Methods.PeerService.replicate.path, metadata: handshake(),
       handlers: ClientStreamHandlers(
-        onMetadata: { [weak self] _ in self?.streamAccepted(opened) },
+        onMetadata: { [weak self] in self?.streamAccepted(opened, $0) },
         onEnd: { [weak self] in self?.streamEnded(opened, $0) }))
   }
 
-  private func streamAccepted(_ number: Int) {
+  private func streamAccepted(_ number: Int, _ metadata: Metadata) {
     guard !isClosed, number == streamNumber, stream != nil else { return }
     isAccepted = true
+    acceptsPulses = metadata[Handshake.pulsesHeader] != nil
     onState?(self, nil)
   }
 

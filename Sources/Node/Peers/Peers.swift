@@ -17,6 +17,10 @@ final class Peers {
 
   /// The newest stream of each node.
   var inbound: [NodeID: Inbound] = [:]
+  /// The newest stream of pulses from each node.
+  var inboundPulses: [NodeID: ServerCall] = [:]
+  /// Sends this node's pulses. Its connection to a peer never outlives that peer's link.
+  let pulses: PulseThread
   /// The IP address from which each member opened its last stream. Its configured address may
   /// contain a host name instead.
   var hosts: [NodeID: String] = [:]
@@ -24,6 +28,8 @@ final class Peers {
   /// A stream on which a message arrived within this time is alive, so its node has not restarted
   /// elsewhere.
   static let aliveTimeout = TimeSpan.seconds(1)
+
+  init(pulseInterval: TimeSpan) { pulses = PulseThread(interval: pulseInterval) }
 
   func link(_ id: NodeID) -> PeerLink? { links.first { $0.peer == id } }
 
@@ -35,10 +41,12 @@ final class Peers {
 
   func remove(_ id: NodeID) {
     guard let index = links.firstIndex(where: { $0.peer == id }) else { return }
+    pulses.run { $0.disconnect(id) }
     links.remove(at: index).close()
   }
 
   func closeAll() {
+    pulses.run { $0.disconnectAll() }
     for link in exchange(&links, with: []) { link.close() }
   }
 }

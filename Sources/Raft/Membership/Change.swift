@@ -119,8 +119,8 @@ extension Raft {
       placed.configuration, id: id, incarnation: incarnation, next: log.last.index.next())
     // New members get time to answer, as all members do when a leader starts.
     if role == .leader {
-      for slot in tracker.peers.indices where tracker.peers[slot].lastMessageAt == nil {
-        tracker.peers[slot].lastMessageAt = now
+      for slot in tracker.peers.indices where tracker.peers[slot].contact == nil {
+        tracker.peers[slot].contact = Contact(messageAt: now)
       }
     }
     emit(.configurationChanged(placed))

@@ -17,7 +17,7 @@ extension Raft {
     }
     guard message.term >= hardState.term else { return answerOldTerm(message) }
     if message.term > hardState.term && !adoptTerm(of: message) { return }
-    if let slot { tracker.peers[slot].lastMessageAt = now }
+    if let slot { tracker.peers[slot].contact = Contact(messageAt: now) }
     switch message.body {
     case .preVoteRequest(let request): receive(request, from: message.from)
     case .preVoteResponse(let response): receive(response, at: slot)

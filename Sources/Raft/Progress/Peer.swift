@@ -29,8 +29,8 @@ struct Peer: Sendable {
   /// When the last append was sent to the member. If the response to a later heartbeat does not
   /// cover that append, the append was lost.
   var appendedAt = Monotonic.zero
-  /// When the member's last message in the current term arrived.
-  var lastMessageAt: Monotonic?
+  /// When the member's last message and last pulse in the current term arrived.
+  var contact: Contact?
   /// The newest heartbeat round that the member answered (section 6.4).
   var round: UInt64 = 0
   /// The first damaged entry in the member's last report, or zero if it reported none.
@@ -54,7 +54,7 @@ struct Peer: Sendable {
   /// Clears everything known from an earlier leadership.
   mutating func reset(next: LogIndex, lastMessageAt: Monotonic) {
     self = Peer(member, isVoter: isVoter, next: next)
-    self.lastMessageAt = lastMessageAt
+    contact = Contact(messageAt: lastMessageAt)
   }
 
   mutating func probe(next: LogIndex, isPaused: Bool = false) {
@@ -115,8 +115,15 @@ struct Peer: Sendable {
   }
 
   func isActive(at now: Monotonic, within duration: TimeSpan) -> Bool {
-    guard let lastMessageAt else { return false }
-    return now < lastMessageAt + duration
+    guard let contact else { return false }
+    return now < contact.messageAt + duration
+  }
+
+  /// Like `isActive`, but pulses count too. A member that is merely alive keeps its leader in office,
+  /// but may be too busy to take over from it.
+  func isAlive(at now: Monotonic, within duration: TimeSpan) -> Bool {
+    guard let contact else { return false }
+    return now < contact.aliveAt + duration
   }
 }
 

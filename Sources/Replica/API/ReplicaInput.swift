@@ -20,6 +20,8 @@ public enum ReplicaInput: Sendable {
   case peerUnreachable(NodeID)
   /// A turn of the event loop took this long, and this node received no messages meanwhile.
   case stalled(TimeSpan)
+  /// A peer's sign of life. It has no effects, and needs no `endOfTurn`.
+  case pulse(Pulse)
   /// The newest machine version that the peer's build supports, as declared by its connection. It
   /// is delivered before that connection's messages.
   case peerVersion(NodeID, UInt32)

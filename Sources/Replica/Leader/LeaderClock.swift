@@ -7,6 +7,8 @@ struct LeaderClock: Sendable {
     var node: NodeID
     var clock: Instant
     var taken: Monotonic
+    /// The length of the period within which the voter read its clock.
+    var uncertainty: TimeSpan
   }
 
   private var samples: [Sample] = []
@@ -20,12 +22,28 @@ struct LeaderClock: Sendable {
   mutating func record(_ clock: Instant, of node: NodeID, sentAt: Monotonic, now: Monotonic) {
     let roundTrip = max(.zero, now - sentAt)
     let sample = Sample(
-      node: node, clock: clock + TimeSpan(microseconds: roundTrip.microseconds / 2), taken: now)
+      node: node, clock: clock + TimeSpan(microseconds: roundTrip.microseconds / 2), taken: now,
+      uncertainty: max(roundTrip, sentAt - now))
     if let index = samples.firstIndex(where: { $0.node == node }) {
       samples[index] = sample
     } else {
       samples.append(sample)
     }
+  }
+
+  /// All inputs of a turn get the time at which it began, so the samples and comparisons of a long turn
+  /// may be off by its duration.
+  mutating func stalled(for duration: TimeSpan, tolerance: TimeSpan) {
+    for index in samples.indices {
+      samples[index].uncertainty = max(samples[index].uncertainty, duration * 2)
+    }
+    if duration > tolerance { offSince = nil }
+  }
+
+  /// Whether the voter's sample is off by at most half the tolerance. A busy voter responds late, which
+  /// makes its clock seem to differ from this node's.
+  func hasPreciseSample(of voter: NodeID, tolerance: TimeSpan) -> Bool {
+    samples.contains { $0.node == voter && $0.uncertainty <= tolerance }
   }
 
   mutating func removeAll() { self = LeaderClock() }

@@ -43,7 +43,9 @@ extension Replica {
     where mayTakeOver(peer) && leadership.level(of: peer.id) ?? .critical <= space.level {
       let distance = leadership.clock.distance(
         of: peer.id, from: median, now: now, age: limits.clockSampleAge)
-      guard let distance, distance <= maximum else { continue }
+      guard let distance, distance <= maximum,
+        leadership.clock.hasPreciseSample(of: peer.id, tolerance: limits.clockTolerance)
+      else { continue }
       if let best, best.match >= peer.match { continue }
       best = peer
     }

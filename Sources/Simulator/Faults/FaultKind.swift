@@ -61,6 +61,16 @@ public enum FaultKind: Int, CaseIterable, Sendable {
   /// with the newer build, or with the older one again.
   case upgrade
 
+  // Pulses. A run without any of these faults has no pulses, like a cluster of an earlier release.
+  /// A node's event loop processes nothing for a while, but its pulses continue.
+  case busyLoop
+  /// Like `busyLoop`, but the pulses stop after three seconds.
+  case hungLoop
+  /// A link drops messages but delivers pulses.
+  case stuckConnection
+  /// A pulse arrives up to two seconds late.
+  case latePulse
+
   /// The name on the command line, such as `flippedBody`.
   public var name: String { "\(self)" }
 

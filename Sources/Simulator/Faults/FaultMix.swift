@@ -42,6 +42,7 @@ struct FaultMix: Sendable {
   var consumes = false
   /// Whether operators run flows and interfere with them.
   var hasFlows = false
+  var sendsPulses = false
   /// The time from the end of the faults until clients stop starting calls.
   var busyDuration: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
@@ -66,6 +67,7 @@ struct FaultMix: Sendable {
     imports = false
     consumes = false
     hasFlows = false
+    sendsPulses = false
     limits.overlayAge = .milliseconds(20)
     limits.flushAge = .milliseconds(200)
     limits.tailEntries = 8
@@ -103,13 +105,15 @@ extension FaultMix {
     if let nodes = options.nodes { self.nodes = nodes }
     if let duration = options.duration { self.duration = duration }
     load = load * options.load / 1_000
+    sendsPulses = !kinds.isDisjoint(
+      with: FaultKinds([.busyLoop, .hungLoop, .stuckConnection, .latePulse]))
     options.adjust(&self)
   }
 
   /// The faults that may affect the one follower of a steady run.
   static let steadyKinds = FaultKinds([
     .kill, .absence, .pause, .oneWay, .isolation, .flapping, .slowSync, .stall, .powerLoss,
-    .tornSector, .earlyFlush, .interruptedSnapshot,
+    .tornSector, .earlyFlush, .interruptedSnapshot, .busyLoop,
   ])
 
   private mutating func makeSteady(_ options: SimulatorOptions) {
@@ -169,6 +173,7 @@ extension FaultMix {
     switch kind {
     case .kill, .powerLoss, .loss, .reordering, .tornSector: 60
     case .syncError, .fullDisk, .blackout, .wipe, .readError, .clockJump, .foreigner: 20
+    case .busyLoop, .hungLoop, .stuckConnection, .latePulse: 20
     default: 33
     }
   }
@@ -201,6 +206,8 @@ extension FaultMix {
     case .upgrade: 10...80
     case .interruptedSnapshot: 100...600
     case .foreigner: 1...30
+    case .busyLoop, .hungLoop, .stuckConnection: 5...25
+    case .latePulse: 50...600
     }
   }
 }

@@ -18,6 +18,7 @@ extension Simulation {
     injectClockFaults(index)
     injectDiskFaults(index)
     injectClusterFaults(index)
+    injectPulseFaults(index)
   }
 
   /// Picks the node that this injection affects.

@@ -9,6 +9,8 @@ struct Network {
     /// No message arrives before this time, so that the messages of one connection stay in order.
     var lastArrival = Monotonic.zero
     var slowUntil = Monotonic.zero
+    /// Until this time, the link drops Raft messages but delivers pulses.
+    var stuckUntil = Monotonic.zero
     /// Until this time, the link goes up and down every `period`.
     var flapsUntil = Monotonic.zero
     var period: UInt64 = 1
@@ -54,6 +56,7 @@ struct Network {
     hasLinkFaults = false
     for index in links.indices {
       links[index].slowUntil = .zero
+      links[index].stuckUntil = .zero
       links[index].flapsUntil = .zero
     }
   }
@@ -67,6 +70,15 @@ struct Network {
     hasLinkFaults = true
     links[from * Network.maximum + to].flapsUntil = end
     links[from * Network.maximum + to].period = UInt64(max(1, period.nanoseconds))
+  }
+
+  mutating func stick(_ from: Int, _ to: Int, until end: Monotonic) {
+    hasLinkFaults = true
+    links[from * Network.maximum + to].stuckUntil = end
+  }
+
+  func isStuck(_ from: Int, _ to: Int, at now: Monotonic) -> Bool {
+    hasLinkFaults && now < links[from * Network.maximum + to].stuckUntil
   }
 
   func isSlow(_ from: Int, _ to: Int, at now: Monotonic) -> Bool {

@@ -10,7 +10,9 @@ extension Simulation {
     oracle.checkSent(message, nodes[index])
     guard let target = self.index(of: message.to), target != index else { return }
     report.statistics.messages += 1
-    guard !network.isDead(index, target, at: now) else { return }
+    guard !network.isDead(index, target, at: now), !network.isStuck(index, target, at: now) else {
+      return
+    }
     if isHealed {
       let delay = random.network.draw(100...800)
       return deliver(message, payloads, target, at: network.arrival(index, target, now, delay))

@@ -27,6 +27,8 @@ final class SimulatedNode {
   var downUntil = Monotonic.zero
   /// The node is paused until this time.
   var pausedUntil = Monotonic.zero
+  /// The latest pause that affected only the event loop.
+  var blockedLoop: BlockedLoop?
   /// Increases whenever the process starts or dies. Events of an earlier generation are ignored.
   var generation = 0
   /// The time of the next alarm, on the node's own clock.

@@ -39,6 +39,7 @@ struct TraceDigest {
     case .snapshotInstalled(let position, _): mix(14 ^ position.index.rawValue << 8)
     case .renew(_, let id, _, _): mix(15 ^ id.rawValue << 8)
     case .peerVersion(let peer, let version): mix(17 ^ peer.rawValue << 8 ^ UInt64(version) << 40)
+    case .pulse(let pulse): mix(19 ^ pulse.from.rawValue << 8 ^ pulse.term.rawValue << 16)
     default: mix(16)
     }
   }

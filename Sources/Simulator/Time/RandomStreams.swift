@@ -10,6 +10,7 @@ struct RandomStreams {
   var clients: SeededGenerator
   var consumers: SeededGenerator
   var runs: SeededGenerator
+  var pulses: SeededGenerator
 
   init(seed: UInt64) {
     func stream(_ number: UInt64) -> SeededGenerator {
@@ -22,6 +23,7 @@ struct RandomStreams {
     clients = stream(5)
     consumers = stream(6)
     runs = stream(7)
+    pulses = stream(8)
   }
 }
 
