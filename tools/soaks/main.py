@@ -1,4 +1,4 @@
-"""The runs level, workers and backlog of tools/soak."""
+"""The runs of tools/soak that are written in Python."""
 
 import argparse
 import os
@@ -10,13 +10,21 @@ from pathlib import Path
 from typing import NoReturn
 
 import backlog
+import failover
 import level
+import starved
 import workers
 from load import Failure, Nodes
 from nodes import ROOT, ClusterError, Terminated, interrupt_on_signals
 from report import Report
 
-RUNS = {"level": level, "workers": workers, "backlog": backlog}
+RUNS = {
+    "level": level,
+    "workers": workers,
+    "backlog": backlog,
+    "starved": starved,
+    "failover": failover,
+}
 PROGRAMS = ("clusterd", "clusterctl", "bench")
 
 
@@ -46,6 +54,8 @@ def parse(name: str, arguments: list[str]) -> argparse.Namespace:
             metavar="N",
             help=f"{text} (default {default})" if default else text,
         )
+    for option, text in getattr(RUNS[name], "DIRECTORIES", {}).items():
+        add(f"--{option}", type=Path, required=True, metavar="DIR", help=text)
     add("-o", "--output", choices=("table", "json"), default="table")
     add(
         "--bin",
@@ -71,10 +81,11 @@ def parse(name: str, arguments: list[str]) -> argparse.Namespace:
 
 def main(name: str, arguments: list[str]) -> int:
     options = parse(name, arguments)
+    needed = getattr(RUNS[name], "PROGRAMS", PROGRAMS)
     if not options.bin:
-        subprocess.run([ROOT / "tools/build", *PROGRAMS], stdout=sys.stderr, check=True)
+        subprocess.run([ROOT / "tools/build", *needed], stdout=sys.stderr, check=True)
     programs = (options.bin or ROOT / ".build/release").resolve()
-    for program in PROGRAMS:
+    for program in needed:
         if not (programs / program).is_file():
             raise Failure(f"{program} not found in {programs}", 69)
     options.dir.mkdir(parents=True, exist_ok=True)
