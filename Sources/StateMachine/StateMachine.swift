@@ -22,7 +22,10 @@ public struct StateMachine: Sendable {
 
   /// The machine version currently in effect.
   public internal(set) var version = StateMachine.firstVersion {
-    didSet { jobs.countsByVersion = version <= Version2.last }
+    didSet {
+      jobs.countsByVersion = version <= Version2.last
+      if version >= .v10 { idempotency.dropExactKeys() }
+    }
   }
   /// The release of the leader that raised the machine version to its current value. Empty up to
   /// version 2.
@@ -230,17 +233,7 @@ public struct StateMachine: Sendable {
     let command = Invocation(kind: kind, item: item)
     if !batches.isEmpty, kind.has(.needsFinishedBatches) { finishBatches(&output) }
     guard let key = item.idempotency else { return perform(command, &output) }
-    if let known = idempotency.find(key.scope), !mutations.contains(.forgetsKeys) {
-      guard known.body == key.body else {
-        return .refused(.idempotencyKeyReused)
-      }
-      if kind.has(.namesNewExecutions),
-        let last = batches.last(where: { $0.first.index <= known.record.index })
-      {
-        delayAnswer(until: last.first, &output)
-      }
-      return .deferred(.repeated(known.record, index: known.index))
-    }
+    if let outcome = outcomeOfRepeat(key, command, &output) { return outcome }
     guard let lane = lane(for: key, of: kind) else {
       return .refused(.idempotencyKeysFull(count: idempotency.count))
     }

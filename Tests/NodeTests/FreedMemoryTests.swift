@@ -16,4 +16,12 @@ import Testing
     var memory = FreedMemory()
     #expect(live.map { memory.isWorthReturning(live: $0) } == returned)
   }
+
+  @Test func memoryIsReturnedAfterEachMillionExpiredKeys() {
+    var memory = FreedMemory()
+    let returned = [999_999, 1_000_000, 1_999_999, 0, 1_000_000].map {
+      memory.isWorthReturning(freedKeys: $0)
+    }
+    #expect(returned == [false, true, false, false, true])
+  }
 }

@@ -119,6 +119,9 @@ import Units
         0, Methods.ExecutionService.enqueue, EnqueueRequest(job: "a"), key: key, by: who)
     }
     let first = try await enqueue("1", by: nil)
+    // An anonymous key that was used for another request must not affect a principal's key.
+    let _: EnqueueResponse = try await cluster.ask(
+      0, Methods.ExecutionService.enqueue, EnqueueRequest(job: "a", priority: 1), key: "2", by: nil)
     try await cluster.enableAccess()
     try await cluster.grant("ci", .operator)
     #expect(try await enqueue("1", by: "ci") == first)

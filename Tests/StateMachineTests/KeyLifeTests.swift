@@ -104,10 +104,8 @@ import Units
     var node = node()
     let key = try #require(enqueue("k", ttl: 120).header.idempotency)
     node.apply([enqueue("k", ttl: 120)])
-    node.tick(after: .seconds(58))
-    #expect(node.machine.isAnswered(key))
-    node.tick(after: .seconds(3))
-    #expect(!node.machine.isAnswered(key))
+    let query = try #require(node.machine.knownKeysQuery(for: [key.scope]))
+    #expect(node.knownKeys(query).map(\.trustedUntil) == [node.clock + .seconds(60)])
   }
 
   @Test func quietClusterRemovesAllExpiredKeys() throws {
@@ -154,9 +152,5 @@ import Units
     node.apply([enqueue("k", ttl: 120)])
     #expect(node.apply([disable("d")], after: .hours(1))[0].reason == .idempotencyWindowFull)
     #expect(node.machine.soonestWakeUp == nil)
-  }
-
-  @Test func keyKeepsItsSizeInMemory() {
-    #expect(MemoryLayout<IdempotencyWindow.StoredKey>.stride == 32)
   }
 }

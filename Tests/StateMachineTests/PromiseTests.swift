@@ -17,9 +17,8 @@ import Units
       return
     }
     #expect(deferred.resolve(deferred.reads.map(node.read)) == first)
-    #expect(
-      node.send(.enqueue, EnqueueRequest(job: "a", priority: 1), key: "k").reason
-        == .idempotencyKeyReused)
+    let reused = node.send(.enqueue, EnqueueRequest(job: "a", priority: 1), key: "k")
+    #expect(node.resolved(reused).reason == .idempotencyKeyReused)
     #expect(node.machine.counts.created == 1)
   }
 

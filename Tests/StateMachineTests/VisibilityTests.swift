@@ -84,7 +84,7 @@ import Units
     case .matchingExecutions: []
     case .listJobs, .summarizeJobs, .listQueues, .listEvents, .listModules, .listWorkers,
       .getWorker, .eventRange,
-      .storedEvents,
+      .storedEvents, .knownKeys,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory, .retention,
       .listTokens, .listBindings, .getIssuer, .listIssuers,
       .listAudit, .listFreezes, .barrier:

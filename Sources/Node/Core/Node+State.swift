@@ -51,11 +51,6 @@ extension Node {
     replicaBox?.read { $0.machine.liveExecution(id) }
   }
 
-  /// Whether a write with this idempotency key has a stored response, which a retry would receive.
-  public func isAnswered(_ key: CommandHeader.Idempotency) -> Bool {
-    replicaBox?.read { $0.machine.isAnswered(key) } ?? false
-  }
-
   /// Totals of the whole state, read from counters.
   public var totals: StateTotals? { replicaBox?.read { $0.machine.totals } }
 

@@ -48,7 +48,11 @@ extension Node {
 
   private func returnFreedMemory() {
     let live = replicaBox?.read { $0.machine.counts.waiting + $0.machine.counts.running } ?? 0
-    guard maintenance.memory.isWorthReturning(live: Int(clamping: live)) else { return }
+    let freedKeys = replicaBox?.read { $0.machine.freedKeys } ?? 0
+    guard
+      maintenance.memory.isWorthReturning(live: Int(clamping: live))
+        || maintenance.memory.isWorthReturning(freedKeys: freedKeys)
+    else { return }
     _ = pool.runIfActive(eventLoop: turn.eventLoop) { FreedMemory.returnToKernel() }
   }
 

@@ -7,6 +7,8 @@ struct FreedMemory {
   private var maximum = 0
   /// The number of live executions at the last check.
   private var last = 0
+  /// The value of `StateMachine.freedKeys` when memory was last returned because of keys.
+  private var returnedKeys = 0
 
   /// The minimum number of finished executions that justifies searching the allocator's lists,
   /// during which other threads may have to wait for memory.
@@ -22,6 +24,16 @@ struct FreedMemory {
       return false
     }
     maximum = live
+    return true
+  }
+
+  /// Returns whether a million more idempotency keys have expired. This matters even if new keys replace
+  /// them, because the event loop cannot reuse the memory of keys that another thread has loaded.
+  mutating func isWorthReturning(freedKeys: Int) -> Bool {
+    // The count starts again after a snapshot.
+    returnedKeys = min(returnedKeys, freedKeys)
+    guard freedKeys - returnedKeys >= 1_000_000 else { return false }
+    returnedKeys = freedKeys
     return true
   }
 

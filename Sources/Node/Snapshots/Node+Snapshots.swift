@@ -246,6 +246,8 @@ extension Node {
     pool.runIfActive(eventLoop: turn.eventLoop) {
       Result<OpenState, NodeEnd> { () throws(NodeEnd) in
         old.stop()
+        // The replica has discarded its idempotency keys, whose memory this thread cannot reuse.
+        FreedMemory.returnToKernel()
         let directory = try dataDirectory.install(snapshotAt: position)
         dataDirectory.removeIncoming()
         let state = try OpenState(directory: directory, inbox: inbox, options: options)

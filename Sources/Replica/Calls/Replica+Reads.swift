@@ -203,7 +203,16 @@ extension Replica {
     case .success(let bytes): succeed(call, bytes, at: index)
     case .failure(let failure): continueQuery(.failure(failure), of: call, at: index)
     case .refused(let refusal): continueQuery(.refused(refusal), of: call, at: index)
-    case .deferred: preconditionFailure("an outcome cannot be deferred twice")
+    case .deferred(.possibleRepeat(let possible)):
+      // The key is new after all. The command has had no effect, so it is handled like a new call.
+      do throws(Failure) {
+        let command = try machine.nextProposal(for: possible, found)
+        reads.calls -= 1
+        receiveCommand(call, command)
+      } catch {
+        fail(call, error)
+      }
+    case .deferred: preconditionFailure("only a possible repeat can stay deferred")
     }
   }
 

@@ -153,6 +153,7 @@ extension Replica {
     snapshots.received = nil
     snapshots.isInstalling = true
     snapshots.keepsLog = keepsLog
+    machine.discardKeys()
     effects.append(.install(id, meta, keepsLog: keepsLog))
   }
 

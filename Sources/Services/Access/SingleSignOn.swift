@@ -48,7 +48,7 @@ struct SingleSignOn {
     do { try Self.check(request) } catch { throw error.clientFailure }
     guard node.access.isOn else { throw Refusal.signIn(.accessOff).clientFailure }
     // A code can be redeemed only once, so a retry gets the stored response.
-    if header.idempotency.map(node.isAnswered) == true {
+    if call.isAnswered(header.idempotency) {
       let ended = Refusal.signIn(.credentialEnded).clientFailure
       return context.finish(call, NodeAnswer(.failure(ended), at: node.appliedPosition), header)
     }

@@ -33,7 +33,7 @@ extension ServiceContext {
     completion: @escaping NodeCompletion
   ) {
     let node = node
-    guard let check, command.header.idempotency.map(node.isAnswered) != true else {
+    guard let check, call?.isAnswered(command.header.idempotency) != true else {
       return node.submit(command, for: call, completion: completion)
     }
     if let denial = node.readMachine({ $0.denial(of: command) }) {

@@ -30,7 +30,7 @@ struct ModuleDeploys {
         var request = request
         if node.machineVersion >= .v9 {
           request.functions = contents.functions
-        } else if command.header.idempotency.map(node.isAnswered) != true,
+        } else if !call.isAnswered(command.header.idempotency),
           let first = handlers.declared.first(where: { contents.isFunction($0.handler) })
         {
           throw ModuleDeploys.tooEarly(first.handler, node.machineVersion)

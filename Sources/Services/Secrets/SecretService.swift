@@ -75,9 +75,7 @@ struct SecretService {
     let headers = try hashes.map { hash throws(Failure) in
       try context.header(kind, call, method, versionCheck: .init(refusal: nil, hash: hash))
     }
-    let repeated = headers.first { header in
-      header.idempotency.flatMap { key in node.readMachine { $0.knows(key) } } == true
-    }
+    let repeated = headers.first { call.repeats($0.idempotency) }
     node.submit(Command(repeated ?? headers[0], body: request.encoded()), for: call) { answer in
       call.finish(answer.with(AnswerWarnings(warnings(about: secret), in: \Secret.warnings)))
     }

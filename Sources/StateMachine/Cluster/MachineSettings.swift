@@ -63,7 +63,15 @@ public struct MachineSettings: Hashable, Sendable {
   /// The principal that made the last change.
   public var author = ""
 
+  /// Creates the settings of a cluster that has no settings record. These values must never change.
   public init() {}
+
+  /// The settings that a new cluster gets at this machine version, and that a reset restores.
+  static func defaults(at version: UInt32) -> MachineSettings {
+    var settings = MachineSettings()
+    if version >= .v10 { settings.idempotencyKeys = 64_000_000 }
+    return settings
+  }
 
   private static let unlimited = UInt64.min...UInt64.max
   /// The number of `fields` that exist in the first machine version.

@@ -71,6 +71,13 @@ extension StateMachine {
     if version < .v6, command.version >= .v6 {
       searchIndex.since = RecordID(index: index.next(), position: 0)
     }
+    // Every release raises the version when it founds a cluster, so only a new cluster has the first one.
+    if version == StateMachine.firstVersion, command.version >= .v10,
+      settings.idempotencyKeys == MachineSettings().idempotencyKeys
+    {
+      settings.idempotencyKeys = MachineSettings.defaults(at: command.version).idempotencyKeys
+      output.put(Keys.key(.setting), settings.encoded())
+    }
     let fixesRuns = version < .v10 && command.version >= .v10
     version = command.version
     if fixesRuns { fixEarlierRuns(&output) }

@@ -12,7 +12,7 @@ enum SettingsValidation {
       throw .unsupportedHere("settings.event_retention.bytes", instead: ["event_retention.age"])
     }
     var new = settings
-    let plain = MachineSettings()
+    let plain = MachineSettings.defaults(at: version)
     var wanted = values(message, version: version)
     if version >= .v9 { wanted += try retentionBounds(message, mask) }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {

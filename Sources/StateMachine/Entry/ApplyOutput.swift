@@ -18,6 +18,8 @@ public enum DeferredOutcome: Hashable, Sendable {
   /// The command repeats an idempotency key, and gets the original response, which is at this index
   /// in the record.
   case repeated(RecordID, index: UInt8 = 0)
+  /// Replaces `repeated` from machine version 10 on, where apply knows only the fingerprints of keys.
+  indirect case possibleRepeat(PossibleRepeat)
   /// A worker reported on a lease that no longer exists. The report may be a repeat of the one that
   /// ended the attempt.
   case ended(execution: RecordID, token: RecordID, kind: CommandKind)

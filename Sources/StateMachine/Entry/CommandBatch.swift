@@ -5,11 +5,11 @@ public import Units
 /// ```
 /// version u8 = 1 | flags u8 | time i64 | seed u64 | count u32 | command × count
 /// command: kind u16 | flags u8 | principal: u8 length, bytes
-///        | [session u64] | [scope 2 × u64, body 2 × u64 | [ttl u16]] | [trace: u8 length, bytes]
-///        | [origin: u8 length, bytes] | body: u32 length, bytes
+///        | [session u64] | [scope 2 × u64, body 2 × u64 | [ttl u16] | [checked record u64]]
+///        | [trace: u8 length, bytes] | [origin: u8 length, bytes] | body: u32 length, bytes
 /// ```
 /// Little-endian. Flags of the entry: 1 small step.
-/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl.
+/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl, 32 checked record.
 public struct CommandBatch: Sendable {
   /// The size at which a batch stops growing, in bytes. A batch's first command may exceed it.
   public static let softLimit = 1 << 20
@@ -50,10 +50,12 @@ public struct CommandBatch: Sendable {
   public mutating func append(_ header: CommandHeader, body: Bytes) {
     count += 1
     let ttl = header.idempotency?.ttl ?? 0
+    let checked = header.idempotency?.checkedThrough ?? RecordID.none
+    let keyFlags: UInt8 = (ttl == 0 ? 0 : 16) | (checked == .none ? 0 : 32)
     let flags: UInt8 =
       (header.session == .none ? 0 : 1) | (header.idempotency == nil ? 0 : 2)
       | (header.trace.isEmpty ? 0 : 4) | (header.origin.isEmpty ? 0 : 8)
-      | (ttl == 0 ? 0 : 16)
+      | keyFlags
     bytes.append(littleEndian: header.kind.rawValue)
     bytes.append(flags)
     appendShort(header.principal)
@@ -64,6 +66,7 @@ public struct CommandBatch: Sendable {
       bytes.append(littleEndian: key.body.high)
       bytes.append(littleEndian: key.body.low)
       if ttl != 0 { bytes.append(littleEndian: ttl) }
+      if checked != .none { bytes.append(littleEndian: checked.rawValue) }
     }
     if !header.trace.isEmpty { appendShort(header.trace) }
     if !header.origin.isEmpty { appendShort(header.origin) }
@@ -161,10 +164,12 @@ public struct CommandBatchReader: Sendable {
     }
     if flags & 2 != 0 {
       guard let scope = hash(), let body = hash(),
-        let ttl = flags & 16 == 0 ? 0 : reader.littleEndian(UInt16.self)
+        let ttl = flags & 16 == 0 ? 0 : reader.littleEndian(UInt16.self),
+        let checked = flags & 32 == 0 ? 0 : reader.littleEndian(UInt64.self)
       else { return nil }
       key = CommandHeader.Idempotency(scope: scope, body: body)
       key?.ttl = ttl
+      key?.checkedThrough = RecordID(checked)
     }
     guard let trace = flags & 4 == 0 ? 0..<0 : short(),
       let origin = flags & 8 == 0 ? 0..<0 : short(),
@@ -188,6 +193,17 @@ public struct CommandBatchReader: Sendable {
     guard let high = reader.littleEndian(UInt64.self), let low = reader.littleEndian(UInt64.self)
     else { return nil }
     return Hash128(high: high, low: low)
+  }
+}
+
+extension Command {
+  /// Copies a command out of its batch.
+  init(_ kind: CommandKind, _ item: CommandBatchReader.Item) {
+    var header = CommandHeader(
+      kind, principal: String(decoding: item.principal, as: UTF8.self), session: item.session,
+      idempotency: item.idempotency, trace: String(decoding: item.trace, as: UTF8.self))
+    header.origin = String(decoding: item.origin, as: UTF8.self)
+    self.init(header, body: Bytes(item.body))
   }
 }
 

@@ -26,6 +26,9 @@ public struct CommandHeader: Hashable, Sendable {
     /// must be 0 before `MachineVersion.v9`, because older builds cannot read an entry that has a
     /// TTL.
     public var ttl: UInt16 = 0
+    /// The leader has verified that no record up to this id contains the key. It is set only after a
+    /// `PossibleRepeat`, and therefore never before `MachineVersion.v10`.
+    var checkedThrough = RecordID.none
 
     public init(scope: Hash128, body: Hash128) {
       self.scope = scope

@@ -6,6 +6,7 @@ extension DeferredOutcome {
   public var reads: [StoreRead] {
     switch self {
     case .repeated(let record, _): [.get(Keys.key(.answer, record))]
+    case .possibleRepeat(let possible): possible.lookup.reads
     case .ended(let execution, _, _):
       [
         .get(Keys.key(.finished, execution)),
@@ -22,19 +23,18 @@ extension DeferredOutcome {
   /// gets the attempt's result if that same report ended the attempt with that token. If anything
   /// else ended the attempt (the end of the session, a timeout, another report or another token),
   /// no part of the report was applied, and it is refused with FAILED_PRECONDITION.
+  ///
+  /// A possible repeat whose key was not found stays deferred. See `StateMachine.nextProposal`.
   public func resolve(_ found: QueryRun.Found) -> CommandOutcome {
     switch self {
     case .repeated(let record, let index):
       guard let stored = found.first?.first,
         let outcome = StoredAnswer.decode(stored.value, index: index)
       else {
-        return .failure(
-          Failure(
-            .dataLoss, .internalError,
-            "the stored response for this idempotency key (record \(record)) is missing or corrupt")
-        )
+        return .failure(StoredAnswer.missing(record))
       }
       return outcome
+    case .possibleRepeat(let possible): return possible.lookup.outcome(found) ?? .deferred(self)
     case .ended(let execution, let token, let kind):
       return resolve(execution, token, kind, found)
     }

@@ -41,7 +41,10 @@ struct ChunkedDeque<Element: Sendable>: RandomAccessCollection, MutableCollectio
   mutating func append(_ element: Element) {
     endIndex += 1
     if rest.isEmpty, head.count < Self.chunkSize { return head.append(element) }
-    if rest.isEmpty || rest[rest.count - 1].count == Self.chunkSize { rest.append([]) }
+    if rest.isEmpty || rest[rest.count - 1].count == Self.chunkSize {
+      // A chunk that grew step by step would end up with unused capacity.
+      rest.append(Deque(minimumCapacity: Self.chunkSize))
+    }
     rest[rest.count - 1].append(element)
   }
 

@@ -73,6 +73,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// key is unknown. Otherwise it returns the byte 1 followed by the original response, or fails as
   /// the original call did.
   case keyedAnswer
+  /// Is created by `StateMachine.knownKeysQuery`, and returns the input of `KnownKey.list`.
+  case knownKeys
   /// Takes a `GetBundleRequest`, and returns a `Bundle`.
   case getBundle
   /// Takes a bundle hash (32 bytes) and a chunk number (big-endian u32), as in `Keys.bundleChunk`

@@ -175,6 +175,7 @@ extension StateMachine {
       return shows(module: request.module, to: visibility)
         ? rollback(request) : .refused(.notFound(.module, name: request.module))
     case .keyedAnswer: return keyedAnswer(query.body)
+    case .knownKeys: return knownKeys(query.body)
     case .listModules: return try listModules(ListModulesRequest(decoding: query.body), visibility)
     case .listTokens: return try listTokens(ListTokensRequest(decoding: query.body))
     case .getIssuer: return getIssuer(try GetIssuerRequest(decoding: query.body))

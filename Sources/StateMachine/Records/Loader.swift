@@ -260,6 +260,7 @@ extension StateMachine {
 
   /// Derives the state that depends on several records. Called after all records have been loaded.
   mutating func finishLoading() {
+    idempotency.finishLoading()
     if !freezes.partial.isEmpty { updateAllFrozen() }
     let loaded = batches
     batches = []

@@ -2,20 +2,43 @@ import Messages
 import Units
 
 extension StateMachine {
-  /// Whether a request is a repeat that can be answered from the stored response. At least half of
-  /// the key's lifetime must remain, so that the key does not expire before the command is applied.
-  public func isAnswered(_ key: CommandHeader.Idempotency) -> Bool {
-    guard let known = idempotency.find(key.scope), known.body == key.body else { return false }
-    let life = known.lane.life(within: keyWindow)
-    return Instant(seconds: Int64(known.seconds)) > time - .microseconds(life.microseconds / 2)
+  /// Returns the outcome of a command whose key is or may be stored, or nil if the key is new.
+  func outcomeOfRepeat(
+    _ key: CommandHeader.Idempotency, _ command: Invocation, _ output: inout ApplyOutput
+  ) -> CommandOutcome? {
+    guard !mutations.contains(.forgetsKeys) else { return nil }
+    let outcome: DeferredOutcome
+    let record: RecordID
+    if version >= .v10 {
+      let candidates = idempotency.candidates(for: key.scope).drop { $0 <= key.checkedThrough }
+      guard let newest = candidates.last else { return nil }
+      let lookup = KeyLookup(
+        key: key, candidates: Array(candidates.prefix(PossibleRepeat.maxCandidates)))
+      outcome = .possibleRepeat(
+        PossibleRepeat(command: Command(command.kind, command.item), lookup: lookup))
+      record = newest
+    } else {
+      guard let known = idempotency.find(key.scope) else { return nil }
+      guard known.body == key.body else { return .refused(.idempotencyKeyReused) }
+      outcome = .repeated(known.record, index: known.index)
+      record = known.record
+    }
+    if command.kind.has(.namesNewExecutions),
+      let last = batches.last(where: { $0.first.index <= record.index })
+    {
+      delayAnswer(until: last.first, &output)
+    }
+    return .deferred(outcome)
   }
 
-  /// Whether the key is stored and was used for exactly this request.
-  public func knows(_ key: CommandHeader.Idempotency) -> Bool {
-    idempotency.find(key.scope)?.body == key.body
-  }
+  /// Frees the table of keys before a snapshot is loaded, so that a node never holds two tables. No
+  /// entry may be applied to this value afterwards.
+  public mutating func discardKeys() { idempotency = IdempotencyWindow() }
 
-  private var keyWindow: TimeSpan { .milliseconds(Int64(settings.idempotencyWindow)) }
+  /// The number of keys whose memory has been freed since this state was loaded.
+  public var freedKeys: Int { idempotency.freedCount }
+
+  var keyWindow: TimeSpan { .milliseconds(Int64(settings.idempotencyWindow)) }
 
   /// The maximum number of expired keys that one entry removes from a lane, rounded up to whole
   /// records. This is more than an entry usually adds, so expired keys do not pile up.
@@ -83,19 +106,17 @@ extension StateMachine {
   /// exists.
   func keyedAnswer(_ body: Bytes) -> QueryStep {
     var record = RecordReader(body)
-    let scope = record.hash()
-    let request = record.hash()
-    guard !record.isDamaged, let known = idempotency.find(scope) else { return .answer([0]) }
-    guard known.body == request else { return .refused(.idempotencyKeyReused) }
-    let outcome = DeferredOutcome.repeated(known.record, index: known.index)
+    let key = CommandHeader.Idempotency(scope: record.hash(), body: record.hash())
+    let lookup = KeyLookup(key: key, candidates: idempotency.candidates(for: key.scope))
+    guard !record.isDamaged, !lookup.candidates.isEmpty else { return .answer([0]) }
     return .read(
-      outcome.reads,
+      lookup.reads,
       QueryRun { found in
-        switch outcome.resolve(found) {
+        switch lookup.outcome(found) {
         case .success(let answer): .answer([1] + answer)
         case .failure(let failure): .failure(failure)
         case .refused(let refusal): .refused(refusal)
-        case .deferred: .answer([0])
+        case .deferred, nil: .answer([0])
         }
       })
   }
@@ -117,6 +138,12 @@ extension StateMachine {
 
 /// The stored response to a command with an idempotency key.
 enum StoredAnswer {
+  static func missing(_ record: RecordID) -> Failure {
+    Failure(
+      .dataLoss, .internalError,
+      "the stored response for this idempotency key (record \(record)) is missing or corrupt")
+  }
+
   static func write(_ answer: Result<Bytes, Refusal>, to record: inout RecordWriter) {
     switch answer {
     case .success(let bytes):

@@ -1,4 +1,4 @@
-import Units
+package import Units
 
 /// Writes the two records that store idempotency keys: one with their hashes, and one with their
 /// responses.
@@ -39,19 +39,8 @@ struct KeyRecords: Sendable {
 
   /// Writes the pending keys and their responses.
   mutating func write(at time: Instant, _ output: inout ApplyOutput) {
-    guard let first = keys.first else { return }
-    let format: Format = keys.count == 1 ? .oneKey : .severalKeys
-    output.insert(.idempotency, id) { record in
-      record.byte(format.rawValue)
-      record.hash(first.scope)
-      record.hash(first.body)
-      record.time(time)
-      if lane.number != 0 || format == .severalKeys { record.byte(lane.number) }
-      for key in keys.dropFirst() {
-        record.hash(key.scope)
-        record.hash(key.body)
-      }
-    }
+    guard !keys.isEmpty else { return }
+    output.insert(.idempotency, id) { KeyRecords.encode(keys, in: lane, at: time, to: &$0) }
     output.insert(.answer, id) { $0.append(answers) }
     keys.removeAll(keepingCapacity: true)
     if answers.count > 2 * KeyRecords.maxAnswerBytes {
@@ -61,8 +50,36 @@ struct KeyRecords: Sendable {
     }
   }
 
+  fileprivate static func encode(
+    _ keys: [(scope: Hash128, body: Hash128)], in lane: KeyLane, at time: Instant,
+    to record: inout RecordWriter
+  ) {
+    let format: Format = keys.count == 1 ? .oneKey : .severalKeys
+    record.byte(format.rawValue)
+    record.hash(keys[0].scope)
+    record.hash(keys[0].body)
+    record.time(time)
+    if lane.number != 0 || format == .severalKeys { record.byte(lane.number) }
+    for key in keys.dropFirst() {
+      record.hash(key.scope)
+      record.hash(key.body)
+    }
+  }
+
   /// Returns false if the record is damaged.
   static func load(_ id: RecordID, _ bytes: Bytes, into window: inout IdempotencyWindow) -> Bool {
+    read(bytes) { key in
+      window.insert(
+        key.scope, .init(body: key.body, record: id, lane: key.lane, index: key.index),
+        at: key.time,
+        isLoading: true)
+    }
+  }
+
+  typealias Key = (scope: Hash128, body: Hash128, lane: KeyLane, index: UInt8, time: Instant)
+
+  /// Visits the keys of a record in order. Returns false if the record is damaged.
+  static func read(_ bytes: Bytes, _ visit: (Key) -> Void) -> Bool {
     var record = RecordReader(bytes)
     guard let format = Format(rawValue: record.byte()) else { return false }
     var (scope, body) = (record.hash(), record.hash())
@@ -70,10 +87,19 @@ struct KeyRecords: Sendable {
     let lane = KeyLane(number: record.isAtEnd ? 0 : record.byte())
     for index in 0..<UInt8(maxKeys) {
       guard !record.isDamaged, lane.number < KeyLane.all.count else { return false }
-      window.insert(scope, .init(body: body, record: id, lane: lane, index: index), at: time)
+      visit((scope, body, lane, index, time))
       if format == .oneKey || record.isAtEnd { return true }
       (scope, body) = (record.hash(), record.hash())
     }
     return false
+  }
+}
+
+extension CommandHeader.Idempotency {
+  /// Returns the record that stores this key alone, for benchmarks of the loader.
+  package func record(_ id: RecordID, at time: Instant) -> StoreRecord {
+    var record = RecordWriter()
+    KeyRecords.encode([(scope, body)], in: KeyLane(ttl: ttl), at: time, to: &record)
+    return StoreRecord(key: Keys.key(.idempotency, id), value: record.bytes)
   }
 }

@@ -1,0 +1,52 @@
+import Messages
+import Replica
+public import StateMachine
+import Units
+
+/// The last step before the handler: finds out whether a write is a retry. Memory holds only the
+/// fingerprints of idempotency keys, so a key that may be known is read from the store.
+extension CallPipeline {
+  /// Returns true if it has started a read, after which it routes the call again.
+  func readKnownKeys(of call: NodeCall) -> Bool {
+    guard call.method.kind == .write, call.knownKeys == nil, let key = call.idempotencyKey else {
+      return false
+    }
+    // The client may have made its first call before it had a token.
+    let (own, anonymous) = (call.requester.principal.name, BuiltInPrincipal.anonymous)
+    let scopes = (own == anonymous ? [own] : [own, anonymous]).map {
+      CommandHeader.Idempotency(principal: $0, method: call.method.path, key: key, hash: .zero)
+        .scope
+    }
+    guard let query = node.readMachine({ $0.knownKeysQuery(for: scopes) }) else { return false }
+    node.query(query, .stale, for: nil) { [weak self] answer in
+      switch answer.result {
+      case .failure: call.finish(answer)
+      case .success(let bytes):
+        var call = call
+        call.knownKeys = KnownKey.list(bytes)
+        self?.route(call)
+      }
+    }
+    return true
+  }
+}
+
+extension NodeCall {
+  /// Whether the call's idempotency key is stored, for the caller or for the anonymous principal.
+  public var hasKnownKey: Bool { knownKeys?.isEmpty == false }
+
+  /// Whether the key is stored and was used for exactly this request.
+  public func repeats(_ key: CommandHeader.Idempotency?) -> Bool { known(key) != nil }
+
+  /// Whether a command with this key is certain to get a stored response instead of being applied.
+  public func isAnswered(_ key: CommandHeader.Idempotency?) -> Bool {
+    guard let known = known(key), let time = method.pipeline?.node.readMachine({ $0.time }) else {
+      return false
+    }
+    return time < known.trustedUntil
+  }
+
+  private func known(_ key: CommandHeader.Idempotency?) -> KnownKey? {
+    key.flatMap { key in knownKeys?.first { $0.matches(key) } }
+  }
+}
