@@ -258,11 +258,11 @@ struct ServiceContext {
       }
       let hash = versionCheck?.hash ?? Hash128(of: call.request)
       idempotency = .init(principal: principal, method: method.path, key: key, hash: hash)
-      if principal != BuiltInPrincipal.anonymous {
+      if call.hasKnownKey, principal != BuiltInPrincipal.anonymous {
         // A client that has obtained its token since the first call must not run the work twice.
         let earlier = CommandHeader.Idempotency(
           principal: BuiltInPrincipal.anonymous, method: method.path, key: key, hash: hash)
-        if node.isAnswered(earlier) { idempotency = earlier }
+        if call.isAnswered(earlier) { idempotency = earlier }
       }
       let ttl = try ServiceContext.keyTTL(call.metadata["idempotency-ttl"])
       if node.machineVersion >= .v9 { idempotency?.ttl = ttl }
@@ -270,7 +270,7 @@ struct ServiceContext {
     let refusal =
       if let versionCheck { versionCheck.refusal } else { refusal(of: call.request, method) }
     // A call that succeeded before an upgrade gets the same response again.
-    if let refusal, idempotency.map(node.isAnswered) != true { throw refusal }
+    if let refusal, !call.isAnswered(idempotency) { throw refusal }
     var header = header(kind, of: call, session: session)
     header.idempotency = idempotency
     header.trace = call.requester.trace

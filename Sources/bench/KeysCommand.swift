@@ -72,7 +72,7 @@ struct KeysCommand: ParsableCommand {
     report("load time, ms of CPU", Int(seconds * 1e3))
     report("peak memory including the load, MiB", try peakMemory() >> 20)
     for entry in stored where entry % 1_000 == 0 {
-      guard machine.knownKeysQuery(for: [key(entry).scope]) != nil else {
+      guard machine.mayKnowKey(key(entry).scope) else {
         throw BenchFailure("the key of entry \(entry) is missing after the load")
       }
     }

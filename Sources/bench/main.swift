@@ -10,7 +10,7 @@ struct BenchCommand: AsyncParsableCommand {
       LoadCommand.self, GapCommand.self, SteadyCommand.self, FillCommand.self, CoreCommand.self,
       ApplyCommand.self, DueCommand.self, NeighboursCommand.self, IdleCommand.self,
       ListsCommand.self, EventsCommand.self, MaskingCommand.self, PlacementCommand.self,
-      LimitsCommand.self, KeysCommand.self,
+      LimitsCommand.self, KeysCommand.self, OverloadCommand.self,
       WorkerCommand.self, HandlersCommand.self, PacedCommand.self,
     ],
     defaultSubcommand: LoadCommand.self)

@@ -88,7 +88,7 @@ final class CallPipeline {
 
   private func handle(_ call: NodeCall) {
     recordSize(call.request.count, of: call.method)
-    call.method.handler(call)
+    if !readKnownKeys(of: call) { call.method.handler(call) }
   }
 
   /// Records the size of a request or stream message.

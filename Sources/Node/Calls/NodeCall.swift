@@ -15,6 +15,8 @@ public struct NodeCall {
   public let request: Bytes
   /// Whether the call is tracked in `Principal.openCalls`.
   let isLong: Bool
+  /// The stored uses of the call's idempotency key, or nil if none had to be read.
+  var knownKeys: [KnownKey]?
 
   /// Not public, because a response that bypasses `NodeCall` would not be counted.
   var call: ServerCall { requester.call }

@@ -31,7 +31,9 @@ extension Replica {
   {
     guard limitsNewWork(in: lane, at: time) else { return false }
     // A retry of an accepted call gets that call's response.
-    if let key, proposals.pendingKeys?[key.scope.low] != nil || machine.knows(key) { return false }
+    if let key, proposals.pendingKeys?[key.scope.low] != nil || machine.mayKnowKey(key.scope) {
+      return false
+    }
     proposals.overload[lane.rawValue].rejected(at: time)
     return true
   }

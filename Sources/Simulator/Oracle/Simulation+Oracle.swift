@@ -29,7 +29,8 @@ extension Simulation {
     oracle.checkState(summary.digest, at: summary.state, node.id)
     oracle.version = max(oracle.version, summary.version)
     checkOrder(node, summary)
-    if summary.state.rawValue % 512 == 0 {
+    // A node that is installing a snapshot has already discarded its idempotency keys.
+    if summary.state.rawValue % 512 == 0, node.installing == nil {
       oracle.checkMemory(replicaBox.read { $0.machine }, at: node.id)
     }
   }

@@ -26,9 +26,12 @@ public struct KnownKey: Hashable, Sendable {
 }
 
 extension StateMachine {
+  /// Returns true for the scope of every stored key, and very rarely for another scope.
+  public func mayKnowKey(_ scope: Hash128) -> Bool { !idempotency.candidates(for: scope).isEmpty }
+
   /// Returns the query that reads the keys with these scopes, or nil if none of them can be stored.
   public func knownKeysQuery(for scopes: [Hash128]) -> Query? {
-    guard scopes.contains(where: { !idempotency.candidates(for: $0).isEmpty }) else { return nil }
+    guard scopes.contains(where: { mayKnowKey($0) }) else { return nil }
     var record = RecordWriter()
     record.number(scopes.count)
     for scope in scopes { record.hash(scope) }
