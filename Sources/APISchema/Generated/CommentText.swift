@@ -2213,7 +2213,7 @@ extension Comments {
     carillon.v1.Settings.history_age Use `retention`.
     carillon.v1.Settings.history_count Use `retention`.
     carillon.v1.Settings.idempotency_age The maximum time for which an idempotency key is stored, from 2 minutes to 24 hours. The default is 24 hours.
-    carillon.v1.Settings.idempotency_keys The maximum number of idempotency keys that are stored. The default is 64,000,000, or 8,000,000 in a cluster that was created before release 0.4.0.
+    carillon.v1.Settings.idempotency_keys The maximum number of idempotency keys that are stored. The default is 64,000,000. A cluster that was created before release 0.4.0 keeps its earlier limit until this setting is changed or reset.
     carillon.v1.Settings.jobs The maximum number of jobs. The default is 100,000.
     carillon.v1.Settings.kill_grace The time between SIGTERM and SIGKILL for jobs that do not set their own, at most 10 minutes. The default is 5 seconds.
     carillon.v1.Settings.label_value_bytes A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.

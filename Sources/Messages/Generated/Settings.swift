@@ -27,8 +27,8 @@ public struct Settings: WireMessage {
   public var labels: UInt32 = 0
   /// A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
   public var labelValueBytes: UInt32 = 0
-  /// The maximum number of idempotency keys that are stored. The default is 64,000,000, or 8,000,000
-  /// in a cluster that was created before release 0.4.0.
+  /// The maximum number of idempotency keys that are stored. The default is 64,000,000. A cluster that
+  /// was created before release 0.4.0 keeps its earlier limit until this setting is changed or reset.
   public var idempotencyKeys: UInt64 = 0
   /// The maximum time for which an idempotency key is stored, from 2 minutes to 24 hours. The default is
   /// 24 hours.
