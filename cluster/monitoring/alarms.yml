@@ -250,6 +250,16 @@ groups:
           summary: "{{ $labels.job }}: access tokens that expire soon or expired recently: {{ $value }}"
           runbook: docs/operate/alarms.md#carillontokenexpires
 
+      - alert: CarillonOverloaded
+        expr: |
+          sum by (job) (rate(carillon_overload_rejections_total[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: the cluster is overloaded and rejects {{ $value | humanize }} calls per second"
+          runbook: docs/operate/alarms.md#carillonoverloaded
+
       - alert: CarillonIdempotencyKeysFill
         expr: |
           max by (job) (last_over_time(carillon_idempotency_keys[2m]))

@@ -1,6 +1,7 @@
-"""One healthy cluster, and six with real faults. They run at the same time."""
+"""One healthy cluster, and seven with real faults. They run at the same time."""
 
 from clusters import MIB, Story
+from flood import SLOW_SYNC, Flood
 from nodes import BIN
 
 
@@ -257,4 +258,21 @@ class Fleet(Story):
         self.ends(*self.alarms)
 
 
-FAULTY = [Quorum, Members, Disk, Work, Consumers, Fleet]
+class Overload(Story):
+    """A client publishes events faster than the node's disk can store them."""
+
+    size = 1
+    alarms = ("CarillonOverloaded",)
+
+    def prepare(self):
+        self.disk = self.nodes[0].use_slow_disk()
+
+    def story(self):
+        self.disk.write_text(SLOW_SYNC)
+        with Flood(self.nodes[0].node.address):
+            self.fires("CarillonOverloaded")
+        self.disk.write_text("")
+        self.ends(*self.alarms)
+
+
+FAULTY = [Quorum, Members, Disk, Work, Consumers, Fleet, Overload]
