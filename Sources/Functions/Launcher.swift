@@ -2,7 +2,7 @@ public import Sandbox
 public import Units
 
 /// Provides the programs in `Assets` that call, compile and check handler functions. They are
-/// written to disk for each use, so that a worker needs only the runtime installed.
+/// built into the program, so that a worker needs only the runtime installed.
 public enum Launcher {
   /// The files that `compile` writes.
   public static let compiledFiles = ["handler.mjs", "handler.mjs.map"]
@@ -19,21 +19,36 @@ public enum Launcher {
     return (name, asset(name))
   }
 
-  /// Writes the launcher into `folder`, and returns the command that calls the function.
+  private static let pythonModules = ["launch", "handler", "json", "reuse"].map {
+    "carillon_\($0).py"
+  }
+
+  /// The files that `call` needs, by name.
+  static var callingFiles: [String: Bytes] {
+    let names =
+      pythonModules + ["launch.py", "launch.mjs", "context.mjs", "compile.mjs", "reuse.mjs"]
+    return Dictionary(uniqueKeysWithValues: names.map { ($0, Bytes(asset($0).utf8)) })
+  }
+
+  /// The arguments with which Python prints the launcher's byte code.
+  static var byteCodeArguments: [String] {
+    ["-I", "-S", "-B", "-c", asset("bytecode.py")] + pythonModules.flatMap { [$0, asset($0)] }
+  }
+
+  /// Returns the command that calls the function.
   ///
-  /// - Parameter compiled: the directory that `compile` wrote to. If nil, the launcher compiles
-  ///   TypeScript itself.
+  /// - Parameters:
+  ///   - compiled: the directory that `compile` wrote to. If nil, the launcher compiles TypeScript
+  ///     itself, into a directory in `scratch`.
+  ///   - folder: the directory of a `LauncherStore`.
   public static func call(
-    _ function: HandlerFunction, in root: String, compiled: String?, from folder: String
-  ) throws(HostFiles.Failure) -> [String] {
+    _ function: HandlerFunction, in root: String, compiled: String?, scratch: String,
+    from folder: String
+  ) -> [String] {
     let arguments = [root, function.file, function.name]
-    guard function.runtime != .python else {
-      try write(["launch.py", "carillon_handler.py", "carillon_json.py"], into: folder)
-      return python("\(folder)/launch.py") + arguments
-    }
-    try write(["launch.mjs", "context.mjs", "compile.mjs"], into: folder)
-    return ["/usr/bin/env", "node", "--enable-source-maps", "\(folder)/launch.mjs"] + arguments
-      + (compiled.map { [$0] } ?? [])
+    guard function.runtime != .python else { return python("\(folder)/launch.py") + arguments }
+    let node = ["/usr/bin/env", "node", "--enable-source-maps", "\(folder)/launch.mjs"]
+    return node + arguments + [scratch + "/compiled", compiled].compactMap(\.self)
   }
 
   /// Writes the compiler into `folder`, and returns the command that puts `compiledFiles` there too.

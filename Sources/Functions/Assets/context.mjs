@@ -112,10 +112,16 @@ function seconds(value, method) {
   throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
 }
 
-export function makeContext(signal) {
+/** In a reused process, a context can outlive its attempt. It must then not report for another one. */
+export function makeContext(signal, isCurrent) {
+  const send = (line) => {
+    if (isCurrent()) report(line);
+  };
   const config = fs.readFileSync(env.CARILLON_CONFIG, "utf8");
   const date = (text) => (text ? new Date(text) : undefined);
-  const printer = (descriptor) => (...values) => write(descriptor, `${format(...values)}\n`);
+  const printer = (descriptor) => (...values) => {
+    if (isCurrent()) write(descriptor, `${format(...values)}\n`);
+  };
   return {
     event: undefined,
     ...readInput(),
@@ -138,7 +144,7 @@ export function makeContext(signal) {
       if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
         throw new RangeError(`progress must be a number from 0 to 100, not ${format("%o", percent)}`);
       }
-      report({ progress: percent, message: String(message) });
+      send({ progress: percent, message: String(message) });
     },
     emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
@@ -150,17 +156,17 @@ export function makeContext(signal) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      report({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
     },
-    retryAfter: (duration) => report({ retry_after: seconds(duration, "retryAfter") }),
-    noRetry: () => report({ final: true }),
-    snooze: (duration) => report({ snooze: seconds(duration, "snooze") }),
+    retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
+    noRetry: () => send({ final: true }),
+    snooze: (duration) => send({ snooze: seconds(duration, "snooze") }),
     hold(duration, options = {}) {
       if (typeof options !== "object") {
         throw new TypeError("hold takes a number of seconds and an optional { scope, name }");
       }
       const { scope = "key", name = "" } = options;
-      report({ hold: { scope, name: String(name), seconds: seconds(duration, "hold"), snooze: true } });
+      send({ hold: { scope, name: String(name), seconds: seconds(duration, "hold"), snooze: true } });
     },
   };
 }

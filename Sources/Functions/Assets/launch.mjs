@@ -1,8 +1,8 @@
 // Calls the function of a JavaScript or TypeScript handler, and reports the outcome.
 //
-//   node launch.mjs ROOT FILE NAME [COMPILED]
+//   node launch.mjs ROOT FILE NAME OWN [COMPILED]
 //
-// COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled here.
+// COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled into OWN.
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
@@ -11,12 +11,14 @@ import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
 import { makeContext, report, toJSON, write } from "./context.mjs";
 
-const [given, file, name, compiled] = process.argv.splice(2);
+const [given, file, name, own, compiled] = process.argv.splice(2);
 const root = fs.realpathSync(given);
 const here = path.dirname(fileURLToPath(import.meta.url));
-const cancellation = new AbortController();
+// The directories to clear between attempts, if the process is reused.
+const reusedDirectories = JSON.parse(process.env.CARILLON_REUSE ?? "null");
 const exit = process.exit.bind(process);
 let isOver = false;
+let cancellation = new AbortController();
 
 function end(status) {
   isOver = true;
@@ -94,8 +96,10 @@ function importFile(source) {
 }
 
 function importCompiled() {
-  if (!compiled) compile(root, file, here);
-  return importFile(`${compiled ?? here}/handler.mjs`);
+  if (compiled) return importFile(`${compiled}/handler.mjs`);
+  fs.mkdirSync(own, { recursive: true });
+  compile(root, file, own);
+  return importFile(`${own}/handler.mjs`);
 }
 
 /** Before version 22, Node reads `export` in a `.js` file only if a package.json says so. */
@@ -123,11 +127,7 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
-async function run() {
-  // Report this in advance, because no `exit` handler runs if the process is replaced or ended natively.
-  report({ unfinished: mistake("the function did not return").message });
-  const context = makeContext(cancellation.signal);
-  const handler = await load();
+async function call(handler, context) {
   const value = await handler(context);
   // An unhandled rejection is detected only after the current turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve));
@@ -144,6 +144,29 @@ async function run() {
   }
   if (result !== undefined) write(3, result);
   report({ unfinished: false });
+}
+
+async function run() {
+  const unfinished = mistake("the function did not return").message;
+  const begin = () => {
+    // Report this in advance, because no `exit` handler runs if the process is replaced or ended natively.
+    report({ unfinished });
+    const { signal } = cancellation;
+    return makeContext(signal, () => signal === cancellation.signal);
+  };
+  const context = begin();
+  const reuse = reusedDirectories && (await import("./reuse.mjs"));
+  const handler = await load();
+  const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
+  await call(handler, context);
+  while (reuse?.waitForCall()) {
+    cancellation = new AbortController();
+    await reuse.catchUp();
+    restoreDirectories();
+    cancellation.signal.throwIfAborted();
+    reuse.acceptCall();
+    await call(handler, begin());
+  }
   // Open connections and timers must not keep the attempt alive.
   end(0);
 }

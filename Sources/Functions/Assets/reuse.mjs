@@ -1,0 +1,64 @@
+// Lets one process serve several attempts. Sandbox/CallChannel.swift describes the protocol.
+import fs from "node:fs";
+
+const [CALLS, REPLIES, VARIABLES] = [5, 6, 7];
+const buffer = Buffer.alloc(8);
+const readMounts = () => fs.readFileSync("/proc/self/mountinfo", "latin1");
+
+function reply(number) {
+  buffer.writeUIntLE(number, 0, 6);
+  fs.writeSync(REPLIES, buffer);
+}
+
+/** Returns a function that restores the directories to the entries that they have now. */
+export function rememberDirectories(paths) {
+  const entries = paths.map((path) => [path, new Set(fs.readdirSync(path))]);
+  const [mounts, current] = [readMounts(), process.cwd()];
+  return () => {
+    process.chdir(current);
+    for (const [directory, kept] of entries) {
+      const added = fs.readdirSync(directory).filter((name) => !kept.has(name));
+      if (added.length > 0 && (fs.lstatSync(directory).isSymbolicLink() || readMounts() !== mounts)) {
+        throw new Error("the removal might reach files outside the directory");
+      }
+      for (const name of added) fs.rmSync(`${directory}/${name}`, { recursive: true });
+    }
+  };
+}
+
+/** Reports that the function has returned, and blocks the event loop. Returns false if no call follows. */
+export function waitForCall() {
+  reply(Math.max(1, process.resourceUsage().maxRSS));
+  for (;;) {
+    try {
+      return fs.readSync(CALLS, buffer, 0, 1, null) === 1;
+    } catch (error) {
+      if (error.code !== "EINTR") throw error;
+    }
+  }
+}
+
+/**
+ * Runs overdue timers and notices closed connections before the call is accepted. Their output belongs to
+ * no attempt, and if one of them throws, the worker gives the attempt to a new process.
+ */
+export async function catchUp() {
+  const streams = [process.stdout, process.stderr].map((stream) => [stream, stream.write]);
+  const discard = (...values) => {
+    if (typeof values.at(-1) === "function") process.nextTick(values.at(-1));
+    return true;
+  };
+  for (const [stream] of streams) stream.write = discard;
+  // The first turn of the event loop reads the end of a connection, and the second one closes it.
+  await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
+  for (const [stream, write] of streams) stream.write = write;
+}
+
+export function acceptCall() {
+  for (const entry of fs.readFileSync(VARIABLES, "utf8").split("\0").slice(0, -1)) {
+    const mark = entry.indexOf("=");
+    if (mark < 0) delete process.env[entry];
+    else process.env[entry.slice(0, mark)] = entry.slice(mark + 1);
+  }
+  reply(0);
+}
