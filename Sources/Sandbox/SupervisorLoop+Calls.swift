@@ -124,12 +124,10 @@ extension SupervisorLoop {
 
   /// A control group answers with one read, whereas the process table needs one for each thread.
   private func isAlone(_ index: Int) -> Bool {
-    let (pid, keeper) = (attempts[index].pid, attempts[index].keeper)
-    guard let group = groups.hierarchies.first(where: \.kills) else {
-      return processes(of: index).allSatisfy { $0.pid == pid }
-    }
-    return ControlGroups.members("\(group.path)/\(attempts[index].start.attempt)")
-      .allSatisfy { $0 == pid || $0 == keeper }
+    let (pid, number) = (attempts[index].pid, attempts[index].start.attempt)
+    let group = groups.hierarchies.first(where: \.kills)
+    return group.map { ControlGroups.members("\($0.path)/\(number)") } == [pid]
+      || processes(of: index).allSatisfy { $0.pid == pid }
   }
 
   private func readableChannels(_ index: Int) -> [Int32] {

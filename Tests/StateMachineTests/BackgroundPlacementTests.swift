@@ -4,14 +4,18 @@ import Units
 
 @testable import StateMachine
 
-/// A worker that would ignore `keep_background` or `success_exit_codes` gets no job with them.
+/// A worker that would ignore `keep_background`, `reuse` or `success_exit_codes` gets no job with them.
 @Suite struct BackgroundPlacementTests {
-  @Test(arguments: [WorkerFeature.keepBackground, .successExitCodes])
+  @Test(arguments: [WorkerFeature.keepBackground, .successExitCodes, .reuse])
   func jobWaitsForAWorkerWithTheFeature(_ feature: WorkerFeature) throws {
     var node = SingleNode()
-    let session = node.worker(on: "h") { $0.capabilities = Capabilities(features: ["commands"]) }
+    let session = node.worker(on: "h") {
+      $0.capabilities = Capabilities(features: ["commands"])
+      $0.handlers.append(HandlerName(name: "a.mjs"))
+    }
     var job = Job(name: "a", command: "true")
     if feature == .keepBackground { job.keepBackground = true } else { job.successExitCodes = [1] }
+    if feature == .reuse { job = Job(name: "a", handler: "a.mjs", reuse: true) }
     node.send(.createJob, CreateJobRequest(job: job))
     let id = try node.newExecution("a")
     #expect(node.placeAll().isEmpty)

@@ -69,6 +69,7 @@ import Units
       (boxed, { $0.resources = ResourceLimits(network: true) }),
       (boxed, { $0.masking?.rules = ["b"] }),
       (boxed, { $0.masking?.defaults = nil }), (command, { $0.keepBackground = true }),
+      (Self.job { $0.handler = "a.py#run" }, { $0.reuse = true }),
       (launched, { $0.launcher = "" }), (launched, { $0.launcherOptions = [Label("host", "h")] }),
       (other, { $0 = own }), (other, { $0.steps[0].on = "host = h" }),
       (own, { $0.steps[0].command = "y" }), (own, { $0.steps[0].forEach = "/payload" }),

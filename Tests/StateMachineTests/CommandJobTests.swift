@@ -81,6 +81,7 @@ import Units
     (#""handler":"a.sh""#, "command"), (#""writablePaths":[1]"#, "writablePaths/0"),
     (#""secrets":[{"name":"a","file":"F","descriptor":5}]"#, "secrets/0/descriptor"),
     (#""keepBackground":true,"waitForBackground":true"#, "keepBackground"),
+    (#""reuse":true"#, "reuse"),
     (#""notify":{"on":["never"]}"#, "notify/on"), (#""placement":{"required":"("}"#, "placement"),
   ])
   func mistakeOfAManifestIsReportedOnce(keys: String, place: String) {

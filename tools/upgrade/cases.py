@@ -584,6 +584,9 @@ CONSOLE: list[Case] = [
         "principal": "desk-~", "role": "BACKUP", "names": ["a"]}}),
     ("JobService.CreateJob", "|UNIMPLEMENTED", {"validate_only": True, "job": {
         "name": "via-~", "command": "true", "launcher": "ssh"}}),
+    ("JobService.CreateJob", "|UNIMPLEMENTED", {"validate_only": True, "job": {
+        "name": "reuse-~", "handler": "a.py#run", "reuse": True}}),
+    ("JobService.CreateJob", "FIELD_INVALID|UNIMPLEMENTED", {"job": {"name": "reuse-~", "command": "true", "reuse": True}}),
     # Issuers require machine version 10. No provider is contacted while access control is off.
     ("AccessService.CreateIssuer", "|UNIMPLEMENTED", {"issuer": {
         "name": "i-~", "url": "https://id.invalid", "client_id": "carillon"}}),

@@ -123,12 +123,18 @@ struct ModuleManifest {
         warnings.append(
           "the timeout of \(name) is \(timeout) ms; if you meant seconds, write \"\(timeout)s\"")
       }
-      guard let handler = entry["handler"]?.text, checkedHandlers.insert(handler).inserted else {
-        continue
-      }
+      guard let handler = entry["handler"]?.text else { continue }
       do throws(Problem) {
-        if let function = try check(handler: handler, in: root) {
+        if checkedHandlers.insert(handler).inserted,
+          let function = try check(handler: handler, in: root)
+        {
           functions.append((function, handler, "\(pointer)/\(index)/handler"))
+        }
+        if entry["reuse"] == .bool(true), scripts.contains(handler) {
+          throw Problem(
+            "cannot reuse the process of \(handler), because the file runs as a script",
+            hint: "name a function, such as \(handler)#default, or remove \"reuse\"",
+            code: "HANDLER_INVALID", status: .data)
         }
       } catch {
         mistakes.append(

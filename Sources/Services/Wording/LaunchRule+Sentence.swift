@@ -55,6 +55,15 @@ extension LaunchRule {
       "invalid option name \(text): use up to 64 characters (a-z, 0-9 and '_'), such as 'host_key'"
     case .optionsWithoutLauncher:
       "the job has no launcher: name one (--via), or remove the options (--no-launcher-options)"
+    case .reuseWithoutFunction:
+      "only a function's process can be reused: use a handler such as jobs/sync.py#run, or --no-reuse"
+    case .reuseWithSteps:
+      "a job with steps has no process to reuse: set reuse on the jobs that its steps run instead"
+    case .reuseWithDescriptor:
+      """
+      a reused process cannot receive secret \(text) on a file descriptor: pass it as a file or in a \
+      variable, or use --no-reuse
+      """
     case .successCodeIsFinal:
       """
       exit code \(text) cannot be both a success and a final failure: remove it from the \

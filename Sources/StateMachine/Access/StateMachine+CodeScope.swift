@@ -77,6 +77,8 @@ extension Job {
     // Background processes would outlive the job's limits, and might see the processes of other
     // jobs.
     if keepBackground, !old.keepBackground { return true }
+    // One caller's data could reach the attempt of another.
+    if reuse, !old.reuse { return true }
     if masking?.defaults == false, old.masking?.defaults != false { return true }
     // The cluster's settings may have turned the default patterns off.
     if masking?.defaults == nil, old.masking?.defaults == true { return true }

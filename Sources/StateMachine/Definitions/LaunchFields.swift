@@ -17,8 +17,14 @@ extension FieldTable<Job> {
       check: LaunchCheck.path),
     row("user", \.user, "user", .text(max: LaunchCheck.maxUserBytes), check: LaunchCheck.user),
     row("wait_for_background", \.waitForBackground, "waitForBackground", .flag),
-    keepBackground, successExitCodes, launcher, launcherOptions,
+    keepBackground, successExitCodes, launcher, launcherOptions, reuse,
   ]
+
+  private static var reuse: JobField {
+    var field = row("reuse", \.reuse, "reuse", .flag, since: .v10)
+    field.check = LaunchCheck.reuse(of:_:)
+    return field
+  }
 
   private static var keepBackground: JobField {
     var field = row("keep_background", \.keepBackground, "keepBackground", .flag, since: .v10)

@@ -83,6 +83,20 @@ enum LaunchCheck {
     }
   }
 
+  static func reuse(of job: Job, _ field: String) throws(Refusal) {
+    guard job.reuse else { return }
+    guard job.steps.isEmpty else { throw .badLaunch(field, rule: .reuseWithSteps, text: "") }
+    guard HandlerFunction(named: job.handler) ?? HandlerFunction(defaultOf: job.handler) != nil
+    else {
+      throw .badLaunch(field, rule: .reuseWithoutFunction, text: "")
+    }
+    for secret in job.secrets {
+      if case .descriptor = secret.delivery {
+        throw .badLaunch(field, rule: .reuseWithDescriptor, text: secret.name)
+      }
+    }
+  }
+
   static func successExitCodes(of job: Job, _ field: String) throws(Refusal) {
     guard !job.successExitCodes.isEmpty else { return }
     try AttemptCheck.check(exitCodes: job.successExitCodes, field)

@@ -42,6 +42,10 @@ extension StateMachine {
     definition.module = modules.modules[index].name
     if version >= .v9 {
       definition.useFiles(of: modules.modules[index])
+      // Only the module knows whether a `.ts` file is a script.
+      if definition.runtime == nil, definition.message.reuse {
+        throw .badLaunch(field, rule: .reuseWithoutFunction, text: "")
+      }
     } else if definition.bundle == .zero {
       definition.bundle = modules.modules[index].bundle
     }

@@ -31,6 +31,8 @@ extension JobDefinition {
     } else if job.launcher != new.launcher {
       job.launcherOptions = present.launcherOptions
     }
+    // One side turned `reuse` on, and the other chose a handler or a secret that rules it out.
+    if (try? LaunchCheck.reuse(of: job, "")) == nil { job.reuse = false }
     // A wave's size is one value, whether it is a number of hosts or a percentage.
     let (waves, earlier) = (new.target.orEmpty, base.message.target.orEmpty)
     if version >= .v10, (waves.wave, waves.wavePercent) != (earlier.wave, earlier.wavePercent) {

@@ -72,6 +72,7 @@ extension Rendering {
         cannot keep background processes, which requires clusterd 0.4.0 or later without \
         --worker-isolation sandbox
         """
+    case .feature(.reuse): return "cannot reuse processes, which requires clusterd 0.4.0 or later"
     case .feature(.parameters):
       return "does not support parameters, which require clusterd 0.4.0 or later"
     case .feature(.successExitCodes):

@@ -43,6 +43,7 @@ final class Requirements: Sendable, Hashable {
     }
     if job.keepBackground { parts.features.append(.keepBackground) }
     if !job.successExitCodes.isEmpty { parts.features.append(.successExitCodes) }
+    if job.reuse { parts.features.append(.reuse) }
     if job.parameters != nil { parts.features.append(.parameters) }
     if job.isolation == .sandbox { parts.features.append(.sandbox) }
     if !job.secrets.isEmpty { parts.features.append(.secrets) }

@@ -28,4 +28,8 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case launcherVariable = 35
   case launcherOptionName = 36
   case optionsWithoutLauncher = 37
+  case reuseWithoutFunction = 48
+  case reuseWithSteps = 49
+  /// A secret on a descriptor can be read only once in a process.
+  case reuseWithDescriptor = 50
 }

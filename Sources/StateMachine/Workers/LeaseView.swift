@@ -47,6 +47,7 @@ extension Rendering {
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
       lease.describeProcess(of: job)
+      if job.reuse { lease.launch?.jobId = grant.job.text }
     }
     if let own = grant.parameterSchemas.first {
       lease.launch.orEmpty.parameterSchema = own

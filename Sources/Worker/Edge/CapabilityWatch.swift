@@ -59,7 +59,9 @@ final class CapabilityWatch {
   /// Records the features of a new supervisor. Calls `completion` once the runtimes are known too,
   /// or after one second at the latest.
   func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
-    var features = ofHost.union([.launch, .secrets, .masking, .successExitCodes, .parameters])
+    var features = ofHost.union([
+      .launch, .secrets, .masking, .successExitCodes, .parameters, .reuse,
+    ])
     if runsCommands { features.insert(.commands) }
     if runsCommands, !demandsSandbox { features.insert(.keepBackground) }
     own.features = WorkerFeature.allCases.filter(features.contains).map(\.rawValue)

@@ -19,6 +19,10 @@ struct HandlerPlan: Sendable {
   var secrets: [String: Bytes] = [:]
   /// Set if the job has a launcher.
   var launcherCall: LauncherCall?
+  /// The worker's launchers for functions. If nil, they are written into the attempt's directory.
+  var functionLaunchers: LauncherStore?
+  /// Whether the attempt runs in the process of an earlier one.
+  var hasProcess = false
 
   /// The name of the handler's working directory within the attempt's directory.
   static let work = "work"
@@ -61,7 +65,7 @@ struct HandlerPlan: Sendable {
   /// Whether `program` reads the worker's handlers directory, which may be on a network share.
   var readsHandlersDirectory: Bool { !isCommand && bundle == nil && options.handlers != nil }
 
-  private var name: String { lease.handlerPath.isEmpty ? lease.handler : lease.handlerPath }
+  var name: String { lease.handlerPath.isEmpty ? lease.handler : lease.handlerPath }
 
   /// Writes the payload and config into `scratch`, and returns the process to start. Blocks on disk
   /// I/O.
@@ -88,15 +92,8 @@ struct HandlerPlan: Sendable {
     {
       start.readable.append(handlers)
     }
-    try HostFiles.write(payload, to: scratch + "/payload", mode: 0o600)
-    try HostFiles.write(lease.config, to: scratch + "/config", mode: 0o600)
-    if !lease.children.isEmpty {
-      try HostFiles.write(
-        ResultFiles.children(lease.children), to: scratch + "/children", mode: 0o600)
-      try HostFiles.write(
-        ResultFiles.results(lease.children), to: scratch + "/results", mode: 0o600)
-    }
-    try HostFiles.makeDirectories(start.directory)
+    try writeInput(payload: payload, for: start.user, in: scratch)
+    if !hasProcess { try HostFiles.makeDirectories(start.directory) }
 
     var host = defaultVariables(of: start, in: scratch)
     for one in options.environment { host[one.key] = one.value }
@@ -104,7 +101,7 @@ struct HandlerPlan: Sendable {
     for one in launch.environment + parameters {
       variables[one.key] = one.value
     }
-    variables.merge(attemptVariables(in: scratch)) { $1 }
+    variables.merge(attemptVariables(input: inputDirectory(scratch))) { $1 }
     try chooseDirectory(of: &start, home: variables["HOME"] ?? "/")
     if case .script = program {
       start.programRole = "script's interpreter"
@@ -112,6 +109,9 @@ struct HandlerPlan: Sendable {
       start.programRole = "shell"
     }
     let isFunction = if case .function = program { true } else { false }
+    if isFunction, let functionLaunchers { start.readable.append(functionLaunchers.directory) }
+    variables["CARILLON_REUSE"] =
+      launch.reuse ? try allowReuse(of: &start, program, in: scratch) : nil
     try deliverSecrets(to: &start, &variables, in: scratch, allAsFiles: isFunction)
     if let launcherCall {
       variables = handOver(to: launcherCall, &start, job: variables, host: host, in: scratch)
@@ -132,9 +132,11 @@ struct HandlerPlan: Sendable {
       try HostFiles.write(text, to: scratch + "/script", mode: 0o700)
       return interpreter + [scratch + "/script"]
     case .function(let function):
-      return try Launcher.call(
+      let store = functionLaunchers ?? LauncherStore(directory: scratch + "/launcher")
+      if !hasProcess { try store.prepare() }
+      return Launcher.call(
         function, in: bundle ?? options.handlers ?? "", compiled: compiled,
-        from: scratch + "/launcher")
+        scratch: scratch, from: store.directory)
     }
   }
 
@@ -162,7 +164,7 @@ struct HandlerPlan: Sendable {
     return variables
   }
 
-  private func attemptVariables(in scratch: String) -> [String: String] {
+  private func attemptVariables(input: String) -> [String: String] {
     var variables: [String: String] = [:]
     func set(_ name: String, _ value: String) { if !value.isEmpty { variables[name] = value } }
     func set(_ name: String, _ time: Instant?) { if let time { set(name, time.description) } }
@@ -176,9 +178,9 @@ struct HandlerPlan: Sendable {
     set("CARILLON_QUEUE", lease.queue)
     set("CARILLON_ORIGIN", lease.origin.protoName ?? "")
     set("CARILLON_BUNDLE", bundle ?? "")
-    set("CARILLON_PAYLOAD", scratch + "/payload")
+    set("CARILLON_PAYLOAD", input + "/payload")
     set("CARILLON_CONTENT_TYPE", lease.contentType)
-    set("CARILLON_CONFIG", scratch + "/config")
+    set("CARILLON_CONFIG", input + "/config")
     if !launch.keepBackground {
       set("CARILLON_RESULT_FD", "3")
       set("CARILLON_EVENTS_FD", "4")
@@ -202,8 +204,8 @@ struct HandlerPlan: Sendable {
     set(Lease.hostVariable, options.labels.hostLabel)
     for variable in lease.partVariables { variables[variable.key] = variable.value }
     if !lease.children.isEmpty {
-      set("CARILLON_CHILDREN", scratch + "/children")
-      set("CARILLON_RESULTS", scratch + "/results")
+      set("CARILLON_CHILDREN", input + "/children")
+      set("CARILLON_RESULTS", input + "/results")
     }
     set("CARILLON_EVENT", lease.event)
     set("CARILLON_EVENT_NAME", eventName)

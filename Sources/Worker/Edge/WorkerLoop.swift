@@ -1,4 +1,5 @@
 public import Client
+import Functions
 public import Logging
 import Masking
 import Messages
@@ -14,6 +15,7 @@ public final class WorkerLoop {
   private let options: WorkerOptions
   private let eventLoop: any EventLoop
   private let pool: NIOThreadPool
+  private let files: AttemptFileThreads
   private let logger: Logger
   private let server: ServerLink
   private let supervisor: SupervisorLink
@@ -26,6 +28,10 @@ public final class WorkerLoop {
   private let recovery: CrashRecovery
   private let stops: LauncherStops
   private let handlersDirectory: HandlersDirectoryReader
+  private let functionLaunchers: LauncherStore
+  /// The time from which a Python function causes the next check for a new interpreter.
+  private var nextByteCodeCheck = Monotonic.zero
+  private var processes: ProcessPool
   private var scratch: ScratchSpace?
   /// The running trial attempt, and the supervisor's report, which is held back until the trial
   /// ends.
@@ -65,6 +71,7 @@ public final class WorkerLoop {
     self.options = options
     self.eventLoop = eventLoop
     self.pool = pool
+    files = AttemptFileThreads(after: pool)
     self.logger = logger
     server = ServerLink(channel, hasSpans: options.tracer != nil)
     traces = AttemptTraces(options.tracer, logger)
@@ -73,6 +80,8 @@ public final class WorkerLoop {
     cache = BundleCache(
       store: bundles, limits: options.bundleLimits, server: server, pool: pool,
       eventLoop: eventLoop, logger: logger)
+    functionLaunchers = LauncherStore(directory: bundles.root + "/launcher")
+    processes = ProcessPool(slots: options.capacity, hostMemory: HostFiles.memory)
     shortPaths = ShortPaths(hidden: options.hidden)
     compilations = Compilations(
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
@@ -103,12 +112,16 @@ public final class WorkerLoop {
     server.onEnd = { [weak self] in
       self?.feed(.closed(reason: $0, isExpired: $1, refusal: $2))
     }
-    supervisor.onReport = { [weak self] in self?.reported($0) }
+    supervisor.onReport = { [weak self] report in
+      guard let self else { return }
+      apply(processes.receive(report))
+    }
     supervisor.onEnd = { [weak self] in self?.supervisorEnded() }
     cache.onFetch = { [weak self] in self?.feed($0) }
     cache.used = { [weak self] in
       guard let self else { return [] }
       return state.attempts.map(\.grant.bundle).filter { !$0.isEmpty } + compilations.bundles
+        + processes.bundles
     }
     stops.endReport = { [weak self] token in
       self?.state.attempts.first { $0.grant.token == token }?.endReport
@@ -122,15 +135,19 @@ public final class WorkerLoop {
 
   /// Stops accepting work, and stops the attempts that are still running after `duration`. Then
   /// calls `onFinish`.
-  public func drain(within duration: TimeSpan) { feed(.drain(until: BootClock.now + duration)) }
+  public func drain(within duration: TimeSpan) {
+    apply(processes.drain())
+    feed(.drain(until: BootClock.now + duration))
+  }
 
   /// Stops immediately. The supervisor kills all running attempts, and the session is lost.
   public func close() {
     timer?.cancel()
     _ = requests.abandon() + handlersDirectory.abandon()
     cache.close()
+    files.addBarrier()
     if let scratch {
-      let directories = state.attempts.map { scratch.directory(of: $0.grant.token) }
+      let directories = (state.attempts.map(\.grant.token) + processes.all).map(scratch.directory)
       pool.submit { [shortPaths] _ in directories.forEach(shortPaths.remove) }
     }
     supervisorGeneration += 1
@@ -151,6 +168,7 @@ public final class WorkerLoop {
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     capabilities.received(message)
     if case .welcome(let welcome) = message.message { recovery.received(welcome) }
+    if case .drained = input { apply(processes.drain()) }
     if let input { feed(input) }
     if case .welcome = message.message { cache.sweep() }
   }
@@ -169,6 +187,7 @@ public final class WorkerLoop {
       preparing[token] = nil
     }
     stops.processes.supervisorEnded()
+    processes.removeAll()
     trial = nil
     onTrialReport?(nil)
     onTrial.take()?(.failure(TrialFailure("the supervisor process exited")))
@@ -222,6 +241,7 @@ public final class WorkerLoop {
   private func clearScratch(_ ready: SupervisorReport, _ generation: Int) {
     let root = options.directory + "/scratch"
     let (shortPaths, logger, rules) = (shortPaths, logger, options.rules)
+    files.addBarrier()
     pool.runIfActive(eventLoop: eventLoop) {
       let space = try ScratchSpace(root: root)
       shortPaths.removeAll(in: root)
@@ -312,7 +332,7 @@ public final class WorkerLoop {
       // The cluster must know what the worker can run before it grants any lease.
       if case .credit = message.body { capabilities.announceIfDifferent() }
       server.send(message.request(hello))
-    case .fetch(let bundle): cache.fetch(bundle)
+    case .fetch(let bundle): fetch(bundle)
     case .start(let grant, let deadline): start(grant, deadline)
     case .command(let command): self.command(command)
     case .clear(let token): clear(token)
@@ -322,6 +342,8 @@ public final class WorkerLoop {
       logger.info("\(text)", metadata: leases[token].map { traces.logFields(of: $0) })
     case .warn(let text): logger.warning("\(text)")
     case .finish:
+      for number in processes.all { removeFiles(of: number) }
+      files.addBarrier()
       cache.close()
       stops.close()
       server.finish()
@@ -338,7 +360,27 @@ public final class WorkerLoop {
       handlersDirectory.stopWaiting(token)
       return compilations.stopWaiting(token)
     }
-    supervisor.send(command)
+    if let command = processes.translate(command) { supervisor.send(command) }
+  }
+
+  private func apply(_ effects: [ProcessPool.Effect]) {
+    for effect in effects {
+      switch effect {
+      case .send(let command): supervisor.send(command)
+      case .report(let report): reported(report)
+      case .restart(let token): feed(.restart(token: token))
+      case .removeFiles(let number): removeFiles(of: number)
+      }
+    }
+  }
+
+  /// Checking a bundle takes time for each of its files, and a reused process has already loaded them.
+  private func fetch(_ bundle: String) {
+    let waiting = state.attempts.filter { $0.isFetching(bundle) }.map(\.grant.token)
+    guard waiting.count == 1, let lease = leases[waiting[0]],
+      processes.reserve(for: lease, now: BootClock.now)
+    else { return cache.fetch(bundle) }
+    feed(.bundleReady(bundle))
   }
 
   private func restartSupervisor() {
@@ -369,6 +411,8 @@ public final class WorkerLoop {
       options: options, deadline: deadline, shortPaths: shortPaths)
     plan.usesUserNamespace = !HostFiles.isRoot && hidesFiles
     if !plan.launch.launcher.isEmpty { plan.launcherCall = LauncherCall() }
+    plan.functionLaunchers = functionLaunchers
+    if !processes.reserve(for: lease, now: BootClock.now) { updateByteCode(for: plan) }
     preparing[grant.token] = false
     requests.resolve(lease, session: state.session, until: deadline) { [weak self] result in
       switch result {
@@ -377,6 +421,19 @@ public final class WorkerLoop {
         self?.fetchResults(plan, scratch)
       case .failure(let refusal): self?.prepared(grant.token, .failure(refusal))
       }
+    }
+  }
+
+  /// No attempt waits for the byte code, because an interpreter may hang.
+  private func updateByteCode(for plan: HandlerPlan) {
+    guard HandlerFunction(named: plan.name)?.runtime == .python, BootClock.now >= nextByteCodeCheck
+    else { return }
+    nextByteCodeCheck = .distantFuture
+    NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
+      [functionLaunchers, path = options.path] in
+      functionLaunchers.compileByteCode(path: path)
+    }.assumeIsolated().whenComplete { [weak self] _ in
+      self?.nextByteCodeCheck = BootClock.now + .minutes(1)
     }
   }
 
@@ -398,19 +455,24 @@ public final class WorkerLoop {
   /// block the event loop.
   private func prepareMasking(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
     guard !plan.secrets.isEmpty || plan.lease.masking != nil else { return prepare(plan, scratch) }
-    pool.runIfActive(eventLoop: eventLoop) { Masker(plan.secrets.values, plan.lease.masking) }
-      .assumeIsolated()
-      .whenComplete { [weak self] result in
-        switch result {
-        case .success(let masker):
-          self?.feed(.masking(token: plan.grant.token, masker))
-          self?.prepare(plan, scratch)
-        case .failure(let error): self?.prepared(plan.grant.token, .failure(error))
-        }
+    files.run(for: plan.grant.token, eventLoop: eventLoop) {
+      Masker(plan.secrets.values, plan.lease.masking)
+    }
+    .assumeIsolated()
+    .whenComplete { [weak self] result in
+      switch result {
+      case .success(let masker):
+        self?.feed(.masking(token: plan.grant.token, masker))
+        self?.prepare(plan, scratch)
+      case .failure(let error): self?.prepared(plan.grant.token, .failure(error))
       }
+    }
   }
 
   private func prepare(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
+    if let number = processes.number(for: plan.grant.token) {
+      return prepareCall(plan, number, scratch)
+    }
     guard plan.readsHandlersDirectory else { return prepare(plan, nil, scratch) }
     let token = plan.grant.token
     handlersDirectory.findProgram(of: plan) { [weak self] result in
@@ -425,7 +487,7 @@ public final class WorkerLoop {
   private func prepare(_ plan: HandlerPlan, _ program: HandlerProgram?, _ scratch: ScratchSpace) {
     let (token, store) = (plan.grant.token, bundles)
     let (launches, session) = (stops.files, state.session)
-    pool.runIfActive(eventLoop: eventLoop) { () -> (HandlerPlan.Step, LockedFile?) in
+    files.run(for: token, eventLoop: eventLoop) { () -> (HandlerPlan.Step, LockedFile?) in
       let step = try plan.firstStep(program, scratch, store)
       guard let id = plan.launcherCall?.id else { return (step, nil) }
       return (step, try launches.create(id, plan.lease, session: session))
@@ -444,6 +506,23 @@ public final class WorkerLoop {
     }
   }
 
+  private func prepareCall(_ plan: HandlerPlan, _ number: UInt64, _ scratch: ScratchSpace) {
+    let token = plan.grant.token
+    // If the process has ended, this follows the removal of its files, and so fails.
+    files.run(for: number, eventLoop: eventLoop) {
+      try plan.prepareCall(in: scratch.directory(of: number))
+    }
+    .assumeIsolated()
+    .whenComplete { [weak self] result in
+      guard let self else { return }
+      guard case .failure(let error) = result, !(error is InvalidParameters),
+        preparing[token] == false
+      else { return prepared(token, result) }
+      preparing[token] = nil
+      apply(processes.restart(token))
+    }
+  }
+
   private func compile(
     _ function: HandlerFunction, _ request: Compilations.Request, _ plan: HandlerPlan,
     _ scratch: ScratchSpace
@@ -451,7 +530,7 @@ public final class WorkerLoop {
     let token = plan.grant.token
     compilations.compile(request, in: scratch, for: token) { [weak self] compiled in
       guard let self else { return }
-      pool.runIfActive(eventLoop: eventLoop) {
+      files.run(for: token, eventLoop: eventLoop) {
         try plan.prepare(.function(function), compiled: compiled.get(), in: scratch.make(token))
           .start
       }.assumeIsolated().whenComplete { [weak self] result in self?.prepared(token, result) }
@@ -463,7 +542,8 @@ public final class WorkerLoop {
     let isUnwanted = preparing.removeValue(forKey: token) ?? true
     switch result {
     case .success(let start) where !isUnwanted:
-      supervisor.send(.start(start))
+      guard let lease = leases[token] else { return clear(token) }
+      apply(processes.start(start, lease, now: BootClock.now))
       let hidden = hidesFiles || start.sandbox != nil ? options.hidden + [options.directory] : []
       feed(.surroundings(token: token, HostHint.Surroundings(start, hiddenPaths: hidden)))
     case .success:
@@ -482,11 +562,21 @@ public final class WorkerLoop {
     // The state has removed the attempt, so it must not be started.
     if preparing[token] != nil { preparing[token] = true }
     stops.runEnded(token, in: scratch.directory(of: token))
+    // The files of a reused process are removed when that process ends.
+    if processes.number(for: token) == nil, !processes.contains(token) { removeFiles(of: token) }
+    apply(processes.release(token, now: BootClock.now))
+  }
+
+  private func removeFiles(of number: UInt64) {
+    guard let scratch else { return }
     let (shortPaths, logger) = (shortPaths, logger)
-    pool.submit { _ in
-      shortPaths.remove(scratch.directory(of: token))
+    files.submit(for: number) {
+      shortPaths.remove(scratch.directory(of: number))
       do {
-        try scratch.remove(token)
+        if HostFiles.isDirectory(scratch.directory(of: number) + HandlerPlan.inputSuffix) {
+          try ScratchSpace.remove("\(number)\(HandlerPlan.inputSuffix)", in: scratch.root)
+        }
+        try scratch.remove(number)
       } catch {
         logger.warning("\(error)")
       }

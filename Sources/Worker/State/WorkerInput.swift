@@ -39,6 +39,8 @@ enum WorkerInput: Hashable, Sendable {
   case surroundings(token: UInt64, HostHint.Surroundings)
   /// The attempt cannot start with the values of its parameters, and must not be retried.
   case invalidParameters(token: UInt64, String)
+  /// The attempt cannot run in the reused process that it was given, and its function was not called.
+  case restart(token: UInt64)
   case launcherStop(token: UInt64, StopStatus)
   case bundleReady(String)
   /// `isFinal` is true if retrying would not help.

@@ -47,6 +47,26 @@ extension WorkerState {
     actions.append(.start(attempts[index].grant, deadline: attempts[index].deadline))
   }
 
+  /// Begins an attempt again. This includes the check of its bundle, which a reused process skips.
+  mutating func restart(_ token: UInt64, _ now: Monotonic, _ actions: inout [WorkerAction]) {
+    guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }
+    let (bundle, isStopped) = (attempts[index].grant.bundle, attempts[index].stop != nil)
+    if isStopped || now >= attempts[index].deadline {
+      let reason: HandlerEndReason = isStopped ? .terminated : .timedOut
+      let exit = HandlerExit(attempt: token, reason: reason, exitCode: -1, signal: 9)
+      report(.ended(exit), now, wall, &actions)
+    } else if unenforced == nil {
+      conclude(index, .notStarted("the worker's supervisor process is not ready"), now, &actions)
+    } else if bundle.isEmpty {
+      start(index, now, &actions)
+    } else {
+      if !attempts.contains(where: { $0.isFetching(bundle) }) {
+        actions.append(.fetch(bundle: bundle))
+      }
+      attempts[index].phase = .fetching(retryTime: .distantFuture)
+    }
+  }
+
   mutating func bundleReady(
     _ bundle: String, _ now: Monotonic, _ actions: inout [WorkerAction]
   ) {
@@ -183,9 +203,14 @@ extension WorkerState {
       guard let index = attemptIndex(of: ended.attempt), attempts[index].phase == .running else {
         return
       }
-      actions.append(.clear(token: ended.attempt))
       attempts[index].close(ended, at: wall, now: now)
-      conclude(index, attempts[index].failure(ended), now, &actions, ended)
+      let failure = attempts[index].failure(ended)
+      // The supervisor has kept the process, because it does not know that the output was invalid.
+      if ended.idleMemory != nil, let failure, failure.outcome != .snoozed {
+        actions.append(.command(.terminate(attempt: ended.attempt, grace: .zero)))
+      }
+      actions.append(.clear(token: ended.attempt))
+      conclude(index, failure, now, &actions, ended)
     }
   }
 

@@ -218,6 +218,7 @@ struct WorkerState: Sendable {
       let failure = EndReport.Failure(
         outcome: .failed, error: message, reason: "INVALID_PARAMETERS", retryRequest: .final)
       conclude(index, failure, now, &actions)
+    case .restart(let token): restart(token, now, &actions)
     case .launcherStop(let token, let status): unstopped[token] = status == .done ? nil : status
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):

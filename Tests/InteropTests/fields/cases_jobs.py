@@ -72,7 +72,7 @@ def leased(w, _):
 def launched(w, _):
     """The lease of a worker that can do everything."""
     features = ["commands", "launch", "secrets", "masking", "sandbox"]
-    features += ["keep-background", "success-exit-codes", "launcher:ssh"]
+    features += ["keep-background", "success-exit-codes", "launcher:ssh", "reuse"]
     hello = w.hello() | {"capabilities": {"features": features, "users": ["carillon", "*"]}}
     w.session = w.api("OpenSession", hello=hello)["welcome"]["session"]
     return leased(w, None)
@@ -115,6 +115,7 @@ LAUNCH = {
     "user": Acts("backup", then=launched),
     "wait_for_background": Acts(True, then=launched),
     "keep_background": Acts(True, given=COMMAND, then=launched),
+    "reuse": Acts(True, given={"handler": "a.mjs"}, then=launched),
     "success_exit_codes": Acts([24], then=launched),
     "launcher": Acts("ssh", given=COMMAND, then=launched),
     "launcher_options": Acts({"host": "h"}, given=COMMAND | {"launcher": "ssh"}, then=launched),
