@@ -4,6 +4,26 @@
 /// As strings, which compile in a fraction of the time that arrays of bytes take.
 enum AssetFiles {
   static let all: [(name: String, text: String)] = [
+("bytecode.py", ###"""
+"""Compiles the launcher's modules without touching any file, so that no job can interfere.
+
+python3 -c THIS_FILE NAME SOURCE [NAME SOURCE ...]
+
+For each module, it prints a line with the name of its file in `__pycache__` and the contents in hex.
+"""
+
+import importlib.util
+import marshal
+import sys
+
+# The header of a file that Python does not compare with its source (PEP 552). The worker checks both.
+HEADER = importlib.util.MAGIC_NUMBER + b"\1" + bytes(11)
+
+for name, source in zip(sys.argv[1::2], sys.argv[2::2]):
+    code = marshal.dumps(compile(source, name, "exec"))
+    print(f"{name[:-3]}.{sys.implementation.cache_tag}.pyc", (HEADER + code).hex())
+
+"""###),
 ("carillon-handler.d.ts", ###"""
 // The types of Carillon's handler functions:
 //
@@ -119,35 +139,69 @@ declare module "carillon-handler" {
     def run(context: Context) -> dict: ...
 
 The worker provides its own copy of this file at run time. A copy in a module's directory is only for
-editors and type checkers.
+editors, type checkers and unit tests.
 """
 
 from __future__ import annotations
 
-import base64
-import contextlib
-import importlib
-import json
+import _thread
 import os
-import re
-import threading
-from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta, timezone
-from pathlib import Path
-from typing import TYPE_CHECKING, Any, Callable, Generic, TypeVar
+import sys
 
+__all__ = ["Child", "Context", "Event", "register_type"]
+
+# Every function's process imports this file, so other modules are imported only when they are needed.
+TYPE_CHECKING = False
 if TYPE_CHECKING:
+    import threading
+    from dataclasses import dataclass, field
+    from datetime import datetime, timedelta
+    from functools import cached_property
+    from typing import Any, Callable, Generic, TypeVar
     from uuid import UUID
 
     import typing_extensions
 
     Payload = typing_extensions.TypeVar("Payload", default=Any)
     Config = typing_extensions.TypeVar("Config", default=Any)
+    T = TypeVar("T")
 else:
-    Payload, Config = TypeVar("Payload"), TypeVar("Config")
-T = TypeVar("T")
+    # These stand in for the imports above. `_finish_dataclasses` applies the real ones.
+    Payload = Config = None
+    field = dict
 
-_reporting = threading.Lock()
+    def dataclass(frozen):
+        return lambda cls: cls
+
+    class Generic:
+        def __class_getitem__(cls, types):
+            if cls is Generic:
+                return cls
+            import typing
+
+            types = types if isinstance(types, tuple) else (types, typing.Any)
+            return typing._GenericAlias(cls, typing.Tuple[types].__args__)
+
+    class cached_property:
+        def __init__(self, compute):
+            self.compute, self.__doc__ = compute, compute.__doc__
+
+        def __get__(self, instance, owner=None):
+            if instance is None:
+                return self
+            return vars(instance).setdefault(self.compute.__name__, self.compute(instance))
+
+    def __getattr__(name):
+        if name not in _outlines:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        _finish_dataclasses()
+        return globals()[name]
+
+
+_IS_IN_WORKER = "CARILLON_EVENTS_FD" in os.environ
+_reporting = _thread.allocate_lock()
+# The encoders from `register_type`, for a copy of this file outside a worker.
+_encoders: dict[type, Callable[[Any], Any]] = {}
 
 
 @dataclass(frozen=True)
@@ -187,6 +241,9 @@ class Child:
     item_number: int = 0
 
 
+_outlines = {name: globals().pop(name) for name in ("Event", "Child")}
+
+
 class Context(Generic[Payload, Config]):
     """Provides a handler's input, and the methods with which it reports to the cluster.
 
@@ -194,23 +251,16 @@ class Context(Generic[Payload, Config]):
     JSON is converted to those types.
     """
 
-    if not TYPE_CHECKING:
-
-        def __class_getitem__(cls, types):
-            # Before Python 3.13, a type variable has no default at run time.
-            return super().__class_getitem__(types if isinstance(types, tuple) else (types, Any))
-
     def __init__(self) -> None:
         env = os.environ
         #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
         #: is the event's payload.
         self.payload: Payload = _payload()
-        #: The event that started a listener. None for other jobs.
-        self.event: Event[Payload] | None = _event(self.payload)
-        if self.event:
-            self.payload = self.event.payload
+        self._event = _event(self.payload)
+        if self._event:
+            self.payload = self._event["payload"]
         #: The job's config, or `{}` if there is none.
-        self.config: Config = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
+        self.config: Config = _loads(_read(env["CARILLON_CONFIG"]) or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
@@ -219,12 +269,11 @@ class Context(Generic[Payload, Config]):
         #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
         self.host = env["CARILLON_HOST"]
         #: The item of a step with `forEach`. None for other executions.
-        self.item: Any = json.loads(env.get("CARILLON_ITEM_JSON", "null"))
-        #: The outcomes of the steps that this execution needs, followed by those of its children.
-        self.children = _children()
+        self.item: Any = _loads(os.environb.get(b"CARILLON_ITEM_JSON", b"null"))
+        self._children = _children()
         #: The result of each needed step, by name. A step that ran on many hosts has a dict with a
         #: result for each host, and a step with `forEach` has a list.
-        self.results = _results(self.children)
+        self.results = _results(self._children)
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
@@ -234,12 +283,44 @@ class Context(Generic[Payload, Config]):
         self.traceparent = env.get("TRACEPARENT", "")
         #: The fencing token of this attempt.
         self.token = int(env["CARILLON_TOKEN"])
-        #: The scheduled time or, without a schedule, the time at which the execution was requested.
-        self.due = _time(env["CARILLON_DUE"])
-        #: The time at which the attempt times out.
-        self.deadline = _time(env["CARILLON_DEADLINE"])
-        #: Set on cancellation, timeout or drain. The process is killed after the grace period.
-        self.signal = threading.Event()
+        self._due, self._deadline = env["CARILLON_DUE"], env["CARILLON_DEADLINE"]
+        self._is_stopped = False
+
+    @cached_property
+    def event(self) -> Event[Payload] | None:
+        """The event that started a listener. None for other jobs."""
+        if not self._event:
+            return None
+        _finish_dataclasses()
+        members: dict[str, Any] = {**self._event, "time": _time(self._event["time"])}
+        return Event(**members)
+
+    @cached_property
+    def children(self) -> list[Child]:
+        """The outcomes of the steps that this execution needs, followed by those of its children."""
+        _finish_dataclasses()
+        return [Child(**item) for item in self._children]
+
+    @cached_property
+    def due(self) -> datetime:
+        """The scheduled time or, without a schedule, the time at which the execution was requested."""
+        return _time(self._due)
+
+    @cached_property
+    def deadline(self) -> datetime:
+        """The time at which the attempt times out."""
+        return _time(self._deadline)
+
+    @cached_property
+    def signal(self) -> threading.Event:
+        """Set on cancellation, timeout or drain. The process is killed after the grace period."""
+        import threading
+
+        # The event is stored before the check, so that the handler of SIGTERM cannot miss it.
+        event: threading.Event = vars(self).setdefault("signal", threading.Event())
+        if self._is_stopped:
+            event.set()
+        return event
 
     def log(self, *values: object) -> None:
         """Writes one line to the attempt's log, like `print`."""
@@ -252,7 +333,7 @@ class Context(Generic[Payload, Config]):
     def secret_bytes(self, name: str) -> bytes:
         if name not in os.environ.get("CARILLON_SECRET_NAMES", "").split():
             raise LookupError(f'the job has no secret {name!r}: add it to the job\'s "secrets"')
-        return Path(os.environ["CARILLON_SECRETS"], name).read_bytes()
+        return _read(os.path.join(os.environ["CARILLON_SECRETS"], name))
 
     def progress(self, percent: float, message: str = "") -> None:
         """Reports the attempt's progress. `percent` is a number from 0 to 100."""
@@ -269,12 +350,14 @@ class Context(Generic[Payload, Config]):
         not_before: datetime | None = None,
     ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes no events."""
-        if not isinstance(name, str) or not re.fullmatch(r"[\w-]+([.:][\w-]+)*", name, re.ASCII):
+        if not _is_event_name(name):
             raise ValueError(
                 f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots or colons"
             )
         line = {"name": name, "key": str(key)}
         if not_before is not None:
+            from datetime import datetime, timezone
+
             if not isinstance(not_before, datetime):
                 raise TypeError(f"not_before must be a datetime, not {not_before!r}")
             line["not_before"] = not_before.astimezone(timezone.utc).isoformat()
@@ -303,10 +386,10 @@ class Context(Generic[Payload, Config]):
         _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
 
     def _convert(self, payload: type[Payload], config: type[Config]) -> None:
-        self.payload = _json().convert(self.payload, payload, "payload")
-        self.config = _json().convert(self.config, config, "config")
-        if self.event:
-            self.event = replace(self.event, payload=self.payload)
+        self.payload = _converter().convert(self.payload, payload, "payload")
+        self.config = _converter().convert(self.config, config, "config")
+        if self._event:
+            self._event["payload"] = self.payload
 
 
 def register_type(
@@ -316,20 +399,120 @@ def register_type(
 
     `encode` returns a JSON value for an instance. `decode` does the reverse where an annotation names `cls`.
     """
-    # A unit test may import the handler with a copy of this file, outside a worker.
-    with contextlib.suppress(ModuleNotFoundError):
-        _json().register_type(cls, encode, decode)
+    _encoders[cls] = encode
+    if converter := _converter():
+        converter.register_type(cls, encode, decode)
 
 
-def _json() -> Any:
-    """Imports the worker's converter late, because a copy of this file does not come with it."""
-    return importlib.import_module("carillon_json")
+def _finish_dataclasses() -> None:
+    """Defines `Event` and `Child` from their outlines."""
+    names = globals()
+    if "Child" in names:
+        return
+    import dataclasses
+    import datetime
+    import types
+    import typing
+
+    generic: Any = typing.Generic
+    names.update(Any=typing.Any, datetime=datetime.datetime, Payload=typing.TypeVar("Payload"))
+    for name, bases in ("Event", (generic[names["Payload"]],)), ("Child", ()):
+        outline, cls = _outlines[name], types.new_class(name, bases)
+        for key in ("__module__", "__doc__", "__annotations__"):
+            setattr(cls, key, getattr(outline, key))
+        for key in outline.__annotations__.keys() & vars(outline).keys():
+            value = getattr(outline, key)
+            setattr(cls, key, dataclasses.field(**value) if isinstance(value, dict) else value)
+        names.setdefault(name, dataclasses.dataclass(frozen=True)(cls))
+
+
+def _is_event_name(name: object) -> bool:
+    if not isinstance(name, str) or not name.isascii():
+        return False
+    return all(part.isalnum() for part in name.translate(str.maketrans("_-:", "aa.")).split("."))
+
+
+def _converter() -> Any:
+    """Returns the worker's JSON converter, or None for a copy of this file outside a worker."""
+    try:
+        return __import__("carillon_json")
+    except ModuleNotFoundError:
+        return None
+
+
+class _ScannerOptions:
+    strict, object_hook, object_pairs_hook = True, None, None
+    parse_int, parse_float, parse_constant = int, float, float
+
+
+def _loads(data: bytes) -> Any:
+    """Calls the C code behind `json`, whose own import is slow. `json` handles whatever fails there."""
+    try:
+        text = data.strip(b" \t\r\n").decode()
+        value, end = __import__("_json").make_scanner(_ScannerOptions)(text, 0)
+        if end == len(text):
+            return value
+    except Exception:
+        pass
+    import json
+
+    return json.loads(data)
+
+
+def _dumps(value: Any) -> bytes:
+    """Like `_loads`, tries the C code first."""
+    try:
+        if not _encoders:
+            core = __import__("_json")
+            options: Any = {}, None, core.encode_basestring, None, ":", ",", False, False, False
+            return "".join(core.make_encoder(*options)(value, 0)).encode()
+    except Exception:
+        pass
+    if converter := _converter():
+        return bytes(converter.dumps(value))
+    import json
+
+    return json.dumps(value, allow_nan=False, default=_plain).encode()
+
+
+def _plain(value: Any) -> Any:
+    """Replaces the worker's converter in a copy of this file."""
+    import dataclasses
+    import datetime
+    import decimal
+    import enum
+    import uuid
+    from collections.abc import Mapping
+
+    encoders: list[tuple[Any, Callable[[Any], Any]]] = [
+        *_encoders.items(),
+        (enum.Enum, lambda member: member.value),
+        (Mapping, dict),
+        ((datetime.date, datetime.time), lambda time: time.isoformat()),
+        (datetime.timedelta, datetime.timedelta.total_seconds),
+        ((decimal.Decimal, uuid.UUID), str),
+    ]
+    for cls, encode in encoders:
+        if isinstance(value, cls):
+            return encode(value)
+    if hasattr(type(value), "model_dump"):
+        return value.model_dump(mode="json", by_alias=True)
+    if dataclasses.is_dataclass(type(value)):
+        return {one.name: getattr(value, one.name) for one in dataclasses.fields(value)}
+    raise TypeError(
+        f"Object of type {type(value).__name__} is not supported: convert it, or call register_type"
+    )
+
+
+def _read(path: str) -> bytes:
+    with open(path, "rb", buffering=0) as file:
+        return file.read()
 
 
 def _payload() -> Any:
-    data = Path(os.environ["CARILLON_PAYLOAD"]).read_bytes()
+    data = _read(os.environ["CARILLON_PAYLOAD"])
     is_json = os.environ.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json"
-    return json.loads(data or b"{}") if is_json else data
+    return _loads(data or b"{}") if is_json else data
 
 
 def _write(descriptor: int, data: bytes) -> None:
@@ -338,28 +521,48 @@ def _write(descriptor: int, data: bytes) -> None:
 
 
 def _report(line: dict[str, Any]) -> None:
-    _write(4, _json().dumps(line) + b"\n")
+    data = _dumps(line) + b"\n"
+    # In a unit test, descriptor 4 may be closed, or be a file that Python opened for another purpose.
+    if _IS_IN_WORKER or _was_passed(4):
+        _write(4, data)
+    else:
+        sys.stderr.write(data.decode())
+
+
+def _was_passed(descriptor: int) -> bool:
+    try:
+        return os.get_inheritable(descriptor)
+    except OSError:
+        return False
 
 
 def _time(text: str) -> datetime:
-    form = "%Y-%m-%dT%H:%M:%S.%fZ" if "." in text else "%Y-%m-%dT%H:%M:%SZ"
-    return datetime.strptime(text, form).replace(tzinfo=timezone.utc)
+    from datetime import datetime
+
+    seconds, _, fraction = text.rstrip("Z").partition(".")
+    return datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}+00:00")
 
 
-def _children() -> list[Child]:
+def _base64(text: str) -> bytes:
+    import binascii
+
+    return binascii.a2b_base64(text)
+
+
+def _children() -> list[dict[str, Any]]:
     path = os.environ.get("CARILLON_CHILDREN")
-    items = json.loads(Path(path).read_bytes()) if path else []
+    items: list[dict[str, Any]] = _loads(_read(path)) if path else []
     for item in items:
         if "result_base64" in item:
-            item["result"] = base64.b64decode(item.pop("result_base64"))
-    return [Child(**item) for item in items]
+            item["result"] = _base64(item.pop("result_base64"))
+    return items
 
 
-def _results(children: list[Child]) -> dict[str, Any]:
-    steps: dict[str, dict[str, list[Child]]] = {}
+def _results(children: list[dict[str, Any]]) -> dict[str, Any]:
+    steps: dict[str, dict[str, list[dict[str, Any]]]] = {}
     for child in children:
-        if child.step:
-            steps.setdefault(child.step, {}).setdefault(child.host, []).append(child)
+        if child["step"]:
+            steps.setdefault(child["step"], {}).setdefault(child["host"], []).append(child)
     return {
         step: {host: _result(entries) for host, entries in hosts.items() if host}
         or _result(hosts[""])
@@ -367,13 +570,13 @@ def _results(children: list[Child]) -> dict[str, Any]:
     }
 
 
-def _result(entries: list[Child]) -> Any:
+def _result(entries: list[dict[str, Any]]) -> Any:
     """Returns the result of one step on one host, which is a list if the step ran for several items."""
-    items = {entry.item_number: entry.result for entry in entries}
-    return [items.get(number + 1) for number in range(max(items))] or entries[0].result
+    items = {entry.get("item_number", 0): entry["result"] for entry in entries}
+    return [items.get(number + 1) for number in range(max(items))] or entries[0]["result"]
 
 
-def _event(payload: Any) -> Event | None:
+def _event(payload: Any) -> dict[str, Any] | None:
     # When a listener's execution is requeued, the event is available only in its payload.
     if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
         return None
@@ -382,19 +585,11 @@ def _event(payload: Any) -> Event | None:
         return None
     inner = payload.get("payload")
     if "payload_base64" in payload:
-        inner = base64.b64decode(payload["payload_base64"])
-    return Event(
-        name=payload["event"],
-        id=payload["id"],
-        offset=payload["offset"],
-        time=_time(payload["time"]),
-        source=payload["source"],
-        key=payload.get("key", ""),
-        payload={} if inner is None else inner,
-        count=payload.get("count", 1),
-        replayed=payload.get("replayed", False),
-        headers=payload.get("headers", {}),
-    )
+        inner = _base64(payload["payload_base64"])
+    optional = {"key", "count", "replayed", "headers"}
+    members = {key: payload[key] for key in (keys | optional) & payload.keys()}
+    name = members.pop("event")
+    return {"key": "", **members, "name": name, "payload": {} if inner is None else inner}
 
 """###),
 ("carillon_json.py", ###"""
@@ -612,6 +807,420 @@ def declared_types(function: Any, generic: type) -> tuple[Any, ...]:
                 f"cannot resolve the annotation {hint}: {error}; import its types at the top of the file"
             ) from None
     return typing.get_args(hint) if typing.get_origin(hint) is generic else ()
+
+"""###),
+("carillon_launch.py", ###"""
+"""Calls the function of a Python handler, and reports the outcome.
+
+Most standard modules take longer to import than an empty function takes to run. So this file imports them
+only where they are needed, and uses the built-in modules behind `importlib` and `signal`.
+"""
+
+from __future__ import annotations
+
+import _signal
+import _thread
+import atexit
+import builtins
+import os
+import sys
+from _frozen_importlib import ModuleSpec, module_from_spec
+from _frozen_importlib_external import PathFinder, spec_from_file_location
+
+from carillon_handler import Context, _dumps, _loads, _report, _write
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from types import ModuleType
+    from typing import Any, NoReturn
+
+# The module's directory is imported under this name, so that relative imports work.
+PACKAGE = "_carillon_module"
+ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
+FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
+# No file of a module can replace these standard modules, or the ones that are already loaded.
+RESERVED = """ast base64 binascii collections contextlib copy copyreg dataclasses datetime dis enum
+    fnmatch functools importlib inspect ipaddress json keyword linecache math ntpath opcode operator
+    pathlib re reprlib signal struct textwrap threading token tokenize traceback types typing urllib
+    warnings weakref"""
+PRELOADED = {*sys.modules, *RESERVED.split()}
+
+
+class SourceError(Exception):
+    """An error in the handler's source. Its message includes the file and the line."""
+
+
+def add_package(root: str) -> None:
+    spec = ModuleSpec(PACKAGE, None, is_package=True)
+    spec.submodule_search_locations = [root]
+    sys.modules[PACKAGE] = module_from_spec(spec)
+
+
+def protect_standard_library(root: str, folder: str) -> None:
+    """Keeps a file such as `email.py` from replacing Python's own module for the whole process.
+
+    Only the other files in and below its directory still get that file from `import email`.
+    """
+    home = os.path.dirname(os.__file__)
+    standard = [path for path in sys.path if path == home or path.endswith("lib-dynload")]
+    clashes = {
+        stem: f"{directory}/{stem}{suffix}"
+        for directory in dict.fromkeys((root, folder))
+        for stem, suffix in map(os.path.splitext, os.listdir(directory))
+        if stem.isidentifier()
+        and (suffix == ".py" or os.path.exists(f"{directory}/{stem}{suffix}/__init__.py"))
+        and PathFinder.find_spec(stem, standard)
+    }
+    if not clashes:
+        return
+    sys.path[:] = dict.fromkeys([*standard, *sys.path])
+    from pathlib import Path
+
+    shadows = {stem: Path(path) for stem, path in clashes.items() if stem not in PRELOADED}
+    original = builtins.__import__
+
+    def import_module(
+        name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0
+    ) -> ModuleType:
+        shadow = None if level else shadows.get(name.partition(".")[0])
+        if shadow:
+            importer = Path((globals or {}).get("__file__") or "")
+            target = shadow.parent.joinpath(*name.split("."))
+            exists = target.is_dir() or target.with_suffix(".py").exists()
+            if exists and importer != shadow and shadow.parent in importer.parents:
+                package = ".".join([PACKAGE, *shadow.parent.relative_to(root).parts])
+                return original(name, {"__package__": package}, None, fromlist, 1)
+        return original(name, globals, locals, fromlist, level)
+
+    builtins.__import__ = import_module
+
+
+def prepare_spawned_process() -> None:
+    """A process spawned by `multiprocessing` looks up its function by the package's name."""
+    add_package(os.environ[ROOT_VARIABLE])
+    protect_standard_library(os.environ[ROOT_VARIABLE], os.environ[FOLDER_VARIABLE])
+
+
+def load(root: str, file: str) -> ModuleType:
+    own, folder = sys.path.pop(0), os.path.dirname(f"{root}/{file}")
+    sys.path[:] = dict.fromkeys([folder, root, *sys.path, own])
+    os.environ[ROOT_VARIABLE], os.environ[FOLDER_VARIABLE] = root, folder
+    add_package(root)
+    protect_standard_library(root, folder)
+    name = ".".join([PACKAGE, *file[:-3].replace(".", "_").split("/")])
+    found = spec_from_file_location(name, f"{root}/{file}")
+    assert found and found.loader
+    module = sys.modules[name] = module_from_spec(found)
+    found.loader.exec_module(module)
+    return module
+
+
+def find(module: ModuleType, file: str, name: str) -> Any:
+    function = getattr(module, name, None)
+    if callable(function):
+        return function
+    own = [
+        key
+        for key, value in vars(module).items()
+        if isinstance(value, type(find)) and value.__module__ == module.__name__
+    ]
+    hint = f"the file defines {', '.join(own[:20])}" if own else f"add 'def {name}(context):'"
+    raise SourceError(f"{file}:1: function '{name}' not found; {hint}")
+
+
+def is_plain(function: Any) -> bool:
+    """Returns whether the function's code describes it, because no decorator has changed that."""
+    return isinstance(function, type(is_plain)) and not vars(function)
+
+
+def location_of(function: Any, file: str) -> str:
+    if not is_plain(function):
+        import inspect
+
+        function = inspect.unwrap(function)
+    code = getattr(function, "__code__", None)
+    return f"{file}:{code.co_firstlineno if code else 1}"
+
+
+def check_signature(function: Any, subject: str) -> tuple[Any, ...]:
+    """Returns the types of the payload and the config, or `()` if the function declares none."""
+    code = function.__code__ if is_plain(function) else None
+    if code and code.co_argcount == 1 and not code.co_kwonlyargcount:
+        hint = function.__annotations__.get(code.co_varnames[0], Context)
+        if isinstance(hint, str) and hint.isidentifier():
+            hint = function.__globals__.get(hint, Context)
+        if hint is Context:
+            return ()
+    import inspect
+
+    from carillon_json import declared_types
+
+    try:
+        inspect.signature(function).bind(None)
+    except TypeError:
+        raise SourceError(f"{subject} must take one argument, the context") from None
+    except ValueError:
+        pass  # The function has no signature to check.
+    return declared_types(function, Context)
+
+
+def is_awaitable(value: Any) -> bool:
+    if not hasattr(type(value), "__await__") and not hasattr(type(value), "gi_code"):
+        return False
+    import inspect
+
+    return inspect.isawaitable(value)
+
+
+def wait(awaitable: Any, context: Context) -> Any:
+    """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
+    import asyncio
+
+    async def main() -> Any:
+        task = asyncio.ensure_future(awaitable)
+
+        def cancel() -> None:
+            context.signal.set()
+            task.cancel()
+
+        asyncio.get_running_loop().add_signal_handler(_signal.SIGTERM, cancel)
+        return await task
+
+    return asyncio.run(main())
+
+
+def run(root: str, file: str, name: str) -> None:
+    context = Context()
+
+    def stop(*_: object) -> None:
+        context._is_stopped = True
+        if event := vars(context).get("signal"):
+            # The interrupted code may hold the event's lock, so another thread sets it.
+            _thread.start_new_thread(event.set, ())
+
+    _signal.signal(_signal.SIGTERM, stop)
+    # Child processes get the default SIGTERM handling, and cannot write to the result.
+    os.register_at_fork(after_in_child=lambda: _signal.signal(_signal.SIGTERM, _signal.SIG_DFL))
+    reused_directories = _loads(os.environ.get("CARILLON_REUSE", "null").encode())
+    for descriptor in range(3, 8 if reused_directories else 5):
+        os.set_inheritable(descriptor, False)
+    # Report this in advance, because no code here runs after `os._exit` or `os.exec`.
+    _report({"unfinished": f"{file}:1: importing the file did not finish"})
+    function = find(load(root, file), file, name)
+    location = location_of(function, file)
+    types = check_signature(function, f"{location}: '{name}'")
+    if reused_directories:
+        from carillon_reuse import fork_for_each_attempt
+
+        preload(function)
+        flush()
+        if not fork_for_each_attempt(reused_directories):
+            first, context = context, Context()
+            context._is_stopped |= first._is_stopped
+    _report({"unfinished": f"{location}: the function did not return"})
+    if types:
+        context._convert(*types)
+    call(function, context, location)
+
+
+def preload(function: Any) -> None:
+    """Imports once what every fork of a reused process might otherwise import for itself."""
+    import inspect
+
+    __import__("carillon_json")
+    __import__("carillon_handler")._finish_dataclasses()
+    if any(map(inspect.iscoroutinefunction, (function, inspect.unwrap(function)))):
+        __import__("asyncio")
+
+
+def call(function: Any, context: Context, location: str) -> None:
+    try:
+        value = function(context)
+        if is_awaitable(value):
+            value = wait(value, context)
+    except SystemExit as exit:
+        if isinstance(exit.code, str):
+            raise
+        text = f"the process exited with code {exit.code or 0} before the function returned"
+        raise SourceError(f"{location}: {text}") from None
+    if context._is_stopped or ("signal" in vars(context) and context.signal.is_set()):
+        # An interrupted function has no valid result, whoever sent the signal.
+        raise SourceError("the attempt was stopped")
+    try:
+        result = b"" if value is None else _dumps(value)
+    except Exception as error:
+        # The function has done its work, which a retry would repeat.
+        _report({"final": True})
+        raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
+    _write(3, result)
+    _report({"unfinished": False})
+
+
+def describe(error: BaseException, root: str, file: str) -> str:
+    """Returns the exception's message, prefixed with file and line for an error in the source."""
+    import traceback
+
+    if isinstance(error, SyntaxError) and error.filename and error.lineno:
+        return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
+    frames = traceback.extract_tb(error.__traceback__)
+    own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
+    location = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
+    if isinstance(error, ImportError):
+        return f"{location}: {error}".replace(f"{root}/", "")
+    if isinstance(error, SystemExit) and not isinstance(error.code, str):
+        return f"{location}: the process exited while the file was being imported"
+    if type(error).__name__ == "CancelledError":
+        return f"{location}: the function was cancelled while waiting at this line"
+    # The message of a KeyError is only the key.
+    if isinstance(error, KeyError) or not str(error):
+        return "".join(traceback.format_exception_only(type(error), error)).strip()
+    return str(error)
+
+
+def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
+    """Returns the attempt's error, and the text for its log."""
+    try:
+        import traceback
+    except Exception:
+        # The function may have used up its file descriptors.
+        return str(error) or repr(error), f"{error!r}\n"
+    trace = error.__traceback__
+    while trace and trace.tb_frame.f_globals is globals():
+        trace = trace.tb_next
+    details = "".join(traceback.format_exception(type(error), error, trace))
+    return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details
+
+
+def flush() -> None:
+    for stream in (sys.stdout, sys.stderr):
+        if not stream.closed:
+            stream.flush()
+
+
+def end(status: int) -> NoReturn:
+    """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
+    atexit._run_exitfuncs()
+    flush()
+    os._exit(status)
+
+
+def main() -> None:
+    root, file, name = os.path.realpath(sys.argv[1]), sys.argv[2], sys.argv[3]
+    sys.argv = [f"{root}/{file}"]
+    try:
+        run(root, file, name)
+    except BaseException as error:
+        message, text = explain(error, root, file)
+        sys.stderr.write(text.replace(f"{root}/", ""))
+        _report({"error": message[:4000].replace("\0", "").encode(errors="replace").decode()})
+        end(1)
+    end(0)
+
+"""###),
+("carillon_reuse.py", ###"""
+"""Forks a process that has imported a handler, once for each attempt.
+
+Sandbox/CallChannel.swift describes the protocol.
+"""
+
+from __future__ import annotations
+
+import _signal
+import gc
+import os
+import sys
+
+CALLS, REPLIES, VARIABLES = 5, 6, 7
+
+
+class Directories:
+    """Restores the attempt's directories to the entries that they had after the import."""
+
+    def __init__(self, paths: list[str]) -> None:
+        self.entries = {path: set(os.listdir(path)) for path in paths}
+        self.mounts = read_mounts()
+
+    def restore(self) -> None:
+        for directory, kept in self.entries.items():
+            added = set(os.listdir(directory)) - kept
+            if added and (os.path.islink(directory) or read_mounts() != self.mounts):
+                raise OSError("the removal might reach files outside the directory")
+            for name in added:
+                remove(f"{directory}/{name}")
+
+
+def read_mounts() -> bytes:
+    with open("/proc/self/mountinfo", "rb") as file:
+        return file.read()
+
+
+def remove(path: str) -> None:
+    try:
+        os.unlink(path)
+    except IsADirectoryError:
+        import shutil
+
+        shutil.rmtree(path)
+
+
+def reply(number: int) -> None:
+    os.write(REPLIES, number.to_bytes(8, "little"))
+
+
+def update_environment() -> None:
+    for entry in os.pread(VARIABLES, os.fstat(VARIABLES).st_size, 0).split(b"\0")[:-1]:
+        name, is_set, value = entry.partition(b"=")
+        if is_set:
+            os.environb[name] = value
+        else:
+            os.environb.pop(name, None)
+
+
+def wait_for_attempt(child: int) -> None:
+    """Reports a success. After a failure, this process ends in the same way as the child."""
+    _, status, usage = os.wait4(child, 0)
+    if os.WIFSIGNALED(status):
+        number = os.WTERMSIG(status)
+        if number != _signal.SIGKILL:
+            _signal.signal(number, _signal.SIG_DFL)
+        _signal.pthread_sigmask(_signal.SIG_UNBLOCK, [number])
+        os.kill(os.getpid(), number)
+    if status:
+        os._exit(os.WEXITSTATUS(status) or 1)
+    reply(max(1, usage.ru_maxrss))
+
+
+def fork_for_each_attempt(paths: list[str]) -> bool:
+    """Returns only in the children, with whether the child runs the process's first attempt."""
+    directories = Directories(paths)
+    if weakref := sys.modules.get("weakref"):
+        # Otherwise the first child would delete the module's temporary directories when it exits.
+        for finalizer in list(weakref.finalize._registry):
+            finalizer.atexit = False
+    # A collection in a child would copy every page that has an object.
+    gc.freeze()
+    # SIGTERM goes to the whole process group, and the handlers are meant for the child.
+    mask = _signal.pthread_sigmask(_signal.SIG_BLOCK, [_signal.SIGTERM])
+    handlers = {
+        _signal.SIGTERM: _signal.signal(_signal.SIGTERM, lambda *_: None),
+        _signal.SIGCHLD: _signal.signal(_signal.SIGCHLD, _signal.SIG_DFL),
+    }
+    is_first = True
+    while child := os.fork():
+        wait_for_attempt(child)
+        if not os.read(CALLS, 1):
+            os._exit(0)
+        directories.restore()
+        update_environment()
+        is_first = False
+    for number, handler in handlers.items():
+        _signal.signal(number, handler or _signal.SIG_DFL)
+    _signal.pthread_sigmask(_signal.SIG_SETMASK, mask)
+    if not is_first:
+        reply(0)
+    for descriptor in (CALLS, REPLIES, VARIABLES):
+        os.close(descriptor)
+    return is_first
 
 """###),
 ("check.py", ###"""
@@ -1079,10 +1688,16 @@ function seconds(value, method) {
   throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
 }
 
-export function makeContext(signal) {
+/** In a reused process, a context can outlive its attempt. It must then not report for another one. */
+export function makeContext(signal, isCurrent) {
+  const send = (line) => {
+    if (isCurrent()) report(line);
+  };
   const config = fs.readFileSync(env.CARILLON_CONFIG, "utf8");
   const date = (text) => (text ? new Date(text) : undefined);
-  const printer = (descriptor) => (...values) => write(descriptor, `${format(...values)}\n`);
+  const printer = (descriptor) => (...values) => {
+    if (isCurrent()) write(descriptor, `${format(...values)}\n`);
+  };
   return {
     event: undefined,
     ...readInput(),
@@ -1105,7 +1720,7 @@ export function makeContext(signal) {
       if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
         throw new RangeError(`progress must be a number from 0 to 100, not ${format("%o", percent)}`);
       }
-      report({ progress: percent, message: String(message) });
+      send({ progress: percent, message: String(message) });
     },
     emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
@@ -1117,17 +1732,17 @@ export function makeContext(signal) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      report({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
     },
-    retryAfter: (duration) => report({ retry_after: seconds(duration, "retryAfter") }),
-    noRetry: () => report({ final: true }),
-    snooze: (duration) => report({ snooze: seconds(duration, "snooze") }),
+    retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
+    noRetry: () => send({ final: true }),
+    snooze: (duration) => send({ snooze: seconds(duration, "snooze") }),
     hold(duration, options = {}) {
       if (typeof options !== "object") {
         throw new TypeError("hold takes a number of seconds and an optional { scope, name }");
       }
       const { scope = "key", name = "" } = options;
-      report({ hold: { scope, name: String(name), seconds: seconds(duration, "hold"), snooze: true } });
+      send({ hold: { scope, name: String(name), seconds: seconds(duration, "hold"), snooze: true } });
     },
   };
 }
@@ -1136,9 +1751,9 @@ export function makeContext(signal) {
 ("launch.mjs", ###"""
 // Calls the function of a JavaScript or TypeScript handler, and reports the outcome.
 //
-//   node launch.mjs ROOT FILE NAME [COMPILED]
+//   node launch.mjs ROOT FILE NAME OWN [COMPILED]
 //
-// COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled here.
+// COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled into OWN.
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
@@ -1147,12 +1762,14 @@ import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
 import { makeContext, report, toJSON, write } from "./context.mjs";
 
-const [given, file, name, compiled] = process.argv.splice(2);
+const [given, file, name, own, compiled] = process.argv.splice(2);
 const root = fs.realpathSync(given);
 const here = path.dirname(fileURLToPath(import.meta.url));
-const cancellation = new AbortController();
+// The directories to clear between attempts, if the process is reused.
+const reusedDirectories = JSON.parse(process.env.CARILLON_REUSE ?? "null");
 const exit = process.exit.bind(process);
 let isOver = false;
+let cancellation = new AbortController();
 
 function end(status) {
   isOver = true;
@@ -1230,8 +1847,10 @@ function importFile(source) {
 }
 
 function importCompiled() {
-  if (!compiled) compile(root, file, here);
-  return importFile(`${compiled ?? here}/handler.mjs`);
+  if (compiled) return importFile(`${compiled}/handler.mjs`);
+  fs.mkdirSync(own, { recursive: true });
+  compile(root, file, own);
+  return importFile(`${own}/handler.mjs`);
 }
 
 /** Before version 22, Node reads `export` in a `.js` file only if a package.json says so. */
@@ -1259,11 +1878,7 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
-async function run() {
-  // Report this in advance, because no `exit` handler runs if the process is replaced or ended natively.
-  report({ unfinished: mistake("the function did not return").message });
-  const context = makeContext(cancellation.signal);
-  const handler = await load();
+async function call(handler, context) {
   const value = await handler(context);
   // An unhandled rejection is detected only after the current turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve));
@@ -1280,6 +1895,29 @@ async function run() {
   }
   if (result !== undefined) write(3, result);
   report({ unfinished: false });
+}
+
+async function run() {
+  const unfinished = mistake("the function did not return").message;
+  const begin = () => {
+    // Report this in advance, because no `exit` handler runs if the process is replaced or ended natively.
+    report({ unfinished });
+    const { signal } = cancellation;
+    return makeContext(signal, () => signal === cancellation.signal);
+  };
+  const context = begin();
+  const reuse = reusedDirectories && (await import("./reuse.mjs"));
+  const handler = await load();
+  const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
+  await call(handler, context);
+  while (reuse?.waitForCall()) {
+    cancellation = new AbortController();
+    await reuse.catchUp();
+    restoreDirectories();
+    cancellation.signal.throwIfAborted();
+    reuse.acceptCall();
+    await call(handler, begin());
+  }
   // Open connections and timers must not keep the attempt alive.
   end(0);
 }
@@ -1299,230 +1937,86 @@ run().catch(fail);
 
 """###),
 ("launch.py", ###"""
-"""Calls the function of a Python handler, and reports the outcome.
+"""Calls the function of a Python handler.
 
 python3 launch.py ROOT FILE NAME
+
+Python compiles its main file at every start, so the code is in a module, which has byte code.
 """
 
-from __future__ import annotations
-
-import atexit
-import builtins
-import importlib.machinery
-import importlib.util
-import inspect
-import os
-import signal
-import sys
-import threading
-import traceback
-from pathlib import Path
-from types import ModuleType
-from typing import Any, NoReturn
-
-from carillon_handler import Context, _report, _write
-from carillon_json import declared_types, dumps
-
-# The module's directory is imported under this name, so that relative imports work.
-PACKAGE = "_carillon_module"
-ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
-FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
-# No file of a module can replace the modules that are already loaded.
-PRELOADED = set(sys.modules)
-
-
-class SourceError(Exception):
-    """An error in the handler's source. Its message includes the file and the line."""
-
-
-def add_package(root: str) -> None:
-    spec = importlib.machinery.ModuleSpec(PACKAGE, None, is_package=True)
-    spec.submodule_search_locations = [root]
-    sys.modules[PACKAGE] = importlib.util.module_from_spec(spec)
-
-
-def protect_standard_library(root: Path, folder: Path) -> None:
-    """Keeps a file such as `email.py` from replacing Python's own module for the whole process.
-
-    Only the other files in and below its directory still get that file from `import email`.
-    """
-    home = os.path.dirname(os.__file__)
-    standard = [path for path in sys.path if path == home or path.endswith("lib-dynload")]
-    shadows = {
-        path.stem: path
-        for directory in (root, folder)
-        for path in directory.iterdir()
-        if path.stem.isidentifier()
-        and path.stem not in PRELOADED
-        and importlib.machinery.PathFinder.find_spec(path.stem, standard)
-        and (path.suffix == ".py" or (path / "__init__.py").exists())
-    }
-    if not shadows:
-        return
-    sys.path[:] = dict.fromkeys([*standard, *sys.path])
-    original = builtins.__import__
-
-    def import_module(
-        name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0
-    ) -> ModuleType:
-        shadow = None if level else shadows.get(name.partition(".")[0])
-        if shadow:
-            importer = Path((globals or {}).get("__file__") or "")
-            target = shadow.parent.joinpath(*name.split("."))
-            exists = target.is_dir() or target.with_suffix(".py").exists()
-            if exists and importer != shadow and shadow.parent in importer.parents:
-                package = ".".join([PACKAGE, *shadow.parent.relative_to(root).parts])
-                return original(name, {"__package__": package}, None, fromlist, 1)
-        return original(name, globals, locals, fromlist, level)
-
-    builtins.__import__ = import_module
-
-
-def load(root: Path, file: str) -> ModuleType:
-    own = sys.path.pop(0)
-    sys.path[:] = dict.fromkeys([str((root / file).parent), str(root), *sys.path, own])
-    os.environ[ROOT_VARIABLE] = str(root)
-    os.environ[FOLDER_VARIABLE] = str((root / file).parent)
-    add_package(str(root))
-    protect_standard_library(root, (root / file).parent)
-    name = ".".join([PACKAGE, *(part.replace(".", "_") for part in Path(file[:-3]).parts)])
-    found = importlib.util.spec_from_file_location(name, root / file)
-    assert found and found.loader
-    module = sys.modules[name] = importlib.util.module_from_spec(found)
-    found.loader.exec_module(module)
-    return module
-
-
-def find(module: ModuleType, file: str, name: str) -> Any:
-    function = getattr(module, name, None)
-    if callable(function):
-        return function
-    own = [
-        key
-        for key, value in vars(module).items()
-        if inspect.isfunction(value) and value.__module__ == module.__name__
-    ]
-    hint = f"the file defines {', '.join(own[:20])}" if own else f"add 'def {name}(context):'"
-    raise SourceError(f"{file}:1: function '{name}' not found; {hint}")
-
-
-def location_of(function: Any, file: str) -> str:
-    code = getattr(inspect.unwrap(function), "__code__", None)
-    return f"{file}:{code.co_firstlineno if code else 1}"
-
-
-def wait(awaitable: Any, context: Context) -> Any:
-    """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
-    import asyncio  # Imported late, because it is slower to import than all the rest.
-
-    async def main() -> Any:
-        task = asyncio.ensure_future(awaitable)
-
-        def cancel() -> None:
-            context.signal.set()
-            task.cancel()
-
-        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, cancel)
-        return await task
-
-    return asyncio.run(main())
-
-
-def call(root: Path, file: str, name: str) -> None:
-    context = Context()
-    # The interrupted code may hold the event's lock, so another thread sets it.
-    signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=context.signal.set).start())
-    # Child processes get the default SIGTERM handling, and cannot write to the result.
-    os.register_at_fork(after_in_child=lambda: signal.signal(signal.SIGTERM, signal.SIG_DFL))
-    os.set_inheritable(3, False)
-    os.set_inheritable(4, False)
-    # Report this in advance, because no code here runs after `os._exit` or `os.exec`.
-    _report({"unfinished": f"{file}:1: importing the file did not finish"})
-    function = find(load(root, file), file, name)
-    location = location_of(function, file)
-    _report({"unfinished": f"{location}: the function did not return"})
-    try:
-        inspect.signature(function).bind(context)
-    except TypeError:
-        raise SourceError(f"{location}: '{name}' must take one argument, the context") from None
-    except ValueError:
-        pass  # The function has no signature to check.
-    if types := declared_types(function, Context):
-        context._convert(*types)
-    try:
-        value = function(context)
-        if inspect.isawaitable(value):
-            value = wait(value, context)
-    except SystemExit as exit:
-        if isinstance(exit.code, str):
-            raise
-        text = f"the process exited with code {exit.code or 0} before the function returned"
-        raise SourceError(f"{location}: {text}") from None
-    if context.signal.is_set():
-        # An interrupted function has no valid result, whoever sent the signal.
-        raise SourceError("the attempt was stopped")
-    try:
-        result = b"" if value is None else dumps(value)
-    except Exception as error:
-        # The function has done its work, which a retry would repeat.
-        _report({"final": True})
-        raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
-    _write(3, result)
-    _report({"unfinished": False})
-
-
-def describe(error: BaseException, root: Path, file: str) -> str:
-    """Returns the exception's message, prefixed with file and line for an error in the source."""
-    if isinstance(error, SyntaxError) and error.filename and error.lineno:
-        return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
-    frames = traceback.extract_tb(error.__traceback__)
-    own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
-    location = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
-    if isinstance(error, ImportError):
-        return f"{location}: {error}".replace(f"{root}/", "")
-    if isinstance(error, SystemExit) and not isinstance(error.code, str):
-        return f"{location}: the process exited while the file was being imported"
-    if type(error).__name__ == "CancelledError":
-        return f"{location}: the function was cancelled while waiting at this line"
-    # The message of a KeyError is only the key.
-    if isinstance(error, KeyError) or not str(error):
-        return "".join(traceback.format_exception_only(type(error), error)).strip()
-    return str(error)
-
-
-def end(status: int) -> NoReturn:
-    """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
-    atexit._run_exitfuncs()
-    for stream in (sys.stdout, sys.stderr):
-        if not stream.closed:
-            stream.flush()
-    os._exit(status)
-
-
-def main() -> None:
-    root, file, name = Path(sys.argv[1]).resolve(), sys.argv[2], sys.argv[3]
-    sys.argv = [str(root / file)]
-    try:
-        call(root, file, name)
-    except BaseException as error:
-        trace = error.__traceback__
-        while trace and trace.tb_frame.f_code.co_filename == __file__:
-            trace = trace.tb_next
-        details = "".join(traceback.format_exception(type(error), error, trace))
-        text = f"{error}\n" if isinstance(error, SourceError) else details
-        sys.stderr.write(text.replace(f"{root}/", ""))
-        message = describe(error, root, file)[:4000].replace("\0", "")
-        _report({"error": message.encode(errors="replace").decode()})
-        end(1)
-    end(0)
-
+import carillon_launch
 
 if __name__ == "__main__":
-    main()
+    carillon_launch.main()
 elif __name__ == "__mp_main__":
-    # A process spawned by `multiprocessing` looks up its function by the package's name.
-    add_package(os.environ[ROOT_VARIABLE])
-    protect_standard_library(Path(os.environ[ROOT_VARIABLE]), Path(os.environ[FOLDER_VARIABLE]))
+    carillon_launch.prepare_spawned_process()
+
+"""###),
+("reuse.mjs", ###"""
+// Lets one process serve several attempts. Sandbox/CallChannel.swift describes the protocol.
+import fs from "node:fs";
+
+const [CALLS, REPLIES, VARIABLES] = [5, 6, 7];
+const buffer = Buffer.alloc(8);
+const readMounts = () => fs.readFileSync("/proc/self/mountinfo", "latin1");
+
+function reply(number) {
+  buffer.writeUIntLE(number, 0, 6);
+  fs.writeSync(REPLIES, buffer);
+}
+
+/** Returns a function that restores the directories to the entries that they have now. */
+export function rememberDirectories(paths) {
+  const entries = paths.map((path) => [path, new Set(fs.readdirSync(path))]);
+  const [mounts, current] = [readMounts(), process.cwd()];
+  return () => {
+    process.chdir(current);
+    for (const [directory, kept] of entries) {
+      const added = fs.readdirSync(directory).filter((name) => !kept.has(name));
+      if (added.length > 0 && (fs.lstatSync(directory).isSymbolicLink() || readMounts() !== mounts)) {
+        throw new Error("the removal might reach files outside the directory");
+      }
+      for (const name of added) fs.rmSync(`${directory}/${name}`, { recursive: true });
+    }
+  };
+}
+
+/** Reports that the function has returned, and blocks the event loop. Returns false if no call follows. */
+export function waitForCall() {
+  reply(Math.max(1, process.resourceUsage().maxRSS));
+  for (;;) {
+    try {
+      return fs.readSync(CALLS, buffer, 0, 1, null) === 1;
+    } catch (error) {
+      if (error.code !== "EINTR") throw error;
+    }
+  }
+}
+
+/**
+ * Runs overdue timers and notices closed connections before the call is accepted. Their output belongs to
+ * no attempt, and if one of them throws, the worker gives the attempt to a new process.
+ */
+export async function catchUp() {
+  const streams = [process.stdout, process.stderr].map((stream) => [stream, stream.write]);
+  const discard = (...values) => {
+    if (typeof values.at(-1) === "function") process.nextTick(values.at(-1));
+    return true;
+  };
+  for (const [stream] of streams) stream.write = discard;
+  // The first turn of the event loop reads the end of a connection, and the second one closes it.
+  await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
+  for (const [stream, write] of streams) stream.write = write;
+}
+
+export function acceptCall() {
+  for (const entry of fs.readFileSync(VARIABLES, "utf8").split("\0").slice(0, -1)) {
+    const mark = entry.indexOf("=");
+    if (mark < 0) delete process.env[entry];
+    else process.env[entry.slice(0, mark)] = entry.slice(mark + 1);
+  }
+  reply(0);
+}
 
 """###),
   ]
