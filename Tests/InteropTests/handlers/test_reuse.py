@@ -195,12 +195,12 @@ class Reuse(NodeCase):
         last = self.call(self.job(PYTHON, **fields))
         self.assertNotEqual(first["loaded"], last["loaded"])
         for change in (
-            lambda: self.ctl("secret", "set", "changing", stdin="12345678"),
-            lambda: self.ctl("job", "update", job, "--env", "A=b"),
-            lambda: self.deploy("2"),
-            lambda: os.kill(last["pid"], signal.SIGKILL),
+            lambda _: self.ctl("secret", "set", "changing", stdin="12345678"),
+            lambda _: self.ctl("job", "update", job, "--env", "A=b"),
+            lambda _: self.deploy("2"),
+            lambda pid: os.kill(pid, signal.SIGKILL),
         ):
-            change()
+            change(last["pid"])
             end = self.call(job, "c.secret('changing')[::-1]")
             self.assertEqual((end["loaded"] == last["loaded"], end["value"]), (False, "87654321"))
             self.gone(last)
@@ -301,6 +301,8 @@ class PythonLauncher(Case):
 
     def test_late_imports_and_lazy_members_behave_like_eager_ones(self):
         source = """
+            import importlib, urllib
+            assert importlib.util and urllib.parse
             import dataclasses, os, pickle, signal, typing
             from carillon_handler import *
             def run(c: Context["int"]):
