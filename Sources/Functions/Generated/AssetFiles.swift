@@ -850,7 +850,31 @@ class SourceError(Exception):
     """An error in the handler's source. Its message includes the file and the line."""
 
 
+class ImplicitSubmodules:
+    """Lets a handler use `urllib.parse` after `import urllib`, as those of earlier releases could."""
+
+    NAMES = {"collections": ["abc"], "importlib": ["machinery", "util"], "urllib": ["parse"]}
+
+    @classmethod
+    def find_spec(cls, package: str, path: object = None, target: object = None) -> Any:
+        if package not in cls.NAMES:
+            return None
+
+        def find_attribute(name: str) -> ModuleType:
+            if name not in cls.NAMES[package]:
+                raise AttributeError(f"module {package!r} has no attribute {name!r}")
+            return __import__(f"{package}.{name}", fromlist=["__name__"])
+
+        spec: Any = PathFinder.find_spec(package)
+        if spec and hasattr(spec.loader, "create_module"):
+            module = type(sys)(package)
+            vars(module)["__getattr__"] = find_attribute
+            spec.loader.create_module = lambda _: module
+        return spec
+
+
 def add_package(root: str) -> None:
+    sys.meta_path.insert(0, ImplicitSubmodules)
     spec = ModuleSpec(PACKAGE, None, is_package=True)
     spec.submodule_search_locations = [root]
     sys.modules[PACKAGE] = module_from_spec(spec)
