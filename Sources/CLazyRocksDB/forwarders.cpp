@@ -6,9 +6,11 @@
 // startup again. That is slower but still correct, and a test in ProcessTests reports it.
 
 #include <dlfcn.h>
+#include <errno.h>
 #include <rocksdb/c.h>
 #include <rocksdb/version.h>
 #include <stdio.h>
+#include <string.h>
 #include <sysexits.h>
 #include <unistd.h>
 
@@ -26,12 +28,13 @@ namespace {
 }
 
 // The library's name includes the minor version if RocksDB was built with Make, but not with CMake.
+// A library that exists but cannot be loaded is reported, and not replaced by another minor version.
 void *load() {
   void *library = dlopen("librocksdb.so." TEXT(ROCKSDB_MAJOR) "." TEXT(ROCKSDB_MINOR), RTLD_NOW);
   if (library) return library;
   char reason[512];
   snprintf(reason, sizeof reason, "%s", dlerror());
-  library = dlopen("librocksdb.so." TEXT(ROCKSDB_MAJOR), RTLD_NOW);
+  if (strstr(reason, strerror(ENOENT))) library = dlopen("librocksdb.so." TEXT(ROCKSDB_MAJOR), RTLD_NOW);
   if (!library) fail(reason);
   return library;
 }

@@ -36,7 +36,8 @@ import Testing
     "status --generate-completion-script bash", "status --experimental-dump-help", run(values: 65),
   ])
   func otherLineIsLeftToTheCompleteParser(_ line: String) async {
-    #expect(Self.contents(await DirectParse.command(ShellLine.words(line))) == nil)
+    let arguments = Control.normalized(ShellLine.words(line))
+    #expect(Self.contents(await DirectParse.command(arguments)) == nil)
   }
 
   /// The direct parse skips the groups, so it would skip their options.

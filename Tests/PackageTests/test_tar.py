@@ -96,6 +96,13 @@ class OnGlibc234(unittest.TestCase):
         )
         self.assertRegex(output, r"glibc 2\.34\nCOMPLETED")
 
+    def test_clusterctl_finds_the_bundled_rocksdb_when_it_restores_a_backup(self):
+        output = self.sh(
+            """clusterctl snapshot save /backup --timeout 90s
+            clusterctl snapshot restore /backup --data /restored --name n1 --address 127.0.0.1:1"""
+        )
+        self.assertIn("restored into /restored", output)
+
     def test_a_node_runs_the_handler_of_a_module(self):
         module = self.root / "hello"
         module.mkdir()

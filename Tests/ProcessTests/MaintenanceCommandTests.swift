@@ -32,13 +32,13 @@ extension ProcessTests {
       clusterctl snapshot inspect backup
       # If grep finds RocksDB, add the functions that Storage has begun to call to CLazyRocksDB.
       ldd "$(command -v clusterctl)" | status 1 grep rocksdb
-      restore() { clusterctl snapshot restore backup --data "$1" --name n1 --address 127.0.0.1:1; }
-      restore restored
+      restore() { clusterctl snapshot restore backup --data restored --name n1 --address 127.0.0.1:1; }
       mkdir broken
       library=$(ldd "$(command -v clusterd)" | awk '/librocksdb/ { print $1 }')
-      touch "broken/$library" "broken/${library%.*}"
-      LD_LIBRARY_PATH=broken status 69 restore failed 2> said
+      touch "broken/$library"
+      LD_LIBRARY_PATH=broken status 69 restore 2> said
       grep 'error: cannot load RocksDB' said
+      restore
       [ ! -e ./- ]
       status 74 clusterctl snapshot save - > /dev/full
 

@@ -147,6 +147,7 @@ extension FieldValues {
 extension String {
   /// Whether this path is `parent` or names a field in it.
   func isOrIsIn(_ parent: String) -> Bool {
+    // The first test avoids building a string for most paths.
     hasPrefix(parent) && (self == parent || hasPrefix(parent + "."))
   }
 
