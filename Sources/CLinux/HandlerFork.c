@@ -19,7 +19,6 @@ static volatile bool has_begun;
 // but the supervisor reads it only after the keeper has closed the progress pipe.
 static void die_with_supervisor(void) {
   fcntl(CARILLON_REPORT, F_SETOWN, getpid());
-  if (fcntl(CARILLON_REPORT, F_SETSIG, SIGKILL) == 0) fcntl(CARILLON_REPORT, F_SETFL, O_ASYNC);
   struct pollfd broken = {CARILLON_REPORT, 0, 0};
   if (poll(&broken, 1, 0) > 0) _exit(127);
 }
@@ -32,7 +31,7 @@ __attribute__((noinline)) static _Noreturn void run_handler(const carillon_spawn
 }
 
 // The C library has no wrapper for clone3, and a child on its parent's stack must not return from
-// syscall(2). Returns the child's pid or a negative errno.
+// syscall(2). Returns the child's pid or a negative number.
 __attribute__((noinline)) static pid_t clone_handler(
     const struct clone_args *arguments, const carillon_spawn_t *spawn, pid_t keeper) {
 #if defined(__x86_64__)
@@ -47,7 +46,7 @@ __attribute__((noinline)) static pid_t clone_handler(
   register long number __asm__("x8") = SYS_clone3;
   __asm__ volatile("svc 0" : "+r"(result) : "r"(size), "r"(number) : "memory");
 #else
-#error "add this architecture's system call instruction"
+  long result = -1;
 #endif
   if (result == 0) run_handler(spawn, keeper);
   return (pid_t)result;
@@ -76,6 +75,9 @@ pid_t carillon_start_handler(const carillon_spawn_t *spawn) {
     if ((handler = carillon_clone(0)) == 0) carillon_exec(spawn, keeper);
     return handler;
   }
+  // The keeper both sets and clears the flag for `die_with_supervisor`, because under an emulator vfork
+  // may return early.
+  if (fcntl(CARILLON_REPORT, F_SETSIG, SIGKILL) == 0) fcntl(CARILLON_REPORT, F_SETFL, O_ASYNC);
   // Planning must not count against the attempt's limits.
   if (spawn->unified_group && !spawn->plan) handler = start_in_group(*spawn, keeper);
   if (handler < 0 && (handler = vfork()) == 0) run_handler(spawn, keeper);

@@ -251,8 +251,11 @@ extension SupervisorLoop {
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
   mutating func stop(_ index: Int, _ reason: HandlerEndReason, grace: TimeSpan) {
     if case .finishing = attempts[index].phase { return attempts[index].beginCleanUp() }
-    // A handler that has not started yet needs no grace period.
-    if attempts[index].starting != nil { return kill(index, reason) }
+    if attempts[index].starting != nil {
+      // A handler that has not started yet needs no grace period.
+      guard let pid = unreportedHandler(index) else { return kill(index, reason) }
+      attempts[index].pid = pid
+    }
     readReplies(index)
     if attempts[index].isBetweenCalls { return kill(index, reason) }
     if case .returned = attempts[index].reuse?.stage { dismiss(index) }
@@ -274,6 +277,14 @@ extension SupervisorLoop {
     }
   }
 
+  /// Returns the pid of a handler that already runs its program although its attempt is still
+  /// `starting`. On a busy host, the keeper may close the progress pipe much later.
+  private func unreportedHandler(_ index: Int) -> Int32? {
+    ProcessTable.children(of: attempts[index].keeper).first.flatMap {
+      ProcessTable.entry($0)?.isFork == false ? $0 : nil
+    }
+  }
+
   /// Kills the whole attempt immediately.
   mutating func kill(_ index: Int, _ reason: HandlerEndReason) {
     switch attempts[index].phase {
@@ -288,7 +299,9 @@ extension SupervisorLoop {
     case .killed: return
     }
     let start = attempts[index].start
-    if attempts[index].starting != nil, Kernel.now() >= attempts[index].began + .seconds(1) {
+    if attempts[index].starting != nil, Kernel.now() >= attempts[index].began + .seconds(1),
+      unreportedHandler(index) == nil
+    {
       let paths = [start.directory, start.arguments[0]] + (start.sandbox?.writablePaths ?? [])
       let message =
         """

@@ -28,7 +28,11 @@ import Testing
     try #require(try ScratchTests.shell("install '\(program).text' '\(program)'") == 0)
     let fixture = try SupervisorFixture(program: program, in: temporary)
     let end = try fixture.run(
-      "ls /proc/self/fd; echo; until [ \"$(ls /proc/$PPID/fd)\" = 0 ]; do sleep 0.01; done; echo 0")
+      """
+      ls /proc/self/fd; echo
+      for _ in $(seq 50); do [ "$(ls /proc/$PPID/fd)" = 0 ] && break; sleep 0.1; done
+      ls /proc/$PPID/fd
+      """)
     // `ls` opens one more. The keeper closes all but its report.
     #expect(fixture.text(end.attempt, .output) == "0\n1\n2\n3\n4\n5\n\n0\n")
   }

@@ -10,13 +10,12 @@ struct AttemptFileThreads: Sendable {
   private static let maxThreads = 16
 
   private let main: NIOThreadPool
-  /// Empty if the main file thread does all the work.
   private let queues: [DispatchQueue]
 
   /// - Parameter main: a pool with one thread.
-  init(after main: NIOThreadPool, threads: Int = System.coreCount / 2) {
+  init(after main: NIOThreadPool, threads: Int = max(2, System.coreCount / 2)) {
     self.main = main
-    let count = threads > 1 ? min(threads, AttemptFileThreads.maxThreads) : 0
+    let count = min(threads, AttemptFileThreads.maxThreads)
     queues = (0..<count).map { DispatchQueue(label: "attempt-files-\($0)") }
   }
 
@@ -44,7 +43,6 @@ struct AttemptFileThreads: Sendable {
 
   private func forward(_ token: UInt64, _ task: @escaping @Sendable (_ isActive: Bool) -> Void) {
     main.submit { state in
-      if queues.isEmpty { return task(state == .active) }
       // The token is hashed, because a worker may receive only every second or third token.
       let queue = queues[Int(token.hashValue.magnitude % UInt(queues.count))]
       if state == .active { queue.async { task(true) } } else { queue.sync { task(false) } }

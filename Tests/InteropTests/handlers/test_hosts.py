@@ -144,6 +144,13 @@ class Programs(Host):
         daemon.wait_until("it runs", lambda: os.readlink(f"/proc/{daemon.pid}/exe") == str(server))
         return f"/sbin/start-stop-daemon --start --test --oknodo --exec {server}"
 
+    @unittest.skipIf(os.path.exists("/etc/ld.so.preload"), "preloaded libraries need large keepers")
+    def test_the_keepers_of_a_real_worker_are_small(self):
+        self.start_worker()
+        maps = self.printed("cat /proc/$PPID/maps")
+        self.assertIn("libc.so", maps)
+        self.assertNotIn("libstdc++", maps)
+
     def test_a_users_watchdog_sees_its_daemon(self):
         self.start_worker("--worker-users", "daemon")
         self.assertIn("already running", self.printed(self.watchdog(), user="daemon"))

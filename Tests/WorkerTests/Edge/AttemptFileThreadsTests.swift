@@ -20,9 +20,9 @@ import Testing
     let pool = NIOThreadPool(numberOfThreads: 1)
     pool.start()
     let (files, log) = (AttemptFileThreads(after: pool, threads: threads), Log())
-    // With several threads, the first task cannot end before the main thread has passed all others.
+    // The first task cannot end before the main thread has passed all others.
     let passed = DispatchSemaphore(value: 0)
-    if threads > 1 { files.submit(for: 0) { passed.wait() } }
+    files.submit(for: 0) { passed.wait() }
     for token in UInt64(0)..<200 {
       pool.submit { _ in log.add(0, token) }
       for step in 1...3 { files.submit(for: token) { log.add(step, token) } }
