@@ -16,6 +16,8 @@ public final class UnaryCall {
   public private(set) var attempts = 0
   /// The attempts that an overloaded cluster rejected, which do not count towards the limit.
   private var overloadedAttempts = 0
+  /// The time for retrying unprocessed attempts starts again at the last such rejection.
+  private var overloadedAt: Monotonic?
   /// The open attempts, each with the index of its address and its call.
   private var open: [(number: Int, index: Int, call: ClientCall)] = []
   private var timer: Scheduled<Void>?
@@ -104,6 +106,7 @@ public final class UnaryCall {
     if outcome.code == .unavailable { channel.avoid(index) }
     if failure.reason == .overloaded {
       overloadedAttempts += 1
+      overloadedAt = channel.turn.now
       // Further hedged attempts would reach the same leader.
       timer?.cancel()
     }
@@ -120,7 +123,8 @@ public final class UnaryCall {
       ? CallRetryPolicy.Decision.giveUp
       : options.retry.decide(
         outcome, attempt: attempts - overloadedAttempts,
-        elapsed: options.timeout - (deadline - channel.turn.now),
+        elapsed: overloadedAt.map { channel.turn.now - $0 } ?? options.timeout
+          - (deadline - channel.turn.now),
         isRepeatable: options.isRepeatable, left: deadline - channel.turn.now,
         jitter: channel.jitter())
     switch decision {

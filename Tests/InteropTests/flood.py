@@ -21,8 +21,7 @@ class Flood:
     """Publishes about 500 events per second with a stock client, for at most two minutes."""
 
     def __init__(self, address):
-        options = [("grpc.use_local_subchannel_pool", 1), ("grpc.enable_http_proxy", 0)]
-        self.channels = [grpc.insecure_channel(address, options) for _ in range(3)]
+        self.channel = grpc.insecure_channel(address, [("grpc.enable_http_proxy", 0)])
         self.stopped, self.thread = threading.Event(), threading.Thread(target=self.send)
         self.open, self.rejection = set(), None
 
@@ -33,14 +32,13 @@ class Flood:
     def __exit__(self, *_):
         self.stopped.set()
         self.thread.join()
-        for channel in self.channels:
-            channel.close()
+        self.channel.close()
 
     def send(self):
-        stubs = [channel.unary_unary(PUBLISH) for channel in self.channels]
-        for count in [1_200] + [25] * 2_400:
-            for index in range(min(count, 2_500 - len(self.open))):
-                call = stubs[index % len(stubs)].future(EVENT)
+        publish = self.channel.unary_unary(PUBLISH)
+        for count in [200] + [25] * 2_400:
+            for _ in range(min(count, 900 - len(self.open))):
+                call = publish.future(EVENT)
                 self.open.add(call)
                 call.add_done_callback(self.ended)
             if self.stopped.wait(0.05):

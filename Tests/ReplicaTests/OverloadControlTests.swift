@@ -18,7 +18,7 @@ import Units
   }
 
   private struct Run {
-    var control = OverloadControl(OverloadLimits(), minWaiting: OverloadLimits().minWaiting)
+    var control = OverloadControl(OverloadLimits())
     /// For each step, the queue's length in milliseconds and the number of rejected calls.
     var waits: [Int] = []
     var rejected: [Int] = []

@@ -12,7 +12,7 @@ import Units
   private static func leader() -> SoloLeader {
     var limits = ReplicaLimits()
     (limits.batchCommands, limits.pacing.isOn) = (8, false)
-    (limits.overload.minWaiting, limits.overload.minWaitingBatches) = (16, 4)
+    limits.overload.minWaiting = 16
     return SoloLeader(sync: .milliseconds(50), limits: limits, answersReads: true)
   }
 
@@ -40,13 +40,15 @@ import Units
     }
   }
 
-  @Test func operatorGoesFirstAndNewWorkKeepsItsOrder() throws {
+  @Test func reportsGoFirstAndClientsKeepTheirOrder() throws {
     let leader = Self.leader()
     let calls = try Self.overload(leader)
+    let sent = leader.now
+    let report = leader.send(Command(CommandHeader(.complete)))
     let pause = Command(
       CommandHeader(.pauseQueue), body: PauseQueueRequest(queue: "default").encoded())
-    #expect(try leader.call(pause).took <= .milliseconds(150))
-    leader.wait(.milliseconds(800))
+    #expect(try leader.call(pause).took < .seconds(1))
+    #expect(try #require(leader.answers[report]).at - sent <= .milliseconds(150))
     let ids = try calls.map {
       try EnqueueResponse(decoding: #require(Self.response(leader.answers[$0]?.answer))).execution
     }
@@ -81,6 +83,28 @@ import Units
     }
     #expect(leader.answers.values.contains { Self.isRejection($0.answer) })
     try leader.call(SoloLeader.enqueue())
+  }
+
+  /// The default limits apply, and the log takes 200 of these calls per second.
+  @Test func largeCallsAreRejectedBeforeTheyWaitForASecond() throws {
+    let leader = SoloLeader(sync: .milliseconds(20))
+    let large = Command(CommandHeader(.publishEvents), body: Bytes(repeating: 0, count: 13_000))
+    var sent: [CallID: Monotonic] = [:]
+    for _ in 0..<600 {
+      sent[leader.send(large)] = leader.now
+      leader.wait(.microseconds(2_500))
+    }
+    leader.wait(.seconds(1))
+    for (call, time) in sent { #expect(try #require(leader.answers[call]).at - time < .seconds(1)) }
+  }
+
+  @Test func newWorkLeavesCapacityForOtherCallsDuringAStall() throws {
+    var limits = ReplicaLimits()
+    limits.waitingCalls = 40
+    let leader = SoloLeader(limits: limits)
+    for _ in 0..<50 { leader.send(SoloLeader.enqueue()) }
+    try leader.call(ClientCommands.createJob("other"))
+    #expect(leader.replica.machine.counts.created == 30)
   }
 
   @Test func grantsKeepUpWithTheAcceptedWork() throws {

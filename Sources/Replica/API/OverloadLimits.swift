@@ -8,10 +8,8 @@ public struct OverloadLimits: Hashable, Sendable {
   /// single stall cause fewer.
   public var congestedWindows = 4
   /// An overload begins only if more calls than this are waiting, so that a few callers are never
-  /// rejected, however slow the machine is. A single connection cannot have this many open calls.
+  /// rejected, however slow the machine is. A large call counts as up to 16 calls (`Caller.load`).
   public var minWaiting = 1_024
-  /// The same limit for large batches of executions.
-  public var minWaitingBatches = 128
   /// An overload begins only if a new call would have to wait for this long.
   public var startWait = TimeSpan.milliseconds(500)
   /// During an overload, the wait is kept between this duration and twice this duration.

@@ -52,7 +52,8 @@ struct Batch: Sendable {
 struct BatchQueue: Sendable {
   private(set) var batches: Deque<Batch> = []
   private(set) var bytes = 0
-  private(set) var calls = 0
+  /// The sum of `Caller.load`.
+  private(set) var load = 0
 
   /// Whether the queue is a single open batch that contains only changes of definitions.
   var hasOnlyDefinitions: Bool {
@@ -68,7 +69,7 @@ struct BatchQueue: Sendable {
       batches.append(Batch())
     }
     bytes += command.size
-    calls += 1
+    load += caller.load
   }
 
   /// Stamps the first batch and returns its bytes. The batch stays in the queue until Raft has
@@ -81,7 +82,7 @@ struct BatchQueue: Sendable {
   mutating func popFirst() -> Batch? {
     guard let batch = batches.popFirst() else { return nil }
     bytes -= batch.size
-    calls -= batch.callers.count
+    load -= batch.callers.reduce(0) { $0 + $1.load }
     return batch
   }
 }

@@ -16,6 +16,9 @@ struct Caller: Sendable {
   var keyHash: UInt64 = 0
 
   var isNewWork: Bool { newWorkCost > 0 }
+  /// The number of small calls that this call counts as when overload is measured. The upper limit
+  /// ensures that a few callers are never rejected, however large their calls are.
+  var load: Int { isNewWork ? min(max(newWorkCost / 4, 1), 16) : 0 }
   var isOwn: Bool { call == Caller.own.call }
 }
 

@@ -12,8 +12,13 @@ extension Replica {
     }
     let lane = Lane(of: command)
     let isNewWork = command.header.kind.isNewWork
-    let queued =
-      proposals[lane].bytes + (isNewWork && lane == .ordinary ? proposals.newWork.bytes : 0)
+    let waitsInLine =
+      !proposals.newWork.waiting.isEmpty && lane == .ordinary
+      && !command.header.advancesAcceptedWork
+    var queued = proposals[lane].bytes
+    if waitsInLine {
+      queued += isNewWork ? proposals.newWork.bytes.newWork : proposals.newWork.bytes.other
+    }
     if let refusal = refusal(of: command, queued: queued) {
       return effects.append(.answer(call, failure(refusal)))
     }
@@ -27,6 +32,7 @@ extension Replica {
     }
     let caller = Caller(call: call, hasKey: command.header.idempotency != nil)
     if isNewWork { return acceptNewWork(command, caller, in: lane) }
+    if waitsInLine { return proposals.newWork.append(command, caller) }
     proposals[lane].append(command, caller, [], maximum: limits.batchCommands)
   }
 
@@ -36,7 +42,9 @@ extension Replica {
   private func refusal(of command: Command, queued: Int) -> Failure? {
     if digests.isDisputed { return Replica.disputed }
     if let full = spaceFailure(for: command) { return full }
-    if waitingCalls >= limits.waitingCalls
+    // While the log is stalled, new work must leave capacity for reports, reads and operators.
+    let reserve = command.header.kind.isNewWork ? limits.waitingCalls / 4 : 0
+    if waitingCalls >= limits.waitingCalls - reserve
       || queued + command.size > Int(limits.waitingBytes.rawValue) && queued > 0
     {
       return Failure(

@@ -3,8 +3,7 @@ package import StateMachine
 import Units
 
 extension CommandKind {
-  /// Whether the command submits executions or events. Under overload, only these commands are delayed
-  /// and rejected. Each is a call of its own, whose order among unanswered calls is not promised.
+  /// Whether the command submits executions or events. Under overload, only these commands are rejected.
   package var isNewWork: Bool {
     switch self {
     case .enqueue, .enqueueBatch, .enqueueItems, .executeJob, .publishEvents, .callHook: true
@@ -13,14 +12,31 @@ extension CommandKind {
   }
 }
 
+extension CommandHeader {
+  /// Whether the command comes from a worker or a consumer, and therefore overtakes `NewWorkQueue`. This
+  /// holds for all commands of a session or a consumer's stream, so they keep their order.
+  var advancesAcceptedWork: Bool {
+    switch kind {
+    case .openSession, .closeSession, .deliver: true
+    default: !kind.isNewWork && (session != .none || kind.has(.floods))
+    }
+  }
+}
+
 /// New work that waits to enter the ordinary lane. The lane takes only as much new work as keeps the log
-/// busy, so reports, grants and operators' commands never wait behind a backlog. New work keeps its
-/// order, overtakes nothing, and cannot starve.
+/// busy, so reports and the leader's own commands never wait behind a backlog. New work overtakes
+/// nothing, and cannot starve.
+///
+/// Clients' other commands also wait here, behind any earlier new work. Otherwise a purge could miss
+/// executions that were submitted before it.
 struct NewWorkQueue: Sendable {
   private(set) var waiting: Deque<(command: Command, caller: Caller)> = []
-  private(set) var bytes = 0
+  /// Counted separately, so that new work cannot use up the limit of other commands.
+  private(set) var bytes = (newWork: 0, other: 0)
+  /// The sum of `Caller.load`.
+  private(set) var load = 0
   /// The new work that has entered the lane and is not applied yet.
-  private var inFlight = (calls: 0, cost: 0)
+  private(set) var inFlight = (load: 0, cost: 0)
   private var yieldsToGrantsUntil = Monotonic.zero
 
   /// Returns how much of an entry the command fills, from 1 to `batchCommands`.
@@ -36,26 +52,28 @@ struct NewWorkQueue: Sendable {
 
   func hasCapacity(batchCommands: Int, entries: Int, at now: Monotonic) -> Bool {
     inFlight.cost < batchCommands * entries
-      && (inFlight.calls < batchCommands || now >= yieldsToGrantsUntil)
+      && (inFlight.load < batchCommands || now >= yieldsToGrantsUntil)
   }
 
   mutating func append(_ command: Command, _ caller: Caller) {
     waiting.append((command, caller))
-    bytes += command.size
+    if caller.isNewWork { bytes.newWork += command.size } else { bytes.other += command.size }
+    load += caller.load
   }
 
   mutating func popFirst() -> (command: Command, caller: Caller)? {
-    guard let first = waiting.popFirst() else { return nil }
-    bytes -= first.command.size
-    return first
+    guard let (command, caller) = waiting.popFirst() else { return nil }
+    if caller.isNewWork { bytes.newWork -= command.size } else { bytes.other -= command.size }
+    load -= caller.load
+    return (command, caller)
   }
 
   mutating func enteredLane(_ caller: Caller) {
-    inFlight = (inFlight.calls + 1, inFlight.cost + caller.newWorkCost)
+    inFlight = (inFlight.load + caller.load, inFlight.cost + caller.newWorkCost)
   }
 
   mutating func applied(_ caller: Caller) {
     // A dispute resets this queue while entries are still in flight.
-    inFlight = (max(0, inFlight.calls - 1), max(0, inFlight.cost - caller.newWorkCost))
+    inFlight = (max(0, inFlight.load - caller.load), max(0, inFlight.cost - caller.newWorkCost))
   }
 }

@@ -5,10 +5,9 @@ import Units
 /// The expected wait of a call is the queue's length divided by the rate at which calls are served.
 /// Unlike the age of the oldest call, it reacts immediately to a rejection, so the control does not
 /// oscillate. Measurements are taken only when calls are served, so a stall of any length counts as
-/// one measurement.
+/// one measurement. All numbers of calls are sums of `Caller.load`.
 struct OverloadControl: Sendable {
   private let limits: OverloadLimits
-  private let minWaiting: Int
   private var window = (start: Monotonic.zero, waiting: 0, served: 0)
   /// The calls served per second in the last five windows. One stall does not change their median.
   private var rates: [Int] = []
@@ -20,10 +19,7 @@ struct OverloadControl: Sendable {
   private var rejectionsDue = 0
   private var activeUntil = Monotonic.zero
 
-  init(_ limits: OverloadLimits, minWaiting: Int) {
-    self.limits = limits
-    self.minWaiting = minWaiting
-  }
+  init(_ limits: OverloadLimits) { self.limits = limits }
 
   func isActive(at now: Monotonic) -> Bool { now < activeUntil }
 
@@ -44,8 +40,9 @@ struct OverloadControl: Sendable {
     rejectionsDue = min(rejectionsDue + 1_000 * (waiting - target) / (2 * target - waiting), 32_000)
   }
 
-  /// Records that `count` calls were applied, while `waiting` calls are still in the queue.
-  mutating func served(_ count: Int, waiting: Int, at now: Monotonic) {
+  /// Records that `count` calls were applied, while `waiting` calls are still in the queue, and
+  /// `inFlight` calls have left it but are not applied yet.
+  mutating func served(_ count: Int, waiting: Int, inFlight: Int = 0, at now: Monotonic) {
     window.served += count
     let duration = now - window.start
     guard duration >= limits.window, duration > .zero else { return }
@@ -55,10 +52,10 @@ struct OverloadControl: Sendable {
 
     let rate = rates.sorted()[rates.count / 2]
     func calls(in wait: TimeSpan) -> Int { rate * Int(wait.milliseconds) / 1_000 }
-    target = max(minWaiting / 2, calls(in: limits.targetWait))
+    target = max(limits.minWaiting / 2, calls(in: limits.targetWait))
     congestion += isDraining ? -1 : 1
-    congestion = waiting > minWaiting ? min(max(congestion, 0), limits.congestedWindows) : 0
-    if congestion == limits.congestedWindows, waiting > calls(in: limits.startWait) {
+    congestion = waiting > limits.minWaiting ? min(max(congestion, 0), limits.congestedWindows) : 0
+    if congestion == limits.congestedWindows, waiting + inFlight > calls(in: limits.startWait) {
       activeUntil = now + limits.recovery
     }
   }

@@ -14,7 +14,7 @@ extension Failure {
   package static let overloadDelay = TimeSpan.milliseconds(500)
 }
 
-/// Delays new work in favor of all other commands, and rejects it during an overload.
+/// Delays new work in favor of accepted work, and rejects it during an overload.
 extension Replica {
   /// Whether the next small call with new work would be rejected, unless it is a retry.
   package func limitsNewWork(at time: Monotonic) -> Bool { limitsNewWork(in: .ordinary, at: time) }
@@ -44,7 +44,7 @@ extension Replica {
   }
 
   private func waitingNewWork(in lane: Lane) -> Int {
-    lane == .bulk ? proposals[.bulk].calls : proposals.newWork.waiting.count
+    lane == .bulk ? proposals[.bulk].load : proposals.newWork.load
   }
 
   mutating func acceptNewWork(_ command: Command, _ caller: Caller, in lane: Lane) {
@@ -72,7 +72,9 @@ extension Replica {
 
   /// Moves waiting calls to the ordinary lane, behind the reports and grants of this turn.
   mutating func releaseNewWork() {
-    while laneTakesNewWork, let (command, caller) = proposals.newWork.popFirst() {
+    while laneTakesNewWork || proposals.newWork.waiting.first?.caller.isNewWork == false,
+      let (command, caller) = proposals.newWork.popFirst()
+    {
       proposals.newWork.enteredLane(caller)
       proposals[.ordinary].append(command, caller, [], maximum: limits.batchCommands)
     }
@@ -82,7 +84,7 @@ extension Replica {
     guard isLeader, entry.position.term == leadership.term else { return }
     var count = 0
     for caller in entry.callers where caller.isNewWork {
-      count += 1
+      count += caller.load
       if entry.lane == .ordinary { proposals.newWork.applied(caller) }
       if caller.hasKey, let calls = proposals.pendingKeys?[caller.keyHash] {
         proposals.pendingKeys?[caller.keyHash] = calls > 1 ? calls - 1 : nil
@@ -90,14 +92,13 @@ extension Replica {
     }
     guard count > 0 else { return }
     if proposals.overload.isEmpty {
-      let limits = limits.overload
-      proposals.overload = Lane.allCases.map {
-        OverloadControl(
-          limits, minWaiting: $0 == .bulk ? limits.minWaitingBatches : limits.minWaiting)
-      }
+      proposals.overload = Array(
+        repeating: OverloadControl(limits.overload), count: Lane.allCases.count)
     }
+    let inFlight = entry.lane == .ordinary ? proposals.newWork.inFlight.load : 0
     let (waiting, time) = (waitingNewWork(in: entry.lane), now)
-    proposals.overload[entry.lane.rawValue].served(count, waiting: waiting, at: time)
+    proposals.overload[entry.lane.rawValue].served(
+      count, waiting: waiting, inFlight: inFlight, at: time)
     if !proposals.overload.contains(where: { $0.isActive(at: time) }) {
       proposals.pendingKeys = nil
     } else if proposals.pendingKeys == nil {

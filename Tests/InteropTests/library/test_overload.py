@@ -55,7 +55,7 @@ class Overload(unittest.TestCase):
 
             return eventually("a rejection", probe, 60)
 
-        for path in "/executions", "/hooks/git/push":
+        for path in "/executions", "/modules/git/hooks/push":
             answer = rejection(path)
             self.assertEqual((answer.status, answer.headers["Retry-After"]), (429, "1"), answer)
 
