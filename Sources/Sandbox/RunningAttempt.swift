@@ -35,6 +35,8 @@ struct RunningAttempt {
     /// The earliest time for the next measurement, or the start time of the one in progress.
     var dueAt = Monotonic.zero
     var isFinal = false
+    /// The number of bytes that the handler had added at the latest measurement.
+    var used: UInt64 = 0
   }
 
   let start: HandlerStart

@@ -89,12 +89,19 @@ extension SupervisorLoop {
       return dismiss(index)
     }
     guard hasFinalSpace(index, now), attempts[index].measurements.isEmpty else { return }
+    // Files in the directories of the import must not build up until a later attempt fails.
+    if let space = attempts[index].space,
+      space.used > attempts[index].start.limits.scratch.rawValue / 2
+    {
+      return dismiss(index)
+    }
     for descriptor in readableChannels(index) {
       var reads = 0
       while reads < 64, readChannel(descriptor, isLast: true) { reads += 1 }
     }
     let memory = carillon_process_memory(pid)
     if let limit = attempts[index].memory.limit, memory.anonymous > limit { kill(index, .memory) }
+    if attempts[index].exceedsCPUTime(pid) { kill(index, .cpu) }
     // The last output may have exceeded a limit, or the function may have closed a stream.
     guard attempts[index].phase == .running,
       attempts[index].channels.allSatisfy({ $0.descriptor >= 0 })
@@ -155,14 +162,7 @@ extension SupervisorLoop {
       kill(index, .terminated)
       return false
     case .called, .working, .dismissed:
-      // An rlimit would count the time of earlier attempts too.
-      let seconds = attempt.start.limits.cpuSeconds
-      let isOver =
-        seconds > 0
-        && tree.contains { process in
-          let earlier = process.pid == attempt.pid ? reuse.earlierOwnCPU : .zero
-          return (Kernel.cpuTime(of: process.pid) - earlier).milliseconds / 1_000 >= seconds
-        }
+      let isOver = tree.contains { attempt.exceedsCPUTime($0.pid) }
       if isOver { kill(index, .cpu) }
       return !isOver
     }
@@ -172,6 +172,13 @@ extension SupervisorLoop {
 extension RunningAttempt {
   /// Returns the part of the processes' total CPU time that the current attempt has used.
   func share(ofCPU total: TimeSpan) -> TimeSpan { max(.zero, total - (reuse?.earlierCPU ?? .zero)) }
+
+  /// Replaces the rlimit, which would count the time of earlier attempts too.
+  fileprivate func exceedsCPUTime(_ process: Int32) -> Bool {
+    guard let reuse, start.limits.cpuSeconds > 0 else { return false }
+    let used = Kernel.cpuTime(of: process) - (process == pid ? reuse.earlierOwnCPU : .zero)
+    return used.milliseconds / 1_000 >= start.limits.cpuSeconds
+  }
 
   func dropped(_ streams: [HandlerStream]) -> UInt64 {
     channels.reduce(0) { streams.contains($1.stream) ? $0 + $1.dropped : $0 }

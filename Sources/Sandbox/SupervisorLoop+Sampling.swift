@@ -26,7 +26,7 @@ extension SupervisorLoop {
     // An attempt that is sampled only for its peak memory is sampled less often as it gets older.
     let age = now - attempts[index].began
     let interval =
-      limits.memory != .zero || limits.scratch != .zero || countsProcesses
+      limits.memory != .zero || limits.scratch != .zero || countsProcesses || limits.cpuSeconds > 0
       ? RunningAttempt.samplingInterval
       : min(max(.microseconds(age.microseconds / 10), RunningAttempt.samplingInterval), .seconds(1))
     attempts[index].sampleAt = now + (attempts[index].memory.interval ?? interval)

@@ -40,7 +40,9 @@ extension SupervisorLoop {
     attempts[index].space?.dueAt = now + max((now - meter.dueAt) * 9, .milliseconds(50))
     var reader = ByteReader(bytes[...])
     let used = reader.littleEndian(UInt64.self) ?? 0
-    if used - min(used, meter.initial) > attempts[index].start.limits.scratch.rawValue {
+    let added = used - min(used, meter.initial)
+    attempts[index].space?.used = added
+    if added > attempts[index].start.limits.scratch.rawValue {
       kill(index, .scratch)
     }
   }

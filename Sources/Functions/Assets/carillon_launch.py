@@ -30,31 +30,35 @@ FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
 RESERVED = """ast base64 binascii collections contextlib copy copyreg dataclasses datetime dis enum
     fnmatch functools importlib inspect ipaddress json keyword linecache math ntpath opcode operator
     pathlib re reprlib signal struct textwrap threading token tokenize traceback types typing urllib
-    warnings weakref"""
-PRELOADED = {*sys.modules, *RESERVED.split()}
+    warnings weakref""".split()
+PRELOADED = {*sys.modules, *RESERVED}
 
 
 class SourceError(Exception):
     """An error in the handler's source. Its message includes the file and the line."""
 
 
-class ImplicitSubmodules:
-    """Lets a handler use `urllib.parse` after `import urllib`, as those of earlier releases could."""
+class ReservedModules:
+    """Makes the reserved modules behave as if they were loaded, as they were in earlier releases.
 
-    NAMES = {"collections": ["abc"], "importlib": ["machinery", "util"], "urllib": ["parse"]}
+    Changes to `sys.path` do not affect them, and `import urllib` is enough to use `urllib.parse`.
+    """
+
+    PATH = sys.path[1:]
+    SUBMODULES = {"collections": ["abc"], "importlib": ["machinery", "util"], "urllib": ["parse"]}
 
     @classmethod
     def find_spec(cls, package: str, path: object = None, target: object = None) -> Any:
-        if package not in cls.NAMES:
+        if path or package not in RESERVED:
             return None
 
         def find_attribute(name: str) -> ModuleType:
-            if name not in cls.NAMES[package]:
+            if name not in cls.SUBMODULES[package]:
                 raise AttributeError(f"module {package!r} has no attribute {name!r}")
             return __import__(f"{package}.{name}", fromlist=["__name__"])
 
-        spec: Any = PathFinder.find_spec(package)
-        if spec and hasattr(spec.loader, "create_module"):
+        spec: Any = PathFinder.find_spec(package, cls.PATH)
+        if spec and package in cls.SUBMODULES and hasattr(spec.loader, "create_module"):
             module = type(sys)(package)
             vars(module)["__getattr__"] = find_attribute
             spec.loader.create_module = lambda _: module
@@ -62,7 +66,7 @@ class ImplicitSubmodules:
 
 
 def add_package(root: str) -> None:
-    sys.meta_path.insert(0, ImplicitSubmodules)
+    sys.meta_path.insert(0, ReservedModules)
     spec = ModuleSpec(PACKAGE, None, is_package=True)
     spec.submodule_search_locations = [root]
     sys.modules[PACKAGE] = module_from_spec(spec)

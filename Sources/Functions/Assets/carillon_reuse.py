@@ -6,6 +6,7 @@ Sandbox/CallChannel.swift describes the protocol.
 from __future__ import annotations
 
 import _signal
+import _thread
 import gc
 import os
 import sys
@@ -73,6 +74,9 @@ def wait_for_attempt(child: int) -> None:
 def fork_for_each_attempt(paths: list[str]) -> bool:
     """Returns only in the children, with whether the child runs the process's first attempt."""
     directories = Directories(paths)
+    if _thread._count():
+        text = "warning: with reuse, threads that start during the import do not exist in attempts"
+        print(text, file=sys.stderr, flush=True)
     if weakref := sys.modules.get("weakref"):
         # Otherwise the first child would delete the module's temporary directories when it exits.
         for finalizer in list(weakref.finalize._registry):

@@ -158,13 +158,14 @@ async function run() {
   const reuse = reusedDirectories && (await import("./reuse.mjs"));
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
+  const variables = reuse && new Map(Object.entries(process.env));
   await call(handler, context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();
     restoreDirectories();
     cancellation.signal.throwIfAborted();
-    reuse.acceptCall();
+    reuse.acceptCall(variables);
     await call(handler, begin());
   }
   // Open connections and timers must not keep the attempt alive.

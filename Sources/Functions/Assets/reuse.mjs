@@ -2,6 +2,7 @@
 import fs from "node:fs";
 
 const [CALLS, REPLIES, VARIABLES] = [5, 6, 7];
+const { env } = process;
 const buffer = Buffer.alloc(8);
 const readMounts = () => fs.readFileSync("/proc/self/mountinfo", "latin1");
 
@@ -54,11 +55,15 @@ export async function catchUp() {
   for (const [stream, write] of streams) stream.write = write;
 }
 
-export function acceptCall() {
+/** Updates `variables`, which began as a copy of the environment after the import, and restores them. */
+export function acceptCall(variables) {
   for (const entry of fs.readFileSync(VARIABLES, "utf8").split("\0").slice(0, -1)) {
     const mark = entry.indexOf("=");
-    if (mark < 0) delete process.env[entry];
-    else process.env[entry.slice(0, mark)] = entry.slice(mark + 1);
+    if (mark < 0) variables.delete(entry);
+    else variables.set(entry.slice(0, mark), entry.slice(mark + 1));
   }
+  process.env = env;
+  for (const name of Object.getOwnPropertyNames(env)) if (!variables.has(name)) delete env[name];
+  for (const [name, value] of variables) if (env[name] !== value) env[name] = value;
   reply(0);
 }

@@ -72,16 +72,23 @@ extension HandlerPlan {
 }
 
 extension HostFiles {
-  /// The memory of the host, or of the worker's container if that is less.
+  /// The memory of the host, or of the worker's service or container if that is less.
   static var memory: ByteCount {
     func number(in path: String) -> UInt64? {
       String(decoding: contents(path, limit: 64) ?? [], as: UTF8.self)
         .split(whereSeparator: \.isWhitespace).compactMap { UInt64($0) }.first
     }
-    let limits = [
-      number(in: "/proc/meminfo").map { $0 << 10 }, number(in: "/sys/fs/cgroup/memory.max"),
-      number(in: "/sys/fs/cgroup/memory/memory.limit_in_bytes"),
-    ]
+    var limits = [number(in: "/proc/meminfo").map { $0 << 10 }]
+    let groups = String(decoding: contents("/proc/self/cgroup", limit: 65_536) ?? [], as: UTF8.self)
+    for line in groups.split(separator: "\n")
+    where line.hasPrefix("0::") || line.contains(":memory:") {
+      let parts = line.split(separator: "/").dropFirst()
+      for count in 0...parts.count {
+        let group = parts.prefix(count).joined(separator: "/")
+        limits.append(number(in: "/sys/fs/cgroup/\(group)/memory.max"))
+        limits.append(number(in: "/sys/fs/cgroup/memory/\(group)/memory.limit_in_bytes"))
+      }
+    }
     return ByteCount(limits.compactMap(\.self).min() ?? 1 << 30)
   }
 }

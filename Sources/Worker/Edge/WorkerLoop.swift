@@ -519,6 +519,7 @@ public final class WorkerLoop {
         preparing[token] == false
       else { return prepared(token, result) }
       preparing[token] = nil
+      logger.debug("cannot reuse a process of job '\(plan.lease.job)': \(error)")
       apply(processes.restart(token))
     }
   }

@@ -188,12 +188,26 @@ struct ProcessPool: Sendable {
       process.expiry = .zero
     case .ended, .refused:
       processes[number] = nil
-      if let token = process.token, process.stage == .called { effects = restart(token) }
+      if let token = process.token, process.stage == .called {
+        effects = ProcessPool.explain(report, to: token) + restart(token)
+      }
       return [.removeFiles(process: number)] + effects
     default: break
     }
     processes[number] = process
     return effects
+  }
+
+  /// Without this warning, a job whose every process dies would only seem slow.
+  private static func explain(_ report: SupervisorReport, to token: UInt64) -> [Effect] {
+    guard case .ended(let exit) = report, exit.exitCode > 0 || exit.reason == .terminated else {
+      return []
+    }
+    let message = """
+      starting a new process, because the reused one \(exit.exitCode > 0 ? "failed" : "was killed") \
+      before this attempt: check whether the function leaves unfinished work or unremovable files
+      """
+    return [.report(.warning(attempt: token, message: message))]
   }
 
   // MARK: Ending

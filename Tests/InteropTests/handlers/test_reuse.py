@@ -102,6 +102,7 @@ class Reuse(NodeCase):
             NODE: """[fs.readdirSync("."), process.env.CARILLON_TOKEN, process.env.IMPORTED,
                 fs.readFileSync(0, "utf8"), process.stdout.write(`${c.execution} ${c.secret("key")}`),
                 fs.mkdirSync("a/b", { recursive: true }), process.chdir("a"), c.progress(5),
+                process.env.IMPORTED = "changed",
                 c.emit("seen", c.execution)]""",
         }
         settings, executions = [{}], []
@@ -184,7 +185,8 @@ class Reuse(NodeCase):
         # The process dies just as it is given the next attempt.
         self.call(job, late % "null.x")
         end = self.call(job)
-        self.assertEqual((end["loaded"] == first["loaded"], self.log(end["id"])), (False, []))
+        self.assertNotEqual(end["loaded"], first["loaded"])
+        self.assertIn("the reused one failed", self.log(end["id"])[0])
 
     def test_a_change_or_a_death_leads_to_a_new_process(self):
         self.ctl("secret", "set", "changing", stdin="abcdefgh")
@@ -301,7 +303,8 @@ class PythonLauncher(Case):
 
     def test_late_imports_and_lazy_members_behave_like_eager_ones(self):
         source = """
-            import importlib, urllib
+            import importlib, sys, urllib
+            sys.path.insert(0, __file__[:-4] + "vendor")
             assert importlib.util and urllib.parse
             import dataclasses, os, pickle, signal, typing
             from carillon_handler import *
@@ -312,7 +315,7 @@ class PythonLauncher(Case):
                 os.kill(os.getpid(), signal.SIGTERM)
                 raise ValueError(f"{event.payload} {c.signal.is_set()}")
             """
-        files = dict.fromkeys(["signal.py", "traceback.py", "datetime.py"], "1 / 0")
+        files = dict.fromkeys(["signal.py", "traceback.py", "vendor/datetime.py"], "1 / 0")
         end = self.attempt("a.py#run", files | {"a.py": source}, "--payload", "7", reuse=True)
         self.assertEqual(end["error"], "7 True")
 
