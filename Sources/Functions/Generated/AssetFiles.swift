@@ -842,31 +842,35 @@ FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
 RESERVED = """ast base64 binascii collections contextlib copy copyreg dataclasses datetime dis enum
     fnmatch functools importlib inspect ipaddress json keyword linecache math ntpath opcode operator
     pathlib re reprlib signal struct textwrap threading token tokenize traceback types typing urllib
-    warnings weakref"""
-PRELOADED = {*sys.modules, *RESERVED.split()}
+    warnings weakref""".split()
+PRELOADED = {*sys.modules, *RESERVED}
 
 
 class SourceError(Exception):
     """An error in the handler's source. Its message includes the file and the line."""
 
 
-class ImplicitSubmodules:
-    """Lets a handler use `urllib.parse` after `import urllib`, as those of earlier releases could."""
+class ReservedModules:
+    """Makes the reserved modules behave as if they were loaded, as they were in earlier releases.
 
-    NAMES = {"collections": ["abc"], "importlib": ["machinery", "util"], "urllib": ["parse"]}
+    Changes to `sys.path` do not affect them, and `import urllib` is enough to use `urllib.parse`.
+    """
+
+    PATH = sys.path[1:]
+    SUBMODULES = {"collections": ["abc"], "importlib": ["machinery", "util"], "urllib": ["parse"]}
 
     @classmethod
     def find_spec(cls, package: str, path: object = None, target: object = None) -> Any:
-        if package not in cls.NAMES:
+        if path or package not in RESERVED:
             return None
 
         def find_attribute(name: str) -> ModuleType:
-            if name not in cls.NAMES[package]:
+            if name not in cls.SUBMODULES[package]:
                 raise AttributeError(f"module {package!r} has no attribute {name!r}")
             return __import__(f"{package}.{name}", fromlist=["__name__"])
 
-        spec: Any = PathFinder.find_spec(package)
-        if spec and hasattr(spec.loader, "create_module"):
+        spec: Any = PathFinder.find_spec(package, cls.PATH)
+        if spec and package in cls.SUBMODULES and hasattr(spec.loader, "create_module"):
             module = type(sys)(package)
             vars(module)["__getattr__"] = find_attribute
             spec.loader.create_module = lambda _: module
@@ -874,7 +878,7 @@ class ImplicitSubmodules:
 
 
 def add_package(root: str) -> None:
-    sys.meta_path.insert(0, ImplicitSubmodules)
+    sys.meta_path.insert(0, ReservedModules)
     spec = ModuleSpec(PACKAGE, None, is_package=True)
     spec.submodule_search_locations = [root]
     sys.modules[PACKAGE] = module_from_spec(spec)
@@ -1150,6 +1154,7 @@ Sandbox/CallChannel.swift describes the protocol.
 from __future__ import annotations
 
 import _signal
+import _thread
 import gc
 import os
 import sys
@@ -1217,6 +1222,9 @@ def wait_for_attempt(child: int) -> None:
 def fork_for_each_attempt(paths: list[str]) -> bool:
     """Returns only in the children, with whether the child runs the process's first attempt."""
     directories = Directories(paths)
+    if _thread._count():
+        text = "warning: with reuse, threads that start during the import do not exist in attempts"
+        print(text, file=sys.stderr, flush=True)
     if weakref := sys.modules.get("weakref"):
         # Otherwise the first child would delete the module's temporary directories when it exits.
         for finalizer in list(weakref.finalize._registry):
@@ -1933,13 +1941,14 @@ async function run() {
   const reuse = reusedDirectories && (await import("./reuse.mjs"));
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
+  const variables = reuse && new Map(Object.entries(process.env));
   await call(handler, context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();
     restoreDirectories();
     cancellation.signal.throwIfAborted();
-    reuse.acceptCall();
+    reuse.acceptCall(variables);
     await call(handler, begin());
   }
   // Open connections and timers must not keep the attempt alive.
@@ -1981,6 +1990,7 @@ elif __name__ == "__mp_main__":
 import fs from "node:fs";
 
 const [CALLS, REPLIES, VARIABLES] = [5, 6, 7];
+const { env } = process;
 const buffer = Buffer.alloc(8);
 const readMounts = () => fs.readFileSync("/proc/self/mountinfo", "latin1");
 
@@ -2033,12 +2043,16 @@ export async function catchUp() {
   for (const [stream, write] of streams) stream.write = write;
 }
 
-export function acceptCall() {
+/** Updates `variables`, which began as a copy of the environment after the import, and restores them. */
+export function acceptCall(variables) {
   for (const entry of fs.readFileSync(VARIABLES, "utf8").split("\0").slice(0, -1)) {
     const mark = entry.indexOf("=");
-    if (mark < 0) delete process.env[entry];
-    else process.env[entry.slice(0, mark)] = entry.slice(mark + 1);
+    if (mark < 0) variables.delete(entry);
+    else variables.set(entry.slice(0, mark), entry.slice(mark + 1));
   }
+  process.env = env;
+  for (const name of Object.getOwnPropertyNames(env)) if (!variables.has(name)) delete env[name];
+  for (const [name, value] of variables) if (env[name] !== value) env[name] = value;
   reply(0);
 }
 
