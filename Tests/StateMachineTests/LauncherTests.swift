@@ -59,11 +59,11 @@ import Units
       var job = Job()
       (job.name, job.command) = ("a", "true")
       (job.launcher, job.launcherOptions) = (launcher, [Label(option, "x")])
-      return JobDefinition(job, at: .v10)
+      return JobDefinition(job, at: 10)
     }
     for (deployed, expected) in [("ssh", ["podman", "image"]), ("own", ["own", "port"])] {
       let job = definition(deployed, "port").deployed(
-        over: definition("podman", "image"), since: definition("ssh", "host"), at: .v10
+        over: definition("podman", "image"), since: definition("ssh", "host"), at: 10
       ).message
       #expect([job.launcher] + job.launcherOptions.map(\.key) == expected)
     }
