@@ -99,16 +99,18 @@ final class LauncherStops {
   /// Call this once no process of `run` is left, and before its directory is removed.
   func runEnded(_ token: UInt64, in directory: String) {
     guard var attempt = running.removeValue(forKey: token) else { return }
-    let end = endReport?(token)
-    pool.runIfActive(eventLoop: eventLoop) { [files, logger, id = attempt.call.id] () -> Bool in
-      // The outcome is reported only after `stop`, and the worker may be killed before then.
-      do {
-        if let end { try files.store(WorkRequest(message: end.message), of: id) }
-      } catch {
+    // The outcome is reported only after `stop`, and the worker may be killed before then. Storing it
+    // takes two syncs, which must not delay the preparation of other attempts in `pool`.
+    let stored = NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
+      [files, logger, id = attempt.call.id, end = endReport?(token)] in
+      guard let end else { return }
+      do { try files.store(WorkRequest(message: end.message), of: id) } catch {
         logger.warning("\(error)")
       }
-      return HostFiles.modificationTime(LauncherCall.cleanFile(in: directory)) != nil
-    }.assumeIsolated().whenSuccess { [weak self] isClean in
+    }
+    pool.runIfActive(eventLoop: eventLoop) {
+      HostFiles.modificationTime(LauncherCall.cleanFile(in: directory)) != nil
+    }.and(stored).assumeIsolated().whenSuccess { [weak self] isClean, _ in
       attempt.call.isClean = isClean
       self?.stop(attempt)
     }
