@@ -133,6 +133,7 @@ extension Raft {
         election.deadline + duration, max(election.deadline, now + maxTimeout))
     }
     for slot in tracker.peers.indices { tracker.peers[slot].contact?.discount(duration, at: now) }
+    extendForwardedReads(busy: duration)
     // The disk's results are still unread too.
     leaderState.stalledSince = leaderState.stalledSince.map { min(now, $0 + duration) }
     leaderState.overloadedUntil = now + Pulse.grace

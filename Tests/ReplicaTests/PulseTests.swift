@@ -1,4 +1,5 @@
 import Raft
+import StateMachine
 import Testing
 import Units
 
@@ -28,6 +29,17 @@ import Units
     for index in followers { simulation.blockLoop(index, for: .seconds(8), hangs: false) }
     cluster.wait(.seconds(11))
     #expect(!hadElection && simulation.leader == leader && simulation.violation == nil)
+  }
+
+  @Test func followersReadWaitsForABusyLeader() {
+    simulation.blockLoop(leader, for: .seconds(4), hangs: false)
+    let call = CallID(1 << 42)
+    simulation.step(followers[0], .query(call, Query(.barrier, []), .linearizable))
+    cluster.wait(.milliseconds(3_900))
+    #expect(simulation.clients.directAnswers[call] == nil)
+    cluster.wait(.milliseconds(200))
+    if case .success? = simulation.clients.directAnswers[call] { return }
+    Issue.record("the read did not succeed")
   }
 
   enum Fault: Sendable {

@@ -3,6 +3,7 @@ import Logging
 import Messages
 import Raft
 import Replica
+import StateMachine
 public import Units
 
 /// This node's view of the cluster's leader.
@@ -62,12 +63,28 @@ extension Node {
     if isLeading && !wasLeading {
       logger.info("this node is now leading the cluster", metadata: ["term": "\(term)"])
       proposeInitialRecords()
+      checkElectionTimeout()
     }
     checkTransfer()
     if before != leader || wasLeading != isLeading {
       turn.atEnd { [weak self] in self?.pipeline.routeWaiting() }
       notifyListeners()
     }
+  }
+
+  /// Warns if a raised election timeout could outlast the workers' leases.
+  private func checkElectionTimeout() {
+    let timeout = options.electionTimeout
+    guard timeout > Limits().electionTimeout,
+      let ttl = replicaBox?.read({ $0.machine.settings.ttl }),
+      ttl < timeout * 5
+    else { return }
+    logger.warning(
+      "workers may stop their attempts during an election",
+      metadata: [
+        "why": "electionTimeout is \(timeout), but session_ttl is only \(ttl)",
+        "what": "raise the cluster setting session_ttl to \(timeout * 5)",
+      ])
   }
 
   private func logLeader(after known: KnownLeader) {

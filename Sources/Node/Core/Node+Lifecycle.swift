@@ -278,7 +278,7 @@ extension Node {
     peers.inbound = [:]
     for call in exchange(&peers.inboundPulses, with: [:]).values { call.finish() }
     // This node can no longer respond, so its pulses must not keep anyone waiting for it.
-    peers.pulses.run { $0.role = nil }
+    peers.pulses.run { $0.disconnectAll() }
   }
 
   /// Stops all activity on the event loop. Returns the disk threads, which write their queued

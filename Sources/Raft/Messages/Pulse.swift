@@ -61,7 +61,9 @@ extension Raft {
     let slot = tracker.slot(of: pulse.from)
     if let slot, tracker.peers[slot].member.incarnation != pulse.incarnation { return }
     if pulse.isLeader {
-      if leader == pulse.from { postponeElection(after: pulse) }
+      guard leader == pulse.from else { return }
+      postponeElection(after: pulse)
+      extendForwardedReads(busy: pulse.busy)
     } else if role == .leader, let slot {
       tracker.peers[slot].contact?.record(pulse, at: now)
       if mutations.contains(.readsByPulse) {

@@ -42,6 +42,7 @@ struct ForwardedReads: Sendable {
   var requested: [ReadID] = []
   /// The number of the request in progress.
   var number: UInt64
+  var requestedAt = Monotonic.zero
   var deadline = Monotonic.distantFuture
 
   init(firstNumber: UInt64) { number = firstNumber }
@@ -152,6 +153,7 @@ extension Raft {
     guard forwarded.requested.isEmpty, !forwarded.queued.isEmpty else { return }
     swap(&forwarded.requested, &forwarded.queued)
     forwarded.number += 1
+    forwarded.requestedAt = now
     forwarded.deadline = now + limits.electionTimeout
     send(.readIndexRequest(ReadIndexRequest(number: forwarded.number)), to: leader)
   }
@@ -166,6 +168,14 @@ extension Raft {
     // The leader has committed up to `index`, so matched entries need not wait for a heartbeat.
     if let index = response.index, installing == nil { advanceCommit(to: min(index, matched)) }
     if let leader { requestReadIndex(from: leader) }
+  }
+
+  /// Waits longer for the leader's response because either node has been busy. A retry would discard
+  /// that response, and might time out in the same way.
+  mutating func extendForwardedReads(busy: TimeSpan) {
+    guard busy >= limits.heartbeat else { return }
+    let limit = forwarded.requestedAt + Pulse.grace + min(busy, Pulse.maxBusy)
+    forwarded.deadline = max(forwarded.deadline, min(now + limits.electionTimeout, limit))
   }
 
   mutating func failForwardedReads() {

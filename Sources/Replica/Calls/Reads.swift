@@ -91,15 +91,11 @@ struct StoreRun: Sendable {
   /// The query to continue on another thread, or nil if the results are small enough to process
   /// inline.
   var evaluation: QueryRun? {
+    switch purpose {
     // Even after a small read, a step of retention may go on to process all that it has read before.
-    if case .retention(_, let query) = purpose { return query }
-    guard isLarge, count > StoreRun.smallReadLimit || bytes > StoreRun.smallReadBytes else {
-      return nil
-    }
-    return switch purpose {
-    case .query(_, let query, _, _), .retention(_, let query), .operation(_, let query),
-      .consumers(_, _, let query):
-      query
+    case .retention(_, let query): query
+    case .query(_, let query, _, _), .operation(_, let query), .consumers(_, _, let query):
+      isLarge && (count > StoreRun.smallReadLimit || bytes > StoreRun.smallReadBytes) ? query : nil
     case .deferred, .lease, .leases: nil
     }
   }

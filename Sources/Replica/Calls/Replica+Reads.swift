@@ -283,8 +283,7 @@ extension Replica {
     switch run.purpose {
     case .query(let call, let query, let index, let records):
       continueQuery(query.resume(run.results), of: call, at: index, records: records + run.count)
-    case .retention(let term, let query):
-      continueRetention(query.resume(run.results), of: term)
+    case .retention: preconditionFailure("retention is always evaluated on another thread")
     case .operation(let term, let query): continueStep(query.resume(run.results), of: term)
     case .consumers(let term, let kind, let query):
       continueConsumerStep(query.resume(run.results), kind, of: term)

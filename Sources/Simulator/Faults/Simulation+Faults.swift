@@ -73,7 +73,7 @@ extension Simulation {
       report.note("all machines lose power", now)
       for index in nodes.indices where !nodes[index].isRetired { losePower(index) }
     }
-    if injects(.pause) {
+    if now >= nodes[index].blockedLoop?.until ?? .zero, injects(.pause) {
       nodes[index].pausedUntil = moment(10...1_500)
       report.note("\(nodes[index].name) is paused", now)
     }
