@@ -52,6 +52,8 @@ public struct Replica: Sendable {
   /// The leader's state, or `.none` while this node is not the leader.
   var leadership = Leadership.none
   var alarms = Alarms()
+  /// Until this time, the node counts as starved because it has had a long stall.
+  var starvedUntil = Monotonic.zero
   var output = ApplyOutput()
   /// The largest command that was applied and that `popLargestCommand` has not yet returned.
   var maxCommand: (kind: CommandKind, size: Int)?
@@ -137,10 +139,8 @@ public struct Replica: Sendable {
     case .query(let call, let query, let consistency): receiveQuery(call, query, consistency)
     case .connectionLost(let peer): raftStep(.connectionLost(peer))
     case .peerUnreachable(let peer): raftStep(.peerUnreachable(peer))
-    case .stalled(let duration):
-      leadership.clock.stalled(for: duration, tolerance: limits.clockTolerance)
-      raftStep(.stalled(duration))
-    case .pulse(let pulse): raftStep(.pulse(pulse))
+    case .stalled(let duration): stalled(for: duration)
+    case .pulse(let pulse): receive(pulse)
     case .peerVersion(let peer, let version): recordVersion(version, of: peer)
     case .entriesWanted(let from, let positions): entriesWanted(positions, by: from)
     case .entriesFound(let from, let entries): entriesFound(entries, by: from)

@@ -36,6 +36,16 @@ import Units
     #expect(leader.replica.machine.session(session) == nil && leader.running == 0)
   }
 
+  @Test func workersGetTimeToReconnectAfterALongStallOfTheLeader() throws {
+    let (leader, session) = try silentWorker()
+    leader.wait(.seconds(14))
+    leader.turn(.stalled(.seconds(14)))
+    leader.wait(.seconds(9))
+    #expect(leader.leases(of: session) == 2)
+    leader.wait(.seconds(2))
+    #expect(leader.leases(of: session) == 1)
+  }
+
   @Test func workerThatComesBackKeepsItsLeaseAndGetsWork() throws {
     let (leader, session) = try silentWorker()
     leader.wait(.seconds(40))

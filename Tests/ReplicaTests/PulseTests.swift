@@ -1,3 +1,4 @@
+import Messages
 import Raft
 import StateMachine
 import Testing
@@ -40,6 +41,26 @@ import Units
     cluster.wait(.milliseconds(200))
     if case .success? = simulation.clients.directAnswers[call] { return }
     Issue.record("the read did not succeed")
+  }
+
+  @Test(arguments: [false, true])
+  func busyLeaderIsReplacedToSaveAttemptsUnlessFollowersAreStarvedToo(_ areStarved: Bool) throws {
+    var hello = Hello(name: "w1", version: "1")
+    (hello.capacity, hello.queues, hello.handlers) = (1, ["default"], [HandlerName(name: "run")])
+    let answer = try #require(
+      cluster.command(leader, .openSession, OpenSessionRequest(hello: hello).encoded()))
+    let body: Bytes = if case .success(let bytes, _, _) = answer { bytes } else { [] }
+    let session = try #require(ClientCommands.session(of: body))
+    simulation.step(leader, .attach(session: session, lastGrant: 0, held: [], isPoll: false))
+    simulation.step(leader, .credit(session: session, count: 1, lastGrant: 0))
+    _ = try cluster.enqueued(leader)
+    try #require(simulation.nodes[followers[0]].replica?.machine.counts.running == 1)
+    for index in followers where areStarved { simulation.step(index, .stalled(.seconds(2))) }
+    simulation.blockLoop(leader, for: .seconds(20), hangs: false)
+    cluster.wait(.seconds(5))
+    #expect(!hadElection)
+    cluster.wait(.seconds(1))
+    #expect(hadElection != areStarved && simulation.violation == nil)
   }
 
   enum Fault: Sendable {

@@ -30,6 +30,8 @@ struct SessionTable: Sendable {
   var free = FreeSessions()
   /// No session expires before this time.
   var nextExpiry = Monotonic.zero
+  /// Until this time no session counts as silent, because the leader itself has been unresponsive.
+  var expiryResumesAt = Monotonic.zero
   /// When silent sessions were first noticed.
   var suspectedAt: Monotonic?
   /// Whether a round of heartbeats is in progress that must confirm the leader before sessions
@@ -97,7 +99,7 @@ struct SessionTable: Sendable {
     var found: [RecordID] = []
     var next = Monotonic.distantFuture
     for session in sessions {
-      let end = session.lastMessageAt + duration
+      let end = max(session.lastMessageAt + duration, expiryResumesAt)
       if end <= now { found.append(session.id) } else { next = min(next, end) }
     }
     nextExpiry = next

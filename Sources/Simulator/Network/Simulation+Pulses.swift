@@ -64,7 +64,10 @@ extension Simulation {
     let blocked = mix.isSteady ? Int(random.pulses.below(UInt64(nodes.count))) : index
     if nodes[blocked].replicaBox != nil, now > nodes[blocked].pausedUntil + .milliseconds(100) {
       if injectsPulseFault(.busyLoop) {
-        blockLoop(blocked, for: duration, hangs: false)
+        // A leader that is busy for longer is replaced to save the workers' attempts.
+        let limit = TimeSpan(microseconds: Clients.ttl.microseconds / 2)
+        let mustLead = steady?.leader == nodes[blocked].id
+        blockLoop(blocked, for: mustLead ? min(duration, limit) : duration, hangs: false)
       } else if injectsPulseFault(.hungLoop) {
         blockLoop(blocked, for: duration, hangs: true)
       }
