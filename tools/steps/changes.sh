@@ -7,7 +7,7 @@ watched_paths=(
   'failpoints power-cuts: '{Sources/{Storage,Journal},Tests/ProcessTests/Failpoints}
   'fuzz: '{Sources/{HTTP2,JSONSchema,JobImport,Cron,YAML},Tests/Fuzz}
   'load processes: '{Sources/Node,Tests/ProcessTests}
-  'commands: '{Sources/{Control,clusterd},Tests/ProcessTests}
+  'commands: '{Sources/{Control,clusterd,clusterctl,CLazyRocksDB},Tests/ProcessTests}
   'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
   'rest: '{Sources/{Gateway,APISchema,YAML,Control/JobFiles},cluster/examples/git-sync,Tests/InteropTests/rest}
