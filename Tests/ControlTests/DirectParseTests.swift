@@ -18,7 +18,7 @@ import Testing
 
   @Test(arguments: [
     "exec enqueue a --wait --queue=q --on h1 --on h2 x=1", "jobs", "job -n 3", "job get list",
-    "job create a --command x --cron @daily --tz UTC --no-enable --cpu-permille 5",
+    "job create a --command x --cron @daily --tz UTC --enable --no-enable --cpu-permille 5",
     "job update a --no-steps --retries -1", "run --on h -- ls --queue --help", "job --help",
     "job create --retries 1 -h", run(values: 64),
   ])
@@ -31,7 +31,7 @@ import Testing
   @Test(arguments: [
     "", "help job", "--version", "job --version", "job get a --version", "snapshot", "jbo list",
     "job lst", "job get", "run a --wiat", "run a --queue", "run a --no-queue", "run a b",
-    "pool create p", "job create a", "job create a --command x --enable --no-enable",
+    "pool create p", "job create a", "job update a --no-steps=1",
     "---completion job get -- positional@0 0 0", "job get ---completion -- positional@0 0 0",
     "status --generate-completion-script bash", "status --experimental-dump-help", run(values: 65),
   ])
