@@ -39,6 +39,7 @@ extension NodeCall {
   public func repeats(_ key: CommandHeader.Idempotency?) -> Bool { known(key) != nil }
 
   /// Whether a command with this key is certain to get a stored response instead of being applied.
+  /// It is always false for the key of another principal, such as a hook's signer.
   public func isAnswered(_ key: CommandHeader.Idempotency?) -> Bool {
     guard let known = known(key), let time = method.pipeline?.node.readMachine({ $0.time }) else {
       return false

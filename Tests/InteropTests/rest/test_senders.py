@@ -134,6 +134,15 @@ class Senders(unittest.TestCase):
             found = self.admin.ok("GET", f"/events/git:pushed?filter=headers.X-GitHub-Event={kind}")
             self.assertEqual([one["headers"] for one in found["events"]], [kept])
 
+    def test_signed_retry_gets_its_response_although_the_schema_has_changed(self):
+        headers = {"X-Gitlab-Token": SECRET, "Idempotency-Key": "before"}
+        first = self.call("gitlab", headers).json["items"]
+        path = "/eventTypes/git:pushed?updateMask=schema"
+        self.admin.ok("PUT", path, {"schema": {"type": "array"}})
+        self.addCleanup(self.admin.ok, "PUT", path, {})
+        self.assertEqual(self.call("gitlab", headers).json["items"], first)
+        self.assertEqual(self.call("gitlab", headers | {"Idempotency-Key": "after"}).status, 400)
+
     def test_mistakes_in_a_route_are_named(self):
         for route, words in [
             ({"headers": ["X-Gitlab-Token"]}, "contains credentials"),
