@@ -87,15 +87,17 @@ struct PulseThreadTests {
     await cluster.nodes[2]?.drain()
     cluster.nodes[2] = nil
     try await cluster.waitForPulseStreams([1, 1])
+    // A node changes its address by replacing the member that has its name.
+    cluster.wipe(2)
     cluster.options[2].listen = Address(host: cluster.options[2].listen.host, port: 0)
     try await cluster.start(2)
     try await cluster.waitForPulseStreams([2, 2, 2])
 
-    try await cluster.eventually("n3 is removed") {
+    try await cluster.eventually("n2 is removed") {
       try await cluster.makeLeader(0)
-      return try await cluster.remove(2, at: 0) == nil
+      return try await cluster.remove(1, at: 0) == nil
     }
-    try await cluster.waitForPulseStreams([1, 1, 0])
+    try await cluster.waitForPulseStreams([1, 0, 1])
     await cluster.stopAll()
     try await cluster.shutDown()
   }

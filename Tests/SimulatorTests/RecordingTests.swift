@@ -33,7 +33,8 @@ import Units
 
   /// Removes one line of each kind from a valid run. Some checker must notice it.
   @Test(arguments: [
-    #""f":"final","#, #""name":"execution.completed""#, #""name":"schedule.fired""#,
+    #""state":"completed","attempts""#, #""name":"execution.completed""#,
+    #""name":"schedule.fired""#,
   ])
   func missingLineIsReported(_ kind: String) throws {
     let simulation = RecordingTests.run()

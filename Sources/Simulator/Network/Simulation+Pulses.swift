@@ -39,7 +39,9 @@ extension Simulation {
   private func send(_ pulse: Pulse, from index: Int, to target: Int) {
     guard !network.isDead(index, target, at: now) else { return }
     var delay = random.pulses.draw(mix.delay)
-    if !isHealed, injectsPulseFault(.latePulse) { delay += random.pulses.draw(50_000...2_000_000) }
+    // If a leader's pulses are late too, its successor is rarely elected while it is still in office.
+    let mayBeLate = !isHealed && (!pulse.isLeader || seed % 4 == 3)
+    if mayBeLate, injectsPulseFault(.latePulse) { delay += random.pulses.draw(50_000...2_000_000) }
     queue.add(
       .input(at: target, generation: nodes[target].generation, .pulse(pulse)),
       at: now + .microseconds(Int64(delay)))
