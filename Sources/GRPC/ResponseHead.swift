@@ -52,6 +52,10 @@ struct ResponseHead {
         encoding = unsafe value.equals("identity") ? .identity : .unknown
       }
       return
+    case 22 where unsafe name.equals("grpc-retry-pushback-ms"):
+      // A node that forwards a call passes this trailer on to its client.
+      unsafe metadata.add(name: name, value: value)
+      return
     case 23 where unsafe name.equals("grpc-status-details-bin"):
       details = unsafe BinaryField.decode(ArraySlice(value)) ?? []
       return

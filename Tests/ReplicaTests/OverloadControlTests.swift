@@ -61,12 +61,12 @@ import Units
     #expect(Run(load).rejected.max() == 0)
   }
 
-  @Test(arguments: [(3_000, 6_000), (10_000, 11_500), (10_000, 20_000), (30_000, 60_000)])
+  @Test(arguments: [(1_500, 3_000), (10_000, 11_500), (10_000, 20_000), (30_000, 60_000)])
   func overloadSettlesAtAShortSteadyWait(capacity: Int, offered: Int) {
     let run = Run(Load(testDescription: "", capacity: capacity, offered: offered))
     let excess = (offered - capacity) / 50
     #expect(run.waits.allSatisfy { $0 < 800 })
-    #expect(run.waits.suffix(200).allSatisfy { (150...300).contains($0) })
+    #expect(run.waits.suffix(200).allSatisfy { (250...500).contains($0) })
     #expect(run.rejected.suffix(200).allSatisfy { abs($0 - excess) <= 2 })
   }
 

@@ -107,6 +107,15 @@ import Units
     #expect(leader.replica.machine.counts.created == 30)
   }
 
+  @Test func grantsAreNotPacedWhileManyCallsAreInFlight() throws {
+    let leader = SoloLeader()
+    try leader.call(SoloLeader.batch(100))
+    let worker = try leader.worker()
+    for _ in 0..<128 { leader.step(.command(leader.newCall(), SoloLeader.enqueue())) }
+    leader.credit(worker, 1_000)
+    #expect(leader.grants == [100])
+  }
+
   @Test func grantsKeepUpWithTheAcceptedWork() throws {
     let leader = Self.leader()
     leader.credit(try leader.worker(), 10_000)

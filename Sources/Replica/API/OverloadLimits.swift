@@ -13,7 +13,7 @@ public struct OverloadLimits: Hashable, Sendable {
   /// An overload begins only if a new call would have to wait for this long.
   public var startWait = TimeSpan.milliseconds(500)
   /// During an overload, the wait is kept between this duration and twice this duration.
-  public var targetWait = TimeSpan.milliseconds(150)
+  public var targetWait = TimeSpan.milliseconds(250)
   /// An overload ends when no call has been rejected for this long.
   public var recovery = TimeSpan.seconds(3)
 

@@ -7,6 +7,9 @@ public struct PacingLimits: Hashable, Sendable {
   public var isOn = true
   /// The number of commands and grants per second at which the load counts as heavy.
   public var heavyLoad = 4_000
+  /// The load also counts as heavy while this many calls with new work are in flight, because a slow
+  /// cluster is overloaded before it reaches `heavyLoad`.
+  public var heavyCalls = 128
   /// The number of changes to collect under light load before they are written to the store.
   /// RocksDB processes each write in one piece.
   public var overlayChanges = 64

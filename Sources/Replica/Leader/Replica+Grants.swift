@@ -13,6 +13,9 @@ extension Replica {
       !leadership.tasksInProgress.contains(.grants) || mutations.contains(.grantsOverlap),
       leadership.sessions.attached > 0
     else { return }
+    if min(proposals.calls, proposals.newWork.inFlight.load) >= limits.pacing.heavyCalls {
+      load.markHeavy(at: now)
+    }
     let spreads = spreadsBursts
     // Rotate the sessions, because in a fixed order all parts of a burst would go to the first few.
     let takesTurns = spreads && pacing.isInBurst(at: now)

@@ -40,9 +40,8 @@ struct OverloadControl: Sendable {
     rejectionsDue = min(rejectionsDue + 1_000 * (waiting - target) / (2 * target - waiting), 32_000)
   }
 
-  /// Records that `count` calls were applied, while `waiting` calls are still in the queue, and
-  /// `inFlight` calls have left it but are not applied yet.
-  mutating func served(_ count: Int, waiting: Int, inFlight: Int = 0, at now: Monotonic) {
+  /// Records that `count` calls were applied, while `waiting` calls are still in the queue.
+  mutating func served(_ count: Int, waiting: Int, at now: Monotonic) {
     window.served += count
     let duration = now - window.start
     guard duration >= limits.window, duration > .zero else { return }
@@ -52,10 +51,12 @@ struct OverloadControl: Sendable {
 
     let rate = rates.sorted()[rates.count / 2]
     func calls(in wait: TimeSpan) -> Int { rate * Int(wait.milliseconds) / 1_000 }
-    target = max(limits.minWaiting / 2, calls(in: limits.targetWait))
+    target = max(limits.minWaiting / 4, calls(in: limits.targetWait))
     congestion += isDraining ? -1 : 1
-    congestion = waiting > limits.minWaiting ? min(max(congestion, 0), limits.congestedWindows) : 0
-    if congestion == limits.congestedWindows, waiting + inFlight > calls(in: limits.startWait) {
+    congestion = waiting > target / 2 ? min(max(congestion, 0), limits.congestedWindows) : 0
+    if congestion == limits.congestedWindows,
+      waiting + count > max(limits.minWaiting, calls(in: limits.startWait))
+    {
       activeUntil = now + limits.recovery
     }
   }

@@ -43,8 +43,9 @@ extension Replica {
       && proposals.overload[lane.rawValue].rejects(waiting: waitingNewWork(in: lane), at: time)
   }
 
+  /// Includes the small calls that are in flight, which are most of the wait on a slow cluster.
   private func waitingNewWork(in lane: Lane) -> Int {
-    lane == .bulk ? proposals[.bulk].load : proposals.newWork.load
+    lane == .bulk ? proposals[.bulk].load : proposals.newWork.load + proposals.newWork.inFlight.load
   }
 
   mutating func acceptNewWork(_ command: Command, _ caller: Caller, in lane: Lane) {
@@ -95,10 +96,9 @@ extension Replica {
       proposals.overload = Array(
         repeating: OverloadControl(limits.overload), count: Lane.allCases.count)
     }
-    let inFlight = entry.lane == .ordinary ? proposals.newWork.inFlight.load : 0
     let (waiting, time) = (waitingNewWork(in: entry.lane), now)
     proposals.overload[entry.lane.rawValue].served(
-      count, waiting: waiting, inFlight: inFlight, at: time)
+      count, waiting: waiting, at: time)
     if !proposals.overload.contains(where: { $0.isActive(at: time) }) {
       proposals.pendingKeys = nil
     } else if proposals.pendingKeys == nil {

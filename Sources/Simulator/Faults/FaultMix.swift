@@ -147,7 +147,7 @@ extension FaultMix {
     // With these limits, the few clients of a run are enough to overload the leader.
     guard age % 5 == 0 else { return }
     (limits.overload.window, limits.overload.congestedWindows) = (.milliseconds(1), 1)
-    limits.overload.minWaiting = 0
+    limits.overload.minWaiting = 4
     (limits.overload.startWait, limits.overload.targetWait) = (.zero, .zero)
   }
 
