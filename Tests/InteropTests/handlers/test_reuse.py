@@ -1,6 +1,7 @@
 """Jobs that keep their process between attempts, and the launchers that all functions share."""
 
 import json
+import lzma
 import os
 import signal
 import subprocess
@@ -42,7 +43,7 @@ FILES = {
     "script.ts": "#!/bin/sh\n",
 }
 PYTHON, NODE = "a.py#run", "a.mjs"
-OLD_RELEASE = ROOT.parent / "shared/released/ccfc9cf/bin/clusterd"
+OLD_RELEASE = ROOT.parent / "shared/released/ccfc9cf/bin/clusterd.xz"
 
 
 def state(pid):
@@ -77,7 +78,7 @@ class Reuse(NodeCase):
     def job(self, handler, on="w", **fields):
         Reuse.count += 1
         job = {"name": f"job{self.count}", "module": "m", "handler": handler, "reuse": True}
-        job |= {"retry": {"retries": 0}, "placement": {"required": f"own = {on}"}}
+        job |= {"retry": {"retries": 0, "onLost": "FAIL"}, "placement": {"required": f"own = {on}"}}
         return self.api.ok("POST", "/jobs", job | fields)["name"]
 
     def call(self, job, code="0", outcome="COMPLETED"):
@@ -161,8 +162,8 @@ class Reuse(NodeCase):
             self.assertEqual(self.ended(execution)["state"], "CANCELLED")
             self.assertEqual(self.log(execution)[:2], ["waiting", "stopped"])
             self.gone(first)
-            body = {"payload": {"code": code}, "timeouts": {"attempt": "1s"}}
-            execution = self.api.ok("POST", f"/jobs/{job}/execute", body)["id"]
+            body = {"job": job, "payload": {"code": code}, "timeouts": {"attempt": "1s"}}
+            execution = self.api.ok("POST", "/executions", body)["execution"]
             self.assertEqual(self.ended(execution)["state"], "TIMEOUT")
             self.gone(second)
 
@@ -267,7 +268,10 @@ class Reuse(NodeCase):
 
     @unittest.skipUnless(OLD_RELEASE.exists(), "the programs of release 0.3.0 are not here")
     def test_the_job_waits_for_a_worker_that_can_reuse(self):
-        self.addCleanup(self.worker("old", "--worker-labels", "own=old", program=OLD_RELEASE).stop)
+        old = self.folder / "clusterd-0.3.0"
+        old.write_bytes(lzma.decompress(OLD_RELEASE.read_bytes()))
+        old.chmod(0o755)
+        self.addCleanup(self.worker("old", "--worker-labels", "own=old", program=old).stop)
         path = f"/executions/{self.execute(self.job(NODE, on='old'))}"
         eventually("the reason", lambda: "cannot reuse" in str(self.api.ok("GET", path)["waiting"]))
 
