@@ -42,7 +42,8 @@ struct SettingReader {
     } else if let text = config.string(forKey: ConfigKey(key)), let read = TimeSpan(text: text) {
       duration = read
     } else if isSet(key) {
-      throw invalid(key, "expected an integer, or a duration such as 10s")
+      let value = config.string(forKey: ConfigKey(key)).map { "invalid duration '\($0)': " } ?? ""
+      throw invalid(key, value + "expected an integer, or a duration such as 1s")
     } else {
       return nil
     }
