@@ -70,6 +70,16 @@ import Units
     #expect(run.rejected.suffix(200).allSatisfy { abs($0 - excess) <= 2 })
   }
 
+  @Test func overloadOfASlowClusterBeginsAfterTwoEntries() {
+    var control = OverloadControl(OverloadLimits())
+    let rejects = [1, 2].map { (entry: Int) in
+      let now = Monotonic.zero + .milliseconds(Int64(entry) * 400)
+      control.served(512, waiting: entry * 1_000, at: now)
+      return control.rejects(waiting: entry * 1_000, at: now)
+    }
+    #expect(rejects == [false, true])
+  }
+
   @Test func overloadEndsWhenTheLoadFalls() {
     let run = Run(Load(testDescription: "", offered: 5_000, burst: 0..<2_000, stall: 6_000..<8_000))
     #expect(run.rejected[99] > 0)

@@ -9,6 +9,7 @@ import Units
 struct OverloadControl: Sendable {
   private let limits: OverloadLimits
   private var window = (start: Monotonic.zero, waiting: 0, served: 0)
+  private var lastDuration = TimeSpan.zero
   /// The calls served per second in the last five windows. One stall does not change their median.
   private var rates: [Int] = []
   /// Rises with each window in which a long queue did not drain, and falls with each in which it did.
@@ -52,7 +53,11 @@ struct OverloadControl: Sendable {
     let rate = rates.sorted()[rates.count / 2]
     func calls(in wait: TimeSpan) -> Int { rate * Int(wait.milliseconds) / 1_000 }
     target = max(limits.minWaiting / 4, calls(in: limits.targetWait))
-    congestion += isDraining ? -1 : 1
+    // A slow cluster serves calls less often than once per window. A long measurement therefore counts as
+    // several, but only if the previous one was long and congested too, which rules out a single stall.
+    let windows = min(duration, lastDuration).microseconds / max(1, limits.window.microseconds)
+    lastDuration = duration
+    congestion += isDraining ? -1 : congestion > 0 ? Int(windows) : 1
     congestion = waiting > target / 2 ? min(max(congestion, 0), limits.congestedWindows) : 0
     if congestion == limits.congestedWindows,
       waiting + count > max(limits.minWaiting, calls(in: limits.startWait))
