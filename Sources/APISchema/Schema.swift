@@ -9,13 +9,13 @@ package final class Schema: Sendable {
 
   package let messages: LazyTable<MessageType>
   package let enums: LazyTable<EnumType>
-  private let kinds: [String: Field.Kind]
+  private let declared: Declarations
 
   package subscript(name: String) -> MessageType? { index(of: name).map { messages[$0] } }
 
   /// Returns the index in `messages` of the message that has this full name.
   package func index(of name: String) -> Int? {
-    guard case .message(let index)? = kinds[name] else { return nil }
+    guard case .message(let index)? = declared.named[name] else { return nil }
     return index
   }
 
@@ -23,6 +23,12 @@ package final class Schema: Sendable {
   package func type(of field: Field) -> MessageType? {
     guard case .message(let index) = field.kind else { return nil }
     return messages[index]
+  }
+
+  /// Returns the name of a field's message type, without reading that type.
+  package func typeName(of field: Field) -> String? {
+    guard case .message(let index) = field.kind else { return nil }
+    return declared.messages[index].name
   }
 
   /// Returns the enum type of a field, or nil if the field does not hold an enum.
@@ -47,7 +53,7 @@ package final class Schema: Sendable {
         aliases: ShortNames.spellings(of: name, fields[index]) { fields[$0] })
     }
     enums = LazyTable(count: declared.enums.count) { declared.enumType(at: $0) }
-    kinds = declared.named
+    self.declared = declared
   }
 
   private static func isUsed(_ file: String) -> Bool {
@@ -94,14 +100,23 @@ private struct Declarations {
       enums.append((name, descriptor))
     }
     for descriptor in new {
-      let name = "\(scope).\(descriptor.text(1))"
-      if descriptor.messages(7).first?.number(7) == 1 {
-        named[name] = .map
-        continue
+      // Every message is visited at each start of `clusterctl`, so its descriptor is read in one pass.
+      var (name, isMap) = ("", false)
+      var (innerMessages, innerEnums) = ([WireView](), [WireView]())
+      for record in descriptor {
+        guard let range = record.content else { continue }
+        switch record.number {
+        case 1: name = scope + "." + String(decoding: descriptor.bytes[range], as: UTF8.self)
+        case 3: innerMessages.append(WireView(descriptor.bytes, range))
+        case 4: innerEnums.append(WireView(descriptor.bytes, range))
+        case 7: isMap = WireView(descriptor.bytes, range).number(7) == 1
+        default: break
+        }
       }
-      named[name] = .message(messages.count)
+      named[name] = isMap ? .map : .message(messages.count)
+      if isMap { continue }
       messages.append((name, descriptor))
-      add(messages: descriptor.messages(3), enums: descriptor.messages(4), in: name)
+      add(messages: innerMessages, enums: innerEnums, in: name)
     }
   }
 

@@ -31,8 +31,17 @@ struct DirectParse: Sendable {
     }
   }
 
-  /// Whether the row can affect the result of the parse.
-  func needs(_ row: FlagRow) -> Bool {
+  /// Returns the rows of a table that can affect the result of the parse.
+  func rows<Table: FlagTable>(of _: Table.Type) -> [FlagRow] {
+    if let others = Table.flagsOutsideTable,
+      flags.allSatisfy({ others.contains($0) || GlobalOptions.names.contains("--" + $0) })
+    {
+      return []
+    }
+    return Table.rows.filter(needs)
+  }
+
+  private func needs(_ row: FlagRow) -> Bool {
     row.isRequired
       || flags.contains { flag in
         flag == row.clearFlag || row.names.contains(flag)

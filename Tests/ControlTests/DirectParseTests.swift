@@ -20,7 +20,7 @@ import Testing
     "exec enqueue a --wait --queue=q --on h1 --on h2 x=1", "jobs", "job -n 3", "job get list",
     "job create a --command x --cron @daily --tz UTC --enable --no-enable --cpu-permille 5",
     "job update a --no-steps --retries -1", "run --on h -- ls --queue --help", "job --help",
-    "job create --retries 1 -h", run(values: 64),
+    "job create --retries 1 -h", "run a --wait --timeout=5s", run(values: 64),
   ])
   func validLineGivesTheSameCommand(_ line: String) async throws {
     let arguments = Control.normalized(ShellLine.words(line))
@@ -38,6 +38,10 @@ import Testing
   func otherLineIsLeftToTheCompleteParser(_ line: String) async {
     let arguments = Control.normalized(ShellLine.words(line))
     #expect(Self.contents(await DirectParse.command(arguments)) == nil)
+  }
+
+  @Test func tableThatMayBeSkippedHasNoRequiredRow() {
+    #expect(ExecutionOptions.rows.filter(\.isRequired).isEmpty)
   }
 
   /// The direct parse skips the groups, so it would skip their options.

@@ -5,6 +5,7 @@ internal import Units
 /// The flags of `execution run`, with one row for each field.
 enum ExecutionOptions: FlagTable {
   static let type = MessageType(EnqueueRequest.self)
+  static let flagsOutsideTable: [String]? = ["wait", "events", "force", "dry-run"]
 
   static let rows: [FlagRow] = [
     own,

@@ -75,10 +75,14 @@ protocol FlagTable: SendableMetatype {
   static var type: MessageType { get }
   static var rows: [FlagRow] { get }
   static var isUpdate: Bool { get }
+  /// The command's other flags. If a line has only these and global options, the rows are not even
+  /// built, so this must be nil for a table that has a required row.
+  static var flagsOutsideTable: [String]? { get }
 }
 
 extension FlagTable {
   static var isUpdate: Bool { false }
+  static var flagsOutsideTable: [String]? { nil }
 }
 
 /// The same flags, for a command that changes a record.
@@ -94,7 +98,7 @@ struct FieldFlags<Table: FlagTable>: ParsableArguments, CustomReflectable {
   private(set) var given = GivenFields(type: Table.type)
 
   private static var rows: [FlagRow] {
-    DirectParse.current.map { Table.rows.filter($0.needs) } ?? Table.rows
+    DirectParse.current?.rows(of: Table.self) ?? Table.rows
   }
 
   init() {}

@@ -80,7 +80,9 @@ extension FieldValues {
       func add(number: UInt64) { bytes.appendField(field.number, varint: number) }
       switch (self[prefix + field.name], field.kind) {
       case (_, .message(let name)):
-        let inner = encoded(as: MessageType(named: name), under: "\(prefix)\(field.name).")
+        let path = "\(prefix)\(field.name)."
+        guard keys.contains(where: { $0.hasPrefix(path) }) else { continue }
+        let inner = encoded(as: MessageType(named: name), under: path)
         if !inner.isEmpty { add(inner) }
       case (.number(let number)?, _): if number != 0 || field.oneof != nil { add(number: number) }
       case (.text(let text)?, _): add(text.utf8)

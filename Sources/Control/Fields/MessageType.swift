@@ -99,8 +99,8 @@ struct MessageType: Sendable {
 
   private static func kind(of field: APISchema.Field) -> Field.Kind {
     let isList = field.options.isRepeated
-    if let inner = Schema.api.type(of: field) {
-      return isList ? .list(of: inner.name) : .message(inner.name)
+    if let name = Schema.api.typeName(of: field) {
+      return isList ? .list(of: name) : .message(name)
     }
     if let values = Schema.api.enumType(of: field)?.writableValues {
       let choices = values.map { Field.Choice(name: $0.name, number: UInt64($0.number)) }
