@@ -11,7 +11,7 @@ extension KeyUsage {
   /// nodes' warnings are identical and appear only once in the status.
   var warning: String? {
     guard isHigh else { return nil }
-    let table = "the idempotency key table (\(limit) keys)"
+    let table = "the idempotency key table (limit: \(limit) keys)"
     return isFull
       ? "\(table) is full, so executions and events with a new key are rejected"
       : """

@@ -365,9 +365,9 @@ extension Refusal {
       "limit reached: the cluster already has \(count) \(kind.plural); delete some first"
     case .idempotencyKeysFull(let count):
       """
-      the idempotency key table is full (\(count) keys): try again later, send the request without a \
-      key, or raise the idempotency_keys setting; to make keys expire sooner, send them with the \
-      idempotency-ttl header
+      the idempotency key table is full (\(count) keys are stored): try again later, or raise the \
+      idempotency_keys setting; API clients can also omit the key, or make their keys expire sooner \
+      with the idempotency-ttl header
       """
     case .idempotencyKeyReused:
       """
