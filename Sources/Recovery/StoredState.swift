@@ -28,7 +28,8 @@ enum StoredState {
       range.lower = last.key + [0]
     }
     do throws(Failure) {
-      return try loader.finish()
+      // Without `consume`, the variable would keep a second copy of the tables that `finish` changes.
+      return try (consume loader).finish()
     } catch { throw damaged(error.message) }
   }
 

@@ -123,7 +123,7 @@ struct KeysCommand: ParsableCommand {
       seconds += threadCPU() - before
     } while !page.isEmpty
     let before = threadCPU()
-    machine = try loader.finish()
+    machine = try (consume loader).finish()
     return seconds + threadCPU() - before
   }
 

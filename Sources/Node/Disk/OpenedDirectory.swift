@@ -56,7 +56,8 @@ struct OpenState: Sendable {
       range.lower = last.key + [0]
     }
     do {
-      return try loader.finish()
+      // Without `consume`, the variable would keep a second copy of the tables that `finish` changes.
+      return try (consume loader).finish()
     } catch { throw OpenState.unsupported(error.message, directory) }
   }
 
