@@ -15,9 +15,14 @@ extension Failure {
 }
 
 /// Delays new work in favor of accepted work, and rejects it during an overload.
+///
+/// These methods run for every call. They are all `mutating`, and keep arguments in local variables,
+/// because the compiler would otherwise copy the whole replica (decision 0014).
 extension Replica {
   /// Whether the next small call with new work would be rejected, unless it is a retry.
-  package func limitsNewWork(at time: Monotonic) -> Bool { limitsNewWork(in: .ordinary, at: time) }
+  package mutating func limitsNewWork(at time: Monotonic) -> Bool {
+    limitsNewWork(in: .ordinary, at: time)
+  }
 
   /// Lets a node reject a small call before it decodes the request. If the result is true, the node must
   /// respond with `Failure.overloaded`. Otherwise it submits the command as usual.
@@ -31,20 +36,22 @@ extension Replica {
   {
     guard limitsNewWork(in: lane, at: time) else { return false }
     // A retry of an accepted call gets that call's response.
-    if let key, proposals.pendingKeys?[key.scope.low] != nil || machine.mayKnowKey(key.scope) {
-      return false
+    if let scope = key?.scope {
+      if proposals.pendingKeys?[scope.low] != nil { return false }
+      if machine.mayKnowKey(scope) { return false }
     }
     proposals.overload[lane.rawValue].rejected(at: time)
     return true
   }
 
-  private func limitsNewWork(in lane: Lane, at time: Monotonic) -> Bool {
-    proposals.pendingKeys != nil
-      && proposals.overload[lane.rawValue].rejects(waiting: waitingNewWork(in: lane), at: time)
+  private mutating func limitsNewWork(in lane: Lane, at time: Monotonic) -> Bool {
+    guard proposals.pendingKeys != nil else { return false }
+    let waiting = waitingNewWork(in: lane)
+    return proposals.overload[lane.rawValue].rejects(waiting: waiting, at: time)
   }
 
   /// Includes the small calls that are in flight, which are most of the wait on a slow cluster.
-  private func waitingNewWork(in lane: Lane) -> Int {
+  private mutating func waitingNewWork(in lane: Lane) -> Int {
     lane == .bulk ? proposals[.bulk].load : proposals.newWork.load + proposals.newWork.inFlight.load
   }
 
@@ -58,7 +65,7 @@ extension Replica {
       proposals.overload[lane.rawValue].accepted(waiting: waiting, at: now)
     }
     if lane == .ordinary {
-      guard proposals.newWork.waiting.isEmpty, laneTakesNewWork else {
+      guard proposals.newWork.waiting.isEmpty, laneTakesNewWork() else {
         return proposals.newWork.append(command, caller)
       }
       proposals.newWork.enteredLane(caller)
@@ -66,23 +73,23 @@ extension Replica {
     proposals[lane].append(command, caller, [], maximum: limits.batchCommands)
   }
 
-  private var laneTakesNewWork: Bool {
-    proposals.newWork.hasCapacity(
-      batchCommands: limits.batchCommands, entries: limits.entriesInFlight, at: now)
+  private mutating func laneTakesNewWork() -> Bool {
+    let (commands, entries, time) = (limits.batchCommands, limits.entriesInFlight, now)
+    return proposals.newWork.hasCapacity(batchCommands: commands, entries: entries, at: time)
   }
 
   /// Moves waiting calls to the ordinary lane, behind the reports and grants of this turn.
   mutating func releaseNewWork() {
-    while laneTakesNewWork || proposals.newWork.waiting.first?.caller.isNewWork == false,
-      let (command, caller) = proposals.newWork.popFirst()
-    {
+    while let isNewWork = proposals.newWork.waiting.first?.caller.isNewWork {
+      if isNewWork, !laneTakesNewWork() { return }
+      guard let (command, caller) = proposals.newWork.popFirst() else { return }
       proposals.newWork.enteredLane(caller)
       proposals[.ordinary].append(command, caller, [], maximum: limits.batchCommands)
     }
   }
 
   mutating func newWorkApplied(in entry: ProposedEntry) {
-    guard isLeader, entry.position.term == leadership.term else { return }
+    guard leadership.isLeading, entry.position.term == leadership.term else { return }
     var count = 0
     for caller in entry.callers where caller.isNewWork {
       count += caller.load
@@ -97,8 +104,7 @@ extension Replica {
         repeating: OverloadControl(limits.overload), count: Lane.allCases.count)
     }
     let (waiting, time) = (waitingNewWork(in: entry.lane), now)
-    proposals.overload[entry.lane.rawValue].served(
-      count, waiting: waiting, at: time)
+    proposals.overload[entry.lane.rawValue].served(count, waiting: waiting, at: time)
     if !proposals.overload.contains(where: { $0.isActive(at: time) }) {
       proposals.pendingKeys = nil
     } else if proposals.pendingKeys == nil {
