@@ -102,10 +102,18 @@ struct ControlGroups {
     }
   }
 
+  /// Whether a group in this hierarchy would do anything for an attempt. Without a process limit, a
+  /// `pids` group only lists the processes, which a memory group does too.
+  private func needs(_ hierarchy: Hierarchy, for limits: HandlerLimits) -> Bool {
+    if hierarchy.limitsMemory || hierarchy.kills || limits.cpuPermille > 0 { return true }
+    return hierarchy.limitsProcesses
+      && (limits.processes > 0 || hierarchy.isVersion2 || !limitsMemory)
+  }
+
   /// Creates an attempt's groups with their limits.
   func make(_ attempt: UInt64, _ limits: HandlerLimits) throws(Kernel.Failure) -> Membership {
     var membership = Membership()
-    for hierarchy in hierarchies where hierarchy.servesEveryAttempt || limits.cpuPermille > 0 {
+    for hierarchy in hierarchies where needs(hierarchy, for: limits) {
       let path = "\(hierarchy.path)/\(attempt)"
       let made = Kernel.makeDirectory(path)
       guard made == 0 else {

@@ -62,6 +62,7 @@ enum HostHint {
   static func explain(
     _ lastLine: String, _ ended: HandlerExit, in surroundings: Surroundings = Surroundings()
   ) -> String? {
+    if lastLine.isEmpty, !ended.exceededFileSize { return nil }
     var hint: String?
     // These are the C library's message for EFBIG, and the error messages of sudo, su and ssh.
     if ended.exceededFileSize || lastLine.contains("File too large") {
