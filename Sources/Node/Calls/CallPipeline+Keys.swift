@@ -11,12 +11,17 @@ extension CallPipeline {
     guard call.method.kind == .write, call.knownKeys == nil, let key = call.idempotencyKey else {
       return false
     }
-    // The client may have made its first call before it had a token.
-    let (own, anonymous) = (call.requester.principal.name, BuiltInPrincipal.anonymous)
-    let scopes = (own == anonymous ? [own] : [own, anonymous]).map {
-      CommandHeader.Idempotency(principal: $0, method: call.method.path, key: key, hash: .zero)
-        .scope
+    let (name, path) = (call.requester.principal.name, call.method.path)
+    func scope(of principal: String) -> Hash128 {
+      CommandHeader.Idempotency(principal: principal, method: path, key: key, hash: .zero).scope
     }
+    let own = scope(of: name)
+    // The client may have made its first call before it had a token.
+    let anonymous = name == BuiltInPrincipal.anonymous ? own : scope(of: BuiltInPrincipal.anonymous)
+    // Nearly every key is new, and needs no list of scopes.
+    func mayKnow(_ scope: Hash128) -> Bool { node.readMachine { $0.mayKnowKey(scope) } ?? false }
+    guard mayKnow(own) || anonymous != own && mayKnow(anonymous) else { return false }
+    let scopes = anonymous == own ? [own] : [own, anonymous]
     guard let query = node.readMachine({ $0.knownKeysQuery(for: scopes) }) else { return false }
     node.query(query, .stale, for: nil) { [weak self] answer in
       switch answer.result {

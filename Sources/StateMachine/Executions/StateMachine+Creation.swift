@@ -80,7 +80,9 @@ extension StateMachine {
   @inline(never)
   private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
-    addDefaults(to: &new)
+    // The call copies the state machine (decision 0014), so jobs without parameters skip it.
+    let requested = new.version ?? jobs[job: new.job].current
+    if case .some = jobs[version: requested].parameters { addDefaults(to: &new) }
     let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
     if hasOptions || hasFlow(job: jobSlot) || new.version != nil { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id

@@ -51,8 +51,9 @@ extension StateMachine {
     }
     if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
     if version >= .v10 {
-      ended.context = runContext(
-        of: before.version, startedAt: ended.started, hasSucceeded: state == .completed)
+      // Computed arguments would copy the state machine (decision 0014).
+      let (jobVersion, started, hasSucceeded) = (before.version, ended.started, state == .completed)
+      ended.context = runContext(of: jobVersion, startedAt: started, hasSucceeded: hasSucceeded)
     }
     if state == .failed || state == .timeout, UInt64(deadLetters.count) < settings.deadLetters,
       !before.options.isChild, !isOneOff(job: before.job)

@@ -49,7 +49,7 @@ struct JobState: Sendable {
   var startPosition: UInt32 = 0
   /// The last start from the job's common groups, if later starts came from other groups. It is not
   /// stored.
-  private var keptTurn: ReadyIndex.LastStart?
+  private(set) var keptTurn: ReadyIndex.LastStart?
   /// The limits of the newest definition. `JobTable` keeps them up to date.
   var limits: JobLimits?
   /// Whether the job's rate limit, a hold or a full pool keeps all its executions from starting.

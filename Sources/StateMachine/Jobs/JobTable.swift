@@ -128,10 +128,10 @@ struct JobTable: Sendable {
     @inline(__always) _read { yield jobs[Int(slot)] }
     // Every change to a job goes through this accessor, so the index is never out of date.
     @inline(__always) _modify {
-      let before = ReadyInputs(jobs[Int(slot)])
+      let before = ReadyInputs(jobs, at: Int(slot))
       if before.deletion != .none, jobs[Int(slot)].isUnlisted { hiddenCount -= 1 }
       defer {
-        let after = ReadyInputs(jobs[Int(slot)])
+        let after = ReadyInputs(jobs, at: Int(slot))
         if after.deletion != .none, jobs[Int(slot)].isUnlisted { hiddenCount += 1 }
         if after != before {
           let isRenamed = after.current != before.current || after.module != before.module
@@ -181,15 +181,18 @@ struct JobTable: Sendable {
     var running: Int
     var started: ReadyIndex.LastStart
 
-    init(_ job: borrowing JobState) {
-      current = job.current
-      module = job.module
-      deletion = job.deletion
-      isFrozen = job.isFrozen
-      isGated = job.isGated
-      hasDisableRecord = job.disableRecord != nil
-      running = job.running
-      started = job.turn
+    /// Reads the fields in place, because passing a whole `JobState` copies it.
+    init(_ jobs: [JobState], at index: Int) {
+      current = jobs[index].current
+      module = jobs[index].module
+      deletion = jobs[index].deletion
+      isFrozen = jobs[index].isFrozen
+      isGated = jobs[index].isGated
+      hasDisableRecord = if case .some = jobs[index].disableRecord { true } else { false }
+      running = jobs[index].running
+      let last = ReadyIndex.LastStart(
+        time: jobs[index].counts.lastStarted, position: jobs[index].startPosition)
+      started = jobs[index].keptTurn ?? last
     }
   }
 
