@@ -20,8 +20,22 @@ static uintptr_t heap_start;
 
 __attribute__((constructor)) static void note_heap_start(void) { heap_start = (uintptr_t)sbrk(0); }
 
+// The program's constants that contain pointers fill hundreds of pages, and a keeper uses none of them.
+// Linkers put them before the dynamic section, and the addresses of the C library's functions after it.
+static void advise_program(const struct dl_phdr_info *program, int advice) {
+  uintptr_t page = getauxval(AT_PAGESZ), end = (uintptr_t)_DYNAMIC & -page;
+  for (int i = 0; i < program->dlpi_phnum; i++) {
+    const ElfW(Phdr) *segment = program->dlpi_phdr + i;
+    uintptr_t start = (program->dlpi_addr + segment->p_vaddr + page - 1) & -page;
+    if (segment->p_type == PT_GNU_RELRO && start < end && end - start <= segment->p_memsz) {
+      madvise((void *)start, end - start, advice);
+    }
+  }
+}
+
 static int advise_library(struct dl_phdr_info *library, size_t size, void *advice) {
   (void)size;
+  if (!*library->dlpi_name) advise_program(library, *(int *)advice);
   // The program itself and the vDSO have no path.
   const char *name = strrchr(library->dlpi_name, '/');
   if (!name || strcmp(name, "/libc.so.6") == 0 || strncmp(name, "/ld-", 4) == 0) return 0;
