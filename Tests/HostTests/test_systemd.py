@@ -41,8 +41,8 @@ class Services(HostTest):
         self.assert_crontab_line_runs(self.machine, "db1")
         (crashed,) = cluster().sessions("db1")
         self.new_session("db1", f"kill -KILL {self.show('MainPID')}")
-        # The node would give jobs to the dead worker until its session expires.
-        cluster().ctl(f"worker drain {crashed}")
+        # The new worker has usually closed the dead worker's session already.
+        cluster().ctl(f"worker drain {crashed}", status=None)
         self.assert_limits_hold("db1", "ann", GROUP)
 
     def assert_daemon_outlives_the_service(self, host: str, flags: str, home: str) -> None:
