@@ -20,7 +20,7 @@ struct OverloadCommand: AsyncParsableCommand {
   @Option(help: "Measured seconds of each run.") var seconds = 5.0
   @Option(help: "Payload size in bytes.") var payload = 256
   @Flag(help: "Send an idempotency key with each call.") var keys = false
-  @Flag(help: "Send the overload and the workers' reports through a follower.") var follower = false
+  @Flag(help: "Send all calls and the workers' reports through a follower.") var follower = false
   @Option(name: .shortAndLong, help: "Output format.") var output = LoadCommand.Output.table
 
   func run() async throws {
@@ -38,19 +38,21 @@ struct OverloadCommand: AsyncParsableCommand {
     for work in try Target.list(work, "--work", Work.init(rawValue:)) {
       var setting = Setting(
         target: target, work: work, clients: 0, payload: payload, hasKeys: keys, isLean: true)
-      var top = 0.0
-      for clients in [256, 1_024] {
-        setting.clients = clients
-        let run = try await runner.run(setting, warmUp: 0.5, seconds: seconds)
-        if let error = run.firstError { throw BenchFailure(error) }
-        top = max(top, run.operationsPerSecond)
-      }
       let leader = try await runner.leader(of: target)
       guard let address = follower ? target.endpoints.first(where: { $0 != leader }) : leader else {
         throw BenchFailure("--follower requires a follower's address in --endpoints")
       }
+      var top = 0.0
+      for clients in [256, 1_024] {
+        setting.clients = clients
+        let run = try await runner.run(setting, through: address, warmUp: 0.5, seconds: seconds)
+        if let error = run.firstError { throw BenchFailure(error) }
+        top = max(top, run.operationsPerSecond)
+      }
       let load = OpenLoad(setting, rate: max(1, Int(top * factor)), on: loop)
       report(work, top: top, try await load.run(at: address, seconds: seconds))
+      // The nodes keep limiting new work for three seconds, which would fail the next workload.
+      try await Task.sleep(for: .seconds(3))
     }
   }
 

@@ -49,14 +49,16 @@ actor Runner {
   /// - Parameters:
   ///   - warmUp: seconds of load before the measurement.
   ///   - seconds: the duration of the measurement.
-  func run(_ setting: Setting, warmUp: Double, seconds: Double) async throws -> Statistics {
+  func run(_ setting: Setting, through entry: Address? = nil, warmUp: Double, seconds: Double)
+    async throws -> Statistics
+  {
     runs += 1
     let leader =
       try await setting.target.kind == .jetstream
       ? prepareStream(setting) : leader(of: setting.target)
     if setting.target.kind == .carillon, !hasJobs { try await createJobs(setting.target, leader) }
     let countBefore = try await count(setting, leader)
-    let load = try await load(setting, leader)
+    let load = try await load(setting, entry ?? leader)
     defer { closeConnections(of: load) }
     load.start()
     try await pause(warmUp, load)

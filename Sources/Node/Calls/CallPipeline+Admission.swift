@@ -38,6 +38,10 @@ extension CallPipeline {
       callTrace: callTrace)
     let call = NodeCall(requester, method, request)
     if let refusal { return isCurrent ? call.fail(refusal) : recheck(call, refusal) }
+    if method.isNewWork, intake.rejectsCall(inTurnAt: node.turn.now), possibleKeys(of: call) == nil
+    {
+      return node.rejectAsOverloaded(call)
+    }
     // A forwarded call was already counted by the node that forwarded it.
     if !isForwarded, method.isAPI {
       do { try count(call) } catch { return call.fail(error) }

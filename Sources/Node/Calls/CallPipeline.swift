@@ -33,6 +33,7 @@ final class CallPipeline {
   /// Set to nil when the leader or an address has changed; see `commonTrailers`.
   var cachedTrailers: Metadata?
   private var maxRequest: (method: String, bytes: Int) = ("", 0)
+  var intake = IntakeLimit()
 
   init(_ node: Node) {
     self.node = node

@@ -18,7 +18,7 @@ extension Trailers {
   }()
 }
 
-/// Carries out and reports the replica's decisions to reject new work.
+/// Carries out and reports the decisions to reject new work.
 extension Node {
   /// Ends the call if the replica would reject its command because of overload, and returns whether it
   /// did. This saves decoding and checking the request.
@@ -36,9 +36,22 @@ extension Node {
       key = header.idempotency
     }
     guard replicaBox.read({ $0.rejectsNewWork(key: key, at: now) }) else { return false }
-    countOverloadRejection()
-    call.fail(.overloaded)
+    rejectAsOverloaded(call)
     return true
+  }
+
+  func rejectAsOverloaded(_ call: NodeCall) {
+    countOverloadRejection()
+    call.finish(.overloaded, trailers: Trailers.overloaded)
+  }
+
+  /// Looks for signs of overload in the response to new work that this node has forwarded. The leader
+  /// may have rejected the call, or this node may be the bottleneck itself.
+  func noteForwardedWork(_ call: NodeCall, status: Status) {
+    let isSlow =
+      pipeline.forwardedCalls.count > options.replica.overload.minWaiting && !call.isLong
+      && turn.now - call.call.start > options.replica.overload.targetWait
+    if isSlow || status == .overloaded { pipeline.intake.noteOverload(at: turn.now) }
   }
 
   /// The warning for the cluster's status, or nil if this node has not rejected new work recently.
@@ -60,11 +73,12 @@ extension Node {
   }
 
   func countOverloadRejection() {
+    pipeline.intake.noteOverload(at: turn.now)
     guard pipeline.overload.count(at: turn.now) else { return }
     logger.warning(
       "the cluster is overloaded and is rejecting some new executions and events",
       metadata: [
-        "waiting": "\(pipeline.unanswered.count)",
+        "waiting": "\(pipeline.unanswered.count + pipeline.forwardedCalls.count)",
         "meaning": "accepted work and schedules continue; if this lasts, \(Node.overloadRemedy)",
       ])
     awaitEndOfOverload()

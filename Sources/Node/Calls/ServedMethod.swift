@@ -27,6 +27,8 @@ final class ServedMethod {
   private let turn: Turn
   private var lastPosition = LogPosition.zero
   private var lastTrailers = Metadata()
+  /// Whether the method submits executions or events, so that an overloaded node may reject its calls.
+  let isNewWork: Bool
 
   init(
     _ definition: Messages.Method, _ kind: MethodKind, in pipeline: CallPipeline,
@@ -41,6 +43,11 @@ final class ServedMethod {
     isExecuteJob = definition.path == Methods.JobService.executeJob.path
     renewsSession = [Methods.WorkerService.work, Methods.WorkerService.keepAlive]
       .contains { $0.path == definition.path }
+    isNewWork = [
+      Methods.ExecutionService.enqueue, Methods.ExecutionService.enqueueBatch,
+      Methods.JobService.executeJob, Methods.EventService.publishEvents,
+      Methods.ModuleService.callHook,
+    ].contains { $0.path == definition.path }
     isAlwaysLong =
       definition.role != .unspecified
       && (!definition.isUnary || polls.contains { $0.path == definition.path })

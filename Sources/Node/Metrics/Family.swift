@@ -29,7 +29,7 @@ enum Family {
     "API calls that are waiting for a leader to be elected, a write to commit or a read to finish.")
   static let overloadRejections = MetricFamily(
     "carillon_overload_rejections_total", .counter,
-    "Calls with new executions or events that this node rejected as an overloaded leader.")
+    "Calls with new executions or events that this node rejected because of overload.")
 
   // MARK: Work
 

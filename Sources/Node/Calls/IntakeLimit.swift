@@ -1,0 +1,37 @@
+import Units
+
+/// Limits the new work that a node accepts in one turn of its event loop during an overload.
+///
+/// A turn reads everything that has arrived. If the loop cannot keep up, each turn is therefore longer
+/// than the last, and workers' reports wait in their sockets, where the leader's queue cannot favor them.
+struct IntakeLimit {
+  /// The average number of calls that a turn accepts while the limit is active.
+  static let callsPerTurn = 256
+  /// The limit ends after this long without a rejection or another sign of overload.
+  static let recovery = TimeSpan.seconds(3)
+
+  private var activeUntil = Monotonic.zero
+  private var turnStart = Monotonic.zero
+  /// The numbers of calls in the last three turns that had any.
+  private var offered = (current: 0, last: 0, beforeLast: 0)
+  private var credit = 0
+
+  mutating func noteOverload(at now: Monotonic) { activeUntil = now + Self.recovery }
+
+  /// Counts a call, and returns whether to reject it. Rejections are spread evenly over a turn, so
+  /// that the connections that are read first have no advantage.
+  mutating func rejectsCall(inTurnAt now: Monotonic) -> Bool {
+    if now != turnStart { (turnStart, offered) = (now, (0, offered.current, offered.last)) }
+    offered.current += 1
+    // One large turn is only a burst.
+    let expected = min(offered.last, offered.beforeLast)
+    guard now < activeUntil, expected > Self.callsPerTurn else { return false }
+    credit = min(credit, expected) + Self.callsPerTurn
+    if credit >= expected {
+      credit -= expected
+      return false
+    }
+    noteOverload(at: now)
+    return true
+  }
+}
