@@ -109,6 +109,10 @@ public final class Simulation {
     if let (index, generation) = event.target {
       guard nodes[index].generation == generation else { return }
       if now < nodes[index].pausedUntil {
+        // The end of the faults cuts a pause short. Later work for the store must not overtake this work.
+        if case .state = event {
+          nodes[index].stateFree = max(nodes[index].stateFree, nodes[index].pausedUntil)
+        }
         return queue.add(event, at: nodes[index].pausedUntil)
       }
     }

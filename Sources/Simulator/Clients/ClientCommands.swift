@@ -54,11 +54,13 @@ enum ClientCommands {
       .createSchedule, "schedule of \(job)", CreateScheduleRequest(schedule: schedule).encoded())
   }
 
+  static let capabilities = Capabilities(features: ["commands"])
+
   static func openSession(worker: Int, number: Int, runsCommands: Bool = false) -> Command {
     var hello = Hello(name: "w\(worker)", version: "1")
     hello.capacity = UInt32(Clients.capacity)
     hello.anyHandler = true
-    if runsCommands { hello.capabilities = Capabilities(features: ["commands"]) }
+    if runsCommands { hello.capabilities = capabilities }
     return keyed(.openSession, "open \(number)", OpenSessionRequest(hello: hello).encoded())
   }
 

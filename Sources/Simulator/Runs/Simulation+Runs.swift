@@ -77,9 +77,22 @@ extension Simulation {
 
   // MARK: The end
 
+  /// A session that was opened before the machine version rose has no capabilities. A real worker learns
+  /// that from its next beat, and declares them again.
+  private func declareMissingCapabilities() {
+    let capabilities = ClientCommands.capabilities
+    for session in runs.follower?.machine.allSessions ?? []
+    where session.capabilities != capabilities {
+      var header = CommandHeader(.setCapabilities, principal: "test")
+      header.session = session.id
+      ask(Command(header, body: capabilities.encoded()), .freeze)
+    }
+  }
+
   /// Checks that every run ends, and that nothing keeps a job or a schedule afterwards.
   func drainRuns() {
     guard runs.follower != nil else { return }
+    declareMissingCapabilities()
     var isIdle: Bool { runs.oracle.live.isEmpty && openFlows.isEmpty }
     guard wait(until: { isIdle && activeSchedules.isEmpty }) else {
       let waiting = runs.oracle.live.suffix(3).compactMap { runs.follower?.execution($0) }.map {
