@@ -582,7 +582,8 @@ CONSOLE: list[Case] = [
     ("AccessService.CreateBinding", "|FIELD_INVALID|UNIMPLEMENTED", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
     ("AccessService.CreateBinding", "FIELD_INVALID|UNIMPLEMENTED", {"binding": {
         "principal": "desk-~", "role": "BACKUP", "names": ["a"]}}),
-    ("JobService.CreateJob", "|UNIMPLEMENTED", {"validate_only": True, "job": {
+    # Release 0.1.0 knows no commands, and reports a missing handler.
+    ("JobService.CreateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"validate_only": True, "job": {
         "name": "via-~", "command": "true", "launcher": "ssh"}}),
     ("JobService.CreateJob", "|UNIMPLEMENTED", {"validate_only": True, "job": {
         "name": "reuse-~", "handler": "a.py#run", "reuse": True}}),
