@@ -22,6 +22,7 @@ struct Rules {
   static let maySleep: [String] = [
     "Tests/ProcessTests/", "Tests/SandboxTests/", "Tests/GRPCTests/LoopbackFixture.swift",
     "Tests/WorkerTests/Edge/", "Tests/NodeTests/ClusterTests.swift",
+    "Tests/NodeTests/PulseThreadTests.swift",
     "Tests/ServicesTests/ServiceCluster.swift", "Tests/ServicesTests/MemberTests.swift",
     "Tests/TestKit/Eventually.swift", "Tests/NodeTests/NodeCluster.swift",
     "Tests/NodeTests/ParticipationTests.swift", "Tests/Flips/Golden.swift",
