@@ -2,8 +2,8 @@ import Glibc
 import Synchronization
 import Units
 
-/// What the pulse thread can see of a node's event loop. It has no lock, because the loop's thread
-/// could lose its core while holding one.
+/// The event loop's progress and CPU time, which the pulse thread reads. The values are atomic, because
+/// the loop's thread could be preempted while holding a lock.
 final class LoopActivity: Sendable {
   private let turnEnd = Atomic<UInt64>(0)
   private let progress = Atomic<UInt64>(0)
