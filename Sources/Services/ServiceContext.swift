@@ -70,12 +70,6 @@ struct ServiceContext {
     let isBatch = kind == .enqueueBatch || kind == .applyJobs
     let inlineLimit = isBatch ? ServiceContext.largeBatchSize : ServiceContext.largeRequestSize
     if call.request.count > inlineLimit { return handleLarge(call, method, kind, proceed, convert) }
-    // `proceed` may change the idempotency key, so only the replica can recognize a retry of such a call.
-    if proceed == nil,
-      node.rejectIfOverloaded(call, kind, header: { try? header(kind, call, method) })
-    {
-      return
-    }
     do throws(Failure) {
       let converted = try convert(call.request, node.machineVersion)
       let header = try header(converted?.kind ?? kind, call, method)
@@ -257,7 +251,9 @@ struct ServiceContext {
           """)
       }
       let hash = versionCheck?.hash ?? Hash128(of: call.request)
-      idempotency = .init(principal: principal, method: method.path, key: key, hash: hash)
+      idempotency =
+        call.keyScope.map { .init(scope: $0, body: hash) }
+        ?? .init(principal: principal, method: method.path, key: key, hash: hash)
       if call.hasKnownKey, principal != BuiltInPrincipal.anonymous {
         // A client that has obtained its token since the first call must not run the work twice.
         let earlier = CommandHeader.Idempotency(

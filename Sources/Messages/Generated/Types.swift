@@ -122,7 +122,7 @@ public struct Warning: WireMessage {
     case idempotencyKeysHigh
     /// A step runs a job that does not exist, so the flow cannot run. The subject is that job.
     case stepJobMissing
-    /// The leader has recently rejected new work because it is overloaded. The subject is that node.
+    /// A node has recently rejected new work because it is overloaded. The subject is that node.
     case overloaded
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)

@@ -38,14 +38,12 @@ extension CallPipeline {
       callTrace: callTrace)
     let call = NodeCall(requester, method, request)
     if let refusal { return isCurrent ? call.fail(refusal) : recheck(call, refusal) }
-    if method.isNewWork, intake.rejectsCall(inTurnAt: node.turn.now), possibleKeys(of: call) == nil
-    {
-      return node.rejectAsOverloaded(call)
-    }
     // A forwarded call was already counted by the node that forwarded it.
     if !isForwarded, method.isAPI {
       do { try count(call) } catch { return call.fail(error) }
     }
+    // This comes after the quota, so that calls above a quota take no share from other clients.
+    if method.isNewWork, rejectIfOverloaded(call) { return }
     if let refusal = method.refusal(ofFieldsIn: request) { return call.fail(refusal) }
     if call.isLong { principal.opened(call) }
     if let answersLocally = method.answersLocally, answersLocally(call) { return }

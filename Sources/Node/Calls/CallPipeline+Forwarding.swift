@@ -39,7 +39,7 @@ extension CallPipeline {
 
   private func forwardEnded(_ call: NodeCall, _ reply: Reply) {
     if call.isEnded { return call.release() }
-    if call.method.isNewWork { node.noteForwardedWork(call, status: reply.status) }
+    if call.method.isNewWork { noteForwardedWork(call, status: reply.status) }
     let outcome = reply.status.isOK ? nil : reply.trailers[Trailers.outcome]
     if (reply.isFromServer || reply.wasRefusedHere) && outcome == nil {
       let trailers = Trailers.withoutNodeFields(reply.trailers)

@@ -8,7 +8,7 @@ import Units
 extension CallPipeline {
   /// Returns true if it has started a read, after which it routes the call again.
   func readKnownKeys(of call: NodeCall) -> Bool {
-    guard call.method.kind == .write, call.knownKeys == nil, let scopes = possibleKeys(of: call),
+    guard call.knownKeys == nil, let scopes = possibleKeys(of: call),
       let query = node.readMachine({ $0.knownKeysQuery(for: scopes) })
     else { return false }
     node.query(query, .stale, for: nil) { [weak self] answer in
@@ -25,14 +25,12 @@ extension CallPipeline {
 
   /// Returns the hashes under which the call's idempotency key may be stored, or nil if it is not stored.
   func possibleKeys(of call: NodeCall) -> [Hash128]? {
-    guard let key = call.idempotencyKey else { return nil }
-    let (name, path) = (call.requester.principal.name, call.method.path)
-    func scope(of principal: String) -> Hash128 {
-      CommandHeader.Idempotency(principal: principal, method: path, key: key, hash: .zero).scope
-    }
-    let own = scope(of: name)
+    guard let own = call.keyScope else { return nil }
     // The client may have made its first call before it had a token.
-    let anonymous = name == BuiltInPrincipal.anonymous ? own : scope(of: BuiltInPrincipal.anonymous)
+    var anonymous = own
+    if call.requester.principal.name != BuiltInPrincipal.anonymous, let key = call.idempotencyKey {
+      anonymous = call.method.scope(ofKey: key, principal: BuiltInPrincipal.anonymous)
+    }
     // Nearly every key is new, and needs no list of scopes.
     func mayKnow(_ scope: Hash128) -> Bool { node.readMachine { $0.mayKnowKey(scope) } ?? false }
     guard mayKnow(own) || anonymous != own && mayKnow(anonymous) else { return nil }

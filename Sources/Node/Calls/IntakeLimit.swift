@@ -1,3 +1,4 @@
+import GRPC
 import Units
 
 /// Limits the new work that a node accepts in one turn of its event loop during an overload.
@@ -7,31 +8,27 @@ import Units
 struct IntakeLimit {
   /// The average number of calls that a turn accepts while the limit is active.
   static let callsPerTurn = 256
-  /// The limit ends after this long without a rejection or another sign of overload.
-  static let recovery = TimeSpan.seconds(3)
 
-  private var activeUntil = Monotonic.zero
+  private var period = OverloadPeriod()
   private var turnStart = Monotonic.zero
   /// The numbers of calls in the last three turns that had any.
   private var offered = (current: 0, last: 0, beforeLast: 0)
   private var credit = 0
 
-  mutating func noteOverload(at now: Monotonic) { activeUntil = now + Self.recovery }
+  mutating func noteOverload(at now: Monotonic) { period.noteOverload(at: now) }
 
   /// Counts a call, and returns whether to reject it. Rejections are spread evenly over a turn, so
   /// that the connections that are read first have no advantage.
   mutating func rejectsCall(inTurnAt now: Monotonic) -> Bool {
     if now != turnStart { (turnStart, offered) = (now, (0, offered.current, offered.last)) }
     offered.current += 1
+    guard period.isActive(at: now) else { return false }
     // One large turn is only a burst.
-    let expected = min(offered.last, offered.beforeLast)
-    guard now < activeUntil, expected > Self.callsPerTurn else { return false }
+    let expected = max(Self.callsPerTurn, min(offered.last, offered.beforeLast))
     credit = min(credit, expected) + Self.callsPerTurn
-    if credit >= expected {
-      credit -= expected
-      return false
-    }
-    noteOverload(at: now)
-    return true
+    let isRejected = credit < expected
+    if !isRejected { credit -= expected }
+    period.count(isRejected: isRejected, at: now)
+    return isRejected
   }
 }

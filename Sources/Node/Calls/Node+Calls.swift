@@ -104,7 +104,10 @@ extension Node {
       pending.complete(
         NodeAnswer(.success(bytes), at: LogPosition(term: term, index: index)))
     case .failure(let failure, let index, let term):
-      if case .overloaded = failure.reason { countOverloadRejection() }
+      if case .overloaded = failure.reason {
+        pipeline.intake.noteOverload(at: turn.now)
+        countOverloadRejection()
+      }
       pending.complete(
         NodeAnswer(.failure(failure), at: LogPosition(term: term, index: index)))
     case .refused(let refusal, let index, let term):

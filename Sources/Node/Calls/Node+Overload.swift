@@ -1,59 +1,10 @@
 import GRPC
 import Logging
-import Messages
 import NIOCore
-import Replica
-public import StateMachine
 import Units
 
-extension Status {
-  static let overloaded = Status(Failure.overloaded)
-}
-
-extension Trailers {
-  static let overloaded = {
-    var trailers = Metadata()
-    trailers.add(pushback, String(Failure.overloadDelay.milliseconds))
-    return trailers
-  }()
-}
-
-/// Carries out and reports the decisions to reject new work.
+/// Reports the rejections of new work in the status, the log and the metrics.
 extension Node {
-  /// Ends the call if the replica would reject its command because of overload, and returns whether it
-  /// did. This saves decoding and checking the request.
-  ///
-  /// - Parameter header: builds the command's header, or returns nil if the call is invalid.
-  public func rejectIfOverloaded(
-    _ call: NodeCall, _ kind: CommandKind, header: () -> CommandHeader?
-  ) -> Bool {
-    guard kind.isNewWork, let replicaBox else { return false }
-    let now = turn.now
-    guard replicaBox.read({ $0.limitsNewWork(at: now) }) else { return false }
-    var key: CommandHeader.Idempotency?
-    if call.idempotencyKey != nil {
-      guard let header = header() else { return false }
-      key = header.idempotency
-    }
-    guard replicaBox.read({ $0.rejectsNewWork(key: key, at: now) }) else { return false }
-    rejectAsOverloaded(call)
-    return true
-  }
-
-  func rejectAsOverloaded(_ call: NodeCall) {
-    countOverloadRejection()
-    call.finish(.overloaded, trailers: Trailers.overloaded)
-  }
-
-  /// Looks for signs of overload in the response to new work that this node has forwarded. The leader
-  /// may have rejected the call, or this node may be the bottleneck itself.
-  func noteForwardedWork(_ call: NodeCall, status: Status) {
-    let isSlow =
-      pipeline.forwardedCalls.count > options.replica.overload.minWaiting && !call.isLong
-      && turn.now - call.call.start > options.replica.overload.targetWait
-    if isSlow || status == .overloaded { pipeline.intake.noteOverload(at: turn.now) }
-  }
-
   /// The warning for the cluster's status, or nil if this node has not rejected new work recently.
   public var overloadWarning: String? {
     pipeline.overload.current.map { episode in
@@ -72,8 +23,8 @@ extension Node {
     .seconds(duration.milliseconds / 1_000 + 1)
   }
 
-  func countOverloadRejection() {
-    pipeline.intake.noteOverload(at: turn.now)
+  /// Counts a call that this node or its HTTP server has rejected.
+  public func countOverloadRejection() {
     guard pipeline.overload.count(at: turn.now) else { return }
     logger.warning(
       "the cluster is overloaded and is rejecting some new executions and events",

@@ -15,6 +15,8 @@ public struct NodeCall {
   public let request: Bytes
   /// Whether the call is tracked in `Principal.openCalls`.
   let isLong: Bool
+  /// The hash of a write's idempotency key, principal and method, or nil if it has no key.
+  public private(set) var keyScope: Hash128?
   /// The stored uses of the call's idempotency key, or nil if none had to be read.
   var knownKeys: [KnownKey]?
 
@@ -26,6 +28,9 @@ public struct NodeCall {
     self.method = method
     self.request = request
     isLong = method.isLong(request)
+    if method.kind == .write, let key = idempotencyKey {
+      keyScope = method.scope(ofKey: key, principal: requester.principal.name)
+    }
   }
 
   public var metadata: Metadata { call.metadata }

@@ -1,5 +1,6 @@
 import GRPC
 import Messages
+import StateMachine
 import Units
 
 /// The lookup step: a method's handler and settings. The router finds this object by the call's
@@ -27,7 +28,6 @@ final class ServedMethod {
   private let turn: Turn
   private var lastPosition = LogPosition.zero
   private var lastTrailers = Metadata()
-  /// Whether the method submits executions or events, so that an overloaded node may reject its calls.
   let isNewWork: Bool
 
   init(
@@ -43,11 +43,7 @@ final class ServedMethod {
     isExecuteJob = definition.path == Methods.JobService.executeJob.path
     renewsSession = [Methods.WorkerService.work, Methods.WorkerService.keepAlive]
       .contains { $0.path == definition.path }
-    isNewWork = [
-      Methods.ExecutionService.enqueue, Methods.ExecutionService.enqueueBatch,
-      Methods.JobService.executeJob, Methods.EventService.publishEvents,
-      Methods.ModuleService.callHook,
-    ].contains { $0.path == definition.path }
+    isNewWork = definition.isNewWork
     isAlwaysLong =
       definition.role != .unspecified
       && (!definition.isUnary || polls.contains { $0.path == definition.path })
@@ -64,9 +60,12 @@ final class ServedMethod {
 
   /// Whether a call may stay open, which is true for the streams and long polls of the public API.
   func isLong(_ request: Bytes) -> Bool {
-    guard isExecuteJob else { return isAlwaysLong }
-    // A large request counts as long, to avoid decoding it on the event loop.
-    return request.count > 64 << 10 || (try? ExecuteJobRequest(decoding: request))?.wait == true
+    isExecuteJob ? ExecuteJobRequest.mayWait(request) : isAlwaysLong
+  }
+
+  /// Returns the hash under which a principal's idempotency key for this method is stored.
+  func scope(ofKey key: String, principal: String) -> Hash128 {
+    CommandHeader.Idempotency(principal: principal, method: path, key: key, hash: .zero).scope
   }
 
   /// Returns the reason why a request or stream message must not be decoded, or nil if it is within

@@ -1,18 +1,6 @@
 import DequeModule
-package import Messages
-package import StateMachine
+import StateMachine
 package import Units
-
-extension Failure {
-  /// The response to new work during an overload. It never varies, so that it is encoded only once. It
-  /// speaks only of this attempt, because another attempt of the same call may still be on its way.
-  package static let overloaded = Failure(
-    .resourceExhausted, .overloaded,
-    "the cluster is overloaded and is limiting new work: repeat the request in \(overloadDelay)",
-    retryAfter: overloadDelay)
-
-  package static let overloadDelay = TimeSpan.milliseconds(500)
-}
 
 /// Delays new work in favor of accepted work, and rejects it during an overload.
 ///
@@ -24,11 +12,15 @@ extension Replica {
     limitsNewWork(in: .ordinary, at: time)
   }
 
-  /// Lets a node reject a small call before it decodes the request. If the result is true, the node must
-  /// respond with `Failure.overloaded`. Otherwise it submits the command as usual.
-  package mutating func rejectsNewWork(key: CommandHeader.Idempotency?, at time: Monotonic) -> Bool
-  {
-    rejectsNewWork(key: key, in: .ordinary, at: time)
+  /// Records that the node has rejected a small call because of `limitsNewWork`, without submitting it.
+  package mutating func rejectedNewWork(at time: Monotonic) {
+    proposals.overload[Lane.ordinary.rawValue].rejected(at: time)
+  }
+
+  /// Whether new work with this idempotency key is accepted but not yet applied. These keys are tracked
+  /// only while a queue is overloaded, because a call does not wait for long otherwise.
+  package mutating func isKeyPending(_ scope: Hash128) -> Bool {
+    proposals.pendingKeys?[scope.low] != nil
   }
 
   mutating func rejectsNewWork(key: CommandHeader.Idempotency?, in lane: Lane, at time: Monotonic)
@@ -37,7 +29,7 @@ extension Replica {
     guard limitsNewWork(in: lane, at: time) else { return false }
     // A retry of an accepted call gets that call's response.
     if let scope = key?.scope {
-      if proposals.pendingKeys?[scope.low] != nil { return false }
+      if isKeyPending(scope) { return false }
       if machine.mayKnowKey(scope) { return false }
     }
     proposals.overload[lane.rawValue].rejected(at: time)
