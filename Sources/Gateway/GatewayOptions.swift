@@ -19,6 +19,8 @@ public struct GatewayOptions: Sendable {
   /// The path prefix. The REST API is served both under it and at the root.
   public var base = BasePath.root
   public var limits = GatewayLimits()
+  /// Called for each request that the gateway itself rejects because of overload.
+  public var onOverloadRejection: @Sendable () -> Void = {}
 
   public init(listen: Address, node: Address) {
     self.listen = listen

@@ -90,7 +90,8 @@ public final class RunningGateway: Sendable {
         hosts: options.hosts + [options.listen.host], certificate: options.certificate),
       api: RESTAPI(
         routes: try RouteTable(in: .api), base: options.base,
-        node: NodeAccess(calls: upstream.calls, streams: upstream.streams, limits: options.limits)),
+        node: NodeAccess(calls: upstream.calls, streams: upstream.streams, limits: options.limits),
+        newWork: NewWorkGate(onRejection: options.onOverloadRejection)),
       pages: pages)
     let connections = Connections(responder, options, on: loop)
     var quiet = logger

@@ -23,6 +23,7 @@ struct RunningConsole: Sendable {
     options.hosts = settings.hosts
     options.base = settings.base
     options.limits = settings.limits
+    options.onOverloadRejection = { node.onLoop { $0.countOverloadRejection() } }
     var authorities: CertificateWatch?
     if let tls = nodeOptions.tls {
       // Omit the node's certificate and key, or every caller would be authenticated as the node.

@@ -30,14 +30,16 @@ final class RESTAPI: Sendable {
   let node: NodeAccess
   private let routes: RouteTable
   private let base: BasePath
+  private let newWork: NewWorkGate
 
   var limits: GatewayLimits { node.limits }
   var streams: OpenStreams { node.streams }
 
-  init(routes: RouteTable, base: BasePath, node: NodeAccess) {
+  init(routes: RouteTable, base: BasePath, node: NodeAccess, newWork: NewWorkGate) {
     self.routes = routes
     self.base = base
     self.node = node
+    self.newWork = newWork
   }
 
   /// Returns the path and query of a request, without the base path.
@@ -77,6 +79,8 @@ final class RESTAPI: Sendable {
     }
     if call.route.transfer == .upload { return try await upload(request, call) }
     return try await node.withBody(of: request) { body in
+      // The body is read first, so that the client can use its connection again.
+      if let rejection = newWork.rejection(of: call.route) { return rejection }
       if let patch = mergePatch(in: body, request.head, call) {
         return try await apply(patch, request.head, call)
       }
@@ -133,6 +137,8 @@ final class RESTAPI: Sendable {
   func unary(_ message: Bytes, _ head: HTTPRequest, _ call: Call, body: Bytes = []) async throws
     -> Response
   {
+    let ticket = newWork.begin(call.route, message)
+    defer { if let ticket { newWork.end(ticket) } }
     var answer: Client.Answer
     do throws(HTTPProblem) {
       answer = try await node.unary(call.route.method, message, call.options)
