@@ -2,9 +2,9 @@ package import Units
 
 /// Determines for how long a server limits new work after a sign of overload.
 ///
-/// A limit that works removes those signs, so it continues for as long as it rejects a substantial share
-/// of the calls. If any rejection prolonged it, many concurrent clients would keep it active for ever,
-/// even though the server could serve them all.
+/// Rejecting calls hides the symptoms of an overload, so the limit stays active while it rejects at least
+/// one call in eight. If every rejection prolonged it, many concurrent clients would keep it active for
+/// ever, even though the server could serve them all.
 package struct OverloadPeriod: Sendable {
   private static let duration = TimeSpan.seconds(3)
 

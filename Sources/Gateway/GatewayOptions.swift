@@ -33,6 +33,8 @@ public struct GatewayLimits: Sendable {
   public var connections = 4_000
   /// The maximum number of event streams, uploads and downloads. An additional one gets a 503.
   public var streams = 2_000
+  /// The number of concurrent requests with new work that are accepted even during an overload.
+  public var minNewWork = 256
   /// The maximum size of a JSON body, in bytes. It exceeds the node's request limit because JSON is
   /// larger than protobuf.
   public var body = 8 << 20

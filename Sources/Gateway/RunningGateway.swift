@@ -91,7 +91,7 @@ public final class RunningGateway: Sendable {
       api: RESTAPI(
         routes: try RouteTable(in: .api), base: options.base,
         node: NodeAccess(calls: upstream.calls, streams: upstream.streams, limits: options.limits),
-        newWork: NewWorkGate(onRejection: options.onOverloadRejection)),
+        newWork: NewWorkGate(options)),
       pages: pages)
     let connections = Connections(responder, options, on: loop)
     var quiet = logger

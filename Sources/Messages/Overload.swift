@@ -2,7 +2,7 @@ package import Units
 
 extension Failure {
   /// The response to new work during an overload. It never varies, so that it is encoded only once. It
-  /// speaks only of this attempt, because another attempt of the same call may still be on its way.
+  /// applies only to this attempt, because another attempt of the same call may still be in progress.
   package static let overloaded = Failure(
     .resourceExhausted, .overloaded,
     "the cluster is overloaded and is limiting new work: repeat the request in \(overloadDelay)",
@@ -23,7 +23,7 @@ extension Method {
 }
 
 extension ExecuteJobRequest {
-  /// Whether the call may stay open until its execution ends. This is assumed of a large request, to
+  /// Whether the call may stay open until its execution ends. Returns true for a large request, to
   /// avoid decoding it on an event loop.
   package static func mayWait(_ request: Bytes) -> Bool {
     request.count > 64 << 10 || (try? ExecuteJobRequest(decoding: request))?.wait == true

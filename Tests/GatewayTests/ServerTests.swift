@@ -20,6 +20,7 @@ import Units
   final class Seen: Sendable {
     let cancelled = Atomic(0)
     let waiting = Atomic(0)
+    let rejections = Atomic(0)
     let sentBytes = Atomic(0)
     let metadata = Mutex<[String]>([])
   }
@@ -33,6 +34,13 @@ import Units
     router.unary(Methods.ExecutionService.awaitExecution.path) { _, call in
       seen.waiting.add(1, ordering: .relaxed)
       call.onCancel { _ in seen.cancelled.add(1, ordering: .relaxed) }
+    }
+    // Every second call ends the oldest one, so the backlog grows.
+    var enqueues: [ServerCall] = []
+    router.unary(Methods.ExecutionService.enqueue.path) { _, call in
+      enqueues.append(call)
+      let count = seen.waiting.add(1, ordering: .relaxed).newValue
+      if count.isMultiple(of: 2) { enqueues.removeFirst().respond(Bytes()) }
     }
     // From an offset it sends as much as flow control lets it; otherwise only a mark.
     router.serverStream(Methods.EventService.subscribe.path) { request, call in
@@ -66,6 +74,7 @@ import Units
     }.get()
     var options = GatewayOptions(listen: any, node: node)
     adjust(&options.limits)
+    options.onOverloadRejection = { seen.rejections.add(1, ordering: .relaxed) }
     let gateway = try await RunningGateway.start(
       options, pages: AcceptingPages(), logger: .silent)
     do { try await body(gateway, seen) } catch { Issue.record(error) }
@@ -158,6 +167,25 @@ import Units
       // Most of it is in the kernel's buffers.
       #expect(seen.sentBytes.load(ordering: .relaxed) < 16 << 20)
       withExtendedLifetime(stream) {}
+    }
+  }
+
+  @Test func aGrowingBacklogRejectsNewWorkButNotReads() async throws {
+    try await ServerTests.run {
+      $0.minNewWork = 2
+    } _: { gateway, seen in
+      let headers = ["Content-Type: application/json", "Content-Length: 2"]
+      var sockets: [Socket] = []
+      try await eventually("a rejection") {
+        sockets.append(
+          try await Socket(gateway.address, "POST /executions", headers: headers, body: "{}"))
+        return sockets.contains { $0.text.contains("OVERLOADED") }
+      }
+      let response = try #require(sockets.map(\.text).first { $0.contains("OVERLOADED") })
+      #expect(response.hasPrefix("HTTP/1.1 429") && response.contains("Retry-After: 1"))
+      let rejections = seen.rejections.load(ordering: .relaxed)
+      #expect(rejections > 0)
+      try await Socket(gateway.address, "GET /jobs/a").wait(for: "from a client")
     }
   }
 

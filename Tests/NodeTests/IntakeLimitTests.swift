@@ -19,6 +19,23 @@ import Units
     #expect(turns.last == Array(stride(from: 3, to: 1_024, by: 4)))
   }
 
+  @Test func aFewRejectionsDoNotProlongTheLimit() {
+    let counts = accepted(Array(repeating: 280, count: 6)).map(\.count)
+    #expect(counts == [280, 280, 256, 280, 280, 280])
+  }
+
+  @Test(arguments: [false, true])
+  func slowResponsesStartTheLimitOnlyIfTheyContinue(_ continues: Bool) {
+    var limit = IntakeLimit()
+    var rejected = 0
+    for turn in 0..<4 {
+      let now = Monotonic.zero + .milliseconds(Int64(turn) * 200)
+      limit.noteResponse(isSlow: continues || turn.isMultiple(of: 2), at: now)
+      for _ in 0..<512 where limit.rejectsCall(inTurnAt: now) { rejected += 1 }
+    }
+    #expect((rejected > 0) == continues)
+  }
+
   @Test func nothingIsRejectedWithoutBothAnOverloadAndLargeTurns() {
     let cases: [(turns: [Int], isOverloaded: Bool)] = [
       ([2_000, 2_000, 2_000], false), ([256, 256, 256], true), ([1, 2_000, 1], true),

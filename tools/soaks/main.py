@@ -12,6 +12,7 @@ from typing import NoReturn
 import backlog
 import failover
 import level
+import rest_flood
 import starved
 import workers
 from load import Failure, Nodes
@@ -24,6 +25,7 @@ RUNS = {
     "backlog": backlog,
     "starved": starved,
     "failover": failover,
+    "flood": rest_flood,
 }
 PROGRAMS = ("clusterd", "clusterctl", "bench")
 

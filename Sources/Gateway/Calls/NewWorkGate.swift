@@ -8,10 +8,13 @@ import Units
 final class NewWorkGate: Sendable {
   private static let overloaded = HTTPProblem(.overloaded).response
 
-  private let limit = Mutex(NewWorkLimit())
+  private let limit: Mutex<NewWorkLimit>
   private let onRejection: @Sendable () -> Void
 
-  init(onRejection: @escaping @Sendable () -> Void) { self.onRejection = onRejection }
+  init(_ options: GatewayOptions) {
+    limit = Mutex(NewWorkLimit(minRequests: options.limits.minNewWork))
+    onRejection = options.onOverloadRejection
+  }
 
   private var now: Monotonic { Monotonic(nanoseconds: NIODeadline.now().uptimeNanoseconds) }
 
@@ -22,7 +25,8 @@ final class NewWorkGate: Sendable {
     return Self.overloaded
   }
 
-  /// Starts to measure a call to the node. Returns nil if its duration says nothing about an overload.
+  /// Starts to measure a call to the node. Returns nil if it is not new work, or may wait for its
+  /// execution.
   func begin(_ route: Route, _ message: Bytes) -> NewWorkLimit.Ticket? {
     guard route.method.isNewWork else { return nil }
     let isExecuteJob = route.method.path == Methods.JobService.executeJob.path

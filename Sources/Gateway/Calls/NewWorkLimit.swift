@@ -4,10 +4,10 @@ import Units
 /// Limits the concurrent requests that submit new work while the gateway cannot keep up (decision 0059).
 /// Such requests wait for the gateway's own event loop, so the node does not see them.
 struct NewWorkLimit {
-  /// This many concurrent requests are always accepted, however slow the machine is.
-  static let minRequests = 256
   /// The duration of a request that the limit aims for. It excludes the time in the socket.
   static let targetWait = TimeSpan.milliseconds(200)
+  /// The limit starts when all requests of two consecutive windows have taken longer than this.
+  private static let startWait = TimeSpan.milliseconds(300)
   private static let minWindow = TimeSpan.milliseconds(100)
 
   struct Ticket {
@@ -19,16 +19,20 @@ struct NewWorkLimit {
   /// The requests that have ended since `start`.
   private struct Window {
     let start: Monotonic
+    var count = 0
     var minWait: TimeSpan?
     var totalWait = TimeSpan.zero
     var totalPositions = 0
   }
 
+  private let minRequests: Int
   private var inProgress = 0
-  private var maxInProgress = minRequests
+  private var maxInProgress = 0
   private var period = OverloadPeriod()
   private var window = Window(start: .zero)
-  private var lastMinWait = TimeSpan.zero
+  private var last = (minWait: TimeSpan.zero, backlog: 0)
+
+  init(minRequests: Int) { self.minRequests = minRequests }
 
   /// Counts a request, and returns whether to reject it.
   mutating func rejectsRequest(at now: Monotonic) -> Bool {
@@ -47,6 +51,7 @@ struct NewWorkLimit {
     inProgress -= 1
     let wait = now - ticket.start
     let minWait = min(wait, window.minWait ?? wait)
+    window.count += 1
     window.minWait = minWait
     window.totalWait = window.totalWait + wait
     window.totalPositions += ticket.position
@@ -57,10 +62,12 @@ struct NewWorkLimit {
     let capacity =
       window.totalPositions * Int(Self.targetWait.microseconds)
       / Int(max(1, window.totalWait.microseconds))
-    maxInProgress = max(Self.minRequests, capacity)
-    // After a stall, the waits are long too, but they fall.
-    let isDraining = (lastMinWait - minWait).microseconds > duration.microseconds / 10
-    if min(minWait, lastMinWait) > Self.targetWait, !isDraining { period.noteOverload(at: now) }
-    (window, lastMinWait) = (Window(start: now), minWait)
+    maxInProgress = max(minRequests, capacity)
+    // After a stall or a burst, the waits are long too, but the backlog shrinks.
+    let isDraining = last.backlog - inProgress > window.count / 10
+    let isBacklogged =
+      min(minWait, last.minWait) > Self.startWait && min(inProgress, last.backlog) > minRequests
+    if isBacklogged, !isDraining { period.noteOverload(at: now) }
+    (window, last) = (Window(start: now), (minWait, inProgress))
   }
 }

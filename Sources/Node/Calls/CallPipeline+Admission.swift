@@ -42,7 +42,7 @@ extension CallPipeline {
     if !isForwarded, method.isAPI {
       do { try count(call) } catch { return call.fail(error) }
     }
-    // This comes after the quota, so that calls above a quota take no share from other clients.
+    // The quota comes first, so that calls above it do not use capacity that other clients need.
     if method.isNewWork, rejectIfOverloaded(call) { return }
     if let refusal = method.refusal(ofFieldsIn: request) { return call.fail(refusal) }
     if call.isLong { principal.opened(call) }

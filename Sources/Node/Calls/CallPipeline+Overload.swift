@@ -26,8 +26,10 @@ extension CallPipeline {
     guard let replica = node.replicaBox else { return false }
     let now = node.turn.now
     let isTurnFull = intake.rejectsCall(inTurnAt: now)
+    // A signed hook's key belongs to its signer, so only the replica can recognize a retry.
     let isQueueFull =
-      call.request.count <= Self.maxSmallRequest && replica.read { $0.limitsNewWork(at: now) }
+      replica.read { $0.limitsNewWork(at: now) } && call.request.count <= Self.maxSmallRequest
+      && call.method.path != Methods.ModuleService.callHook.path
     guard isTurnFull || isQueueFull else { return false }
     // A retry of an accepted call gets that call's response.
     if let scope = call.keyScope {
@@ -46,9 +48,10 @@ extension CallPipeline {
   /// may have rejected the call, or this node may be the bottleneck itself.
   func noteForwardedWork(_ call: NodeCall, status: Status) {
     let (limits, now) = (node.options.replica.overload, node.turn.now)
+    if status == .overloaded { return intake.noteOverload(at: now) }
+    guard !call.isLong else { return }
     let isSlow =
-      forwardedCalls.count > limits.minWaiting && !call.isLong
-      && now - call.call.start > limits.targetWait
-    if isSlow || status == .overloaded { intake.noteOverload(at: now) }
+      forwardedCalls.count > limits.minWaiting && now - call.call.start > limits.targetWait
+    intake.noteResponse(isSlow: isSlow, at: now)
   }
 }

@@ -14,8 +14,16 @@ struct IntakeLimit {
   /// The numbers of calls in the last three turns that had any.
   private var offered = (current: 0, last: 0, beforeLast: 0)
   private var credit = 0
+  private var slowSince: Monotonic?
 
   mutating func noteOverload(at now: Monotonic) { period.noteOverload(at: now) }
+
+  /// Slow responses to forwarded calls indicate an overload only if they continue. After a single stall,
+  /// they arrive together.
+  mutating func noteResponse(isSlow: Bool, at now: Monotonic) {
+    slowSince = isSlow ? slowSince ?? now : nil
+    if let slowSince, now - slowSince >= .milliseconds(100) { noteOverload(at: now) }
+  }
 
   /// Counts a call, and returns whether to reject it. Rejections are spread evenly over a turn, so
   /// that the connections that are read first have no advantage.
