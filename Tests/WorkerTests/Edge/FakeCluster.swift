@@ -35,6 +35,7 @@ final class FakeCluster: Sendable {
     var failed: [Fail] = []
     var lines: [LogLine] = []
     var progress: [ProgressReport] = []
+    var ttl = TimeSpan.zero
     var beats = 0
     var leases: [Lease] = []
     var credit: UInt32 = 0
@@ -86,7 +87,7 @@ final class FakeCluster: Sendable {
         send(
           .welcome(
             Welcome(
-              session: "S1", ttl: .milliseconds(1_500), stillHeld: hello.held,
+              session: "S1", ttl: ttl, stillHeld: hello.held,
               lastAnswered: answered)))
       case .credit(let more):
         // Grants that the worker has not received yet are still on their way.
@@ -154,6 +155,7 @@ final class FakeCluster: Sendable {
   static func run(
     _ scripts: [String: String] = [:], hiding hidden: [String] = [],
     in folder: String = "", bundleLimits: BundleLedger.Limits = BundleLedger.Limits(),
+    ttl: TimeSpan = .milliseconds(1_500),
     prepare: (String) throws -> Void = { _ in }, _ body: (FakeCluster) async throws -> Void
   ) async throws {
     let temporary = try TemporaryDirectory()
@@ -173,7 +175,7 @@ final class FakeCluster: Sendable {
     }
     try prepare(directory)
     let cluster = FakeCluster(loop: group.next(), directory: directory)
-    try await cluster.open(handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits)
+    try await cluster.open(handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits, ttl)
     do {
       try await body(cluster)
     } catch {
@@ -184,10 +186,11 @@ final class FakeCluster: Sendable {
   }
 
   private func open(
-    _ handlers: String, _ hidden: [String], _ bundleLimits: BundleLedger.Limits
+    _ handlers: String, _ hidden: [String], _ bundleLimits: BundleLedger.Limits, _ ttl: TimeSpan
   ) async throws {
     let address = try await loop.flatSubmit {
       let state = State()
+      state.ttl = ttl
       var router = Router()
       router.stream("/carillon.v1.WorkerService/Work") { [weak state] in state?.serve($0) }
       router.serverStream("/carillon.v1.ModuleService/DownloadBundle") { [weak state] in

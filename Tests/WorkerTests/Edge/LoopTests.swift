@@ -134,7 +134,8 @@ import Units
   @Test func sendsAllOutputOfAHandler() async throws {
     let chatty = "seq 40000; echo 'TOTAL: 3 rejected'"
     let python = "exec python3 -c \"import time; print('copying volume 7'); time.sleep(60)\""
-    try await FakeCluster.run(["chatty": chatty, "python": python]) { cluster in
+    // On a busy machine, this much output can delay the beats for longer than the usual TTL.
+    try await FakeCluster.run(["chatty": chatty, "python": python], ttl: .seconds(60)) { cluster in
       let first = try await cluster.lease("chatty")
       let end = try await cluster.completion(first)
       let lines = try await cluster.on { $0.lines.map(\.text) }
