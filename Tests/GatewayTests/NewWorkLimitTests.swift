@@ -12,8 +12,12 @@ import Units
   }
 
   /// - Parameter arrivals: gives the number of new requests from the time and the number in progress.
-  private func run(stall: Range<Int> = 0..<0, arrivals: (Int, Int) -> Int) -> Outcome {
-    var (limit, outcome) = (NewWorkLimit(minRequests: 256), Outcome())
+  private func run(
+    connections: Int = 20_000, stall: Range<Int> = 0..<0, arrivals: (Int, Int) -> Int
+  ) -> Outcome {
+    var limits = GatewayLimits()
+    limits.connections = connections
+    var (limit, outcome) = (NewWorkLimit(limits), Outcome())
     var queue: ArraySlice<(start: Int, ticket: NewWorkLimit.Ticket)> = []
     for time in 0..<12_000 {
       let now = Monotonic.zero + .milliseconds(Int64(time))
@@ -41,6 +45,12 @@ import Units
     #expect(outcome.maxWait < 1_000)
   }
 
+  @Test(arguments: [(3_500, false), (4_500, true)])
+  func rejectsOnlyIfServingAllConnectionsTakesOverASecond(_ connections: Int, _ rejects: Bool) {
+    let outcome = run(connections: connections) { _, open in min(8, connections - open) }
+    #expect((outcome.lastRejection != nil) == rejects)
+  }
+
   @Test func rejectionsEndWithTheOverload() throws {
     let last = try #require(run { time, _ in time < 5_000 ? 8 : 3 }.lastRejection)
     #expect(last < 5_100)
@@ -50,6 +60,6 @@ import Units
     #expect(run(stall: 1_050..<3_000) { _, _ in 2 }.lastRejection == nil)
     #expect(run { time, _ in time == 1_000 ? 3_000 : 1 }.lastRejection == nil)
     #expect(run(stall: 1_000..<3_000) { _, open in 256 - open }.lastRejection == nil)
-    #expect(run { _, open in 1_000 - open }.lastRejection == nil)
+    #expect(run { _, open in 900 - open }.lastRejection == nil)
   }
 }

@@ -1,13 +1,15 @@
-"""Measures the top rate of enqueues over REST, and then offers twice that rate: first from clients that
-obey Retry-After, and then from clients that ignore it. The test fails on any status but 200 and 429.
+"""Measures the top rate of the REST API and then offers twice that rate, first with single enqueues and
+then with batches. The clients do not slow down when they are rejected, but send nothing while all their
+connections are busy. The test fails on any status but 200 and 429.
 """
 
+import json
 import resource
 import select
 import socket
 import time
 from argparse import Namespace
-from collections import Counter, deque
+from collections import Counter
 from dataclasses import dataclass, field
 
 from load import Failure, Nodes
@@ -16,14 +18,18 @@ from report import Report
 PROGRAMS = ("clusterd", "clusterctl")
 OPTIONS = {
     "connections": (3_900, "the number of HTTP connections"),
+    "batch": (20, "the number of executions in a batch"),
     "seconds": (10, "the duration of each measurement"),
 }
-TOP_RATE_CONNECTIONS = 256
-RETRY_AFTER_SECONDS = 1
-REQUEST = (
-    b"POST /api/v1/executions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
-    b'Content-Length: 14\r\n\r\n{"job":"work"}'
-)
+TOP_RATE_CONNECTIONS = 128
+
+
+def post(path: str, body: object) -> bytes:
+    text = json.dumps(body)
+    return (
+        f"POST /api/v1/{path} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
+        f"Content-Length: {len(text)}\r\n\r\n{text}"
+    ).encode()
 
 
 @dataclass
@@ -37,11 +43,12 @@ class Measurement:
         return self.statuses[200] / self.seconds
 
 
-def offer(connections: list[socket.socket], rate: float, seconds: int, pause: int) -> Measurement:
-    """Sends requests at the given rate, except while all connections are busy or pausing."""
+def offer(
+    connections: list[socket.socket], request: bytes, rate: float, seconds: int
+) -> Measurement:
+    """Sends requests at the given rate, except while all connections are busy."""
     result, by_number = Measurement(), {one.fileno(): one for one in connections}
-    idle = deque(by_number)
-    pausing: deque[tuple[float, int]] = deque()
+    idle = list(by_number)
     busy: dict[int, tuple[float, bytearray]] = {}
     with select.epoll() as poll:
         for number in by_number:
@@ -50,12 +57,10 @@ def offer(connections: list[socket.socket], rate: float, seconds: int, pause: in
         while (now := time.monotonic() - start) < seconds or busy:
             if now > seconds + 60:
                 raise Failure(f"{len(busy)} requests got no response within a minute")
-            while pausing and pausing[0][0] <= now:
-                idle.append(pausing.popleft()[1])
             previous, due = due, int(min(now, seconds) * rate)
             for _ in range(min(due - previous, len(idle))):
                 number = idle.pop()
-                by_number[number].sendall(REQUEST)
+                by_number[number].sendall(request)
                 busy[number] = now, bytearray()
             # Handling the responses in batches leaves more CPU time to the nodes.
             time.sleep(0.002)
@@ -71,21 +76,19 @@ def offer(connections: list[socket.socket], rate: float, seconds: int, pause: in
                 result.statuses[status] += 1
                 if status == 200:
                     result.accepted_waits.append(now - sent)
-                    idle.append(number)
-                else:
-                    pausing.append((now + pause, number))
+                idle.append(number)
     result.seconds = now
     return result
 
 
-def measure(port: int, count: int, rate: float, seconds: int, pause: int = 0) -> Measurement:
+def measure(port: int, count: int, request: bytes, rate: float, seconds: int) -> Measurement:
     connections = []
     try:
         for _ in range(count):
             connections.append(socket.create_connection(("127.0.0.1", port)))
         # Let the node set up the connections, and let the limits of an earlier overload end.
         time.sleep(4)
-        result = offer(connections, rate, seconds, pause)
+        result = offer(connections, request, rate, seconds)
     finally:
         for connection in connections:
             connection.close()
@@ -103,23 +106,24 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     for node in nodes.cluster.nodes.values():
         node.arguments.append("--console")
     nodes.start()
-    nodes.control("job", "create", "work", "--handler", "work")
+    nodes.cluster.ctl("job", "create", "work", "--handler", "work")
     port = nodes.cluster.nodes[nodes.cluster.leader()].console_port
-    top = measure(port, TOP_RATE_CONNECTIONS, 1e6, options.seconds)
-
-    def add_row(clients: str, result: Measurement) -> None:
+    item = {"job": "work", "payload": {"host": "db1"}}
+    requests = {
+        "single": post("executions", item),
+        "batch": post("executions:batch", {"requests": [item] * options.batch}),
+    }
+    for name, request in requests.items():
+        top = measure(port, TOP_RATE_CONNECTIONS, request, 1e6, options.seconds)
+        result = measure(port, options.connections, request, 2 * top.rate, options.seconds)
         waits = sorted(result.accepted_waits)
         report.row(
-            clients=clients,
-            offered_per_s=round(result.statuses.total() / options.seconds),
-            accepted_per_s=round(result.rate),
+            requests=name,
+            top_per_s=round(top.rate),
+            sent_per_s=round(result.statuses.total() / options.seconds),
             share=round(result.rate / top.rate, 2),
             p50_ms=round(waits[len(waits) // 2] * 1000),
             max_ms=round(waits[-1] * 1000),
             rejected=result.statuses[429],
             errors=result.statuses.total() - len(waits) - result.statuses[429],
         )
-
-    add_row("few", top)
-    for clients, pause in ("obeying", RETRY_AFTER_SECONDS), ("ignoring", 0):
-        add_row(clients, measure(port, options.connections, 2 * top.rate, options.seconds, pause))

@@ -12,7 +12,7 @@ final class NewWorkGate: Sendable {
   private let onRejection: @Sendable () -> Void
 
   init(_ options: GatewayOptions) {
-    limit = Mutex(NewWorkLimit(minRequests: options.limits.minNewWork))
+    limit = Mutex(NewWorkLimit(options.limits))
     onRejection = options.onOverloadRejection
   }
 

@@ -7,7 +7,7 @@ struct NewWorkLimit {
   /// The duration of a request that the limit aims for. It excludes the time in the socket.
   static let targetWait = TimeSpan.milliseconds(200)
   /// The limit starts when all requests of two consecutive windows have taken longer than this.
-  private static let startWait = TimeSpan.milliseconds(300)
+  private static let startWait = TimeSpan.milliseconds(250)
   private static let minWindow = TimeSpan.milliseconds(100)
 
   struct Ticket {
@@ -26,13 +26,16 @@ struct NewWorkLimit {
   }
 
   private let minRequests: Int
+  private let maxConnections: Int
   private var inProgress = 0
   private var maxInProgress = 0
   private var period = OverloadPeriod()
   private var window = Window(start: .zero)
   private var last = (minWait: TimeSpan.zero, backlog: 0)
 
-  init(minRequests: Int) { self.minRequests = minRequests }
+  init(_ limits: GatewayLimits) {
+    (minRequests, maxConnections) = (limits.minNewWork, limits.connections)
+  }
 
   /// Counts a request, and returns whether to reject it.
   mutating func rejectsRequest(at now: Monotonic) -> Bool {
@@ -59,14 +62,15 @@ struct NewWorkLimit {
     guard duration >= Self.minWindow else { return }
 
     // A request's position divided by its wait is the rate at which requests are served.
-    let capacity =
-      window.totalPositions * Int(Self.targetWait.microseconds)
-      / Int(max(1, window.totalWait.microseconds))
+    let rate = window.totalPositions * 1_000_000 / Int(max(1, window.totalWait.microseconds))
+    // If all connections are served within a second, their limit already bounds the wait. Such requests
+    // are also so cheap that rejecting them would save little.
+    let capacity = rate >= maxConnections ? .max : rate * Int(Self.targetWait.milliseconds) / 1_000
     maxInProgress = max(minRequests, capacity)
     // After a stall or a burst, the waits are long too, but the backlog shrinks.
     let isDraining = last.backlog - inProgress > window.count / 10
     let isBacklogged =
-      min(minWait, last.minWait) > Self.startWait && min(inProgress, last.backlog) > minRequests
+      min(minWait, last.minWait) > Self.startWait && min(inProgress, last.backlog) > maxInProgress
     if isBacklogged, !isDraining { period.noteOverload(at: now) }
     (window, last) = (Window(start: now), (minWait, inProgress))
   }
