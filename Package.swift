@@ -33,7 +33,7 @@ let checksExclusivityInDebugOnly: [SwiftSetting] =
 /// directly, and exports no symbols, because the Swift runtime searches all of them at every start.
 let startsQuickly: [LinkerSetting] = [
   .unsafeFlags([
-    "-Xclang-linker", "--config=\(Context.packageDirectory)/Sources/CLazyRocksDB/link.cfg",
+    "-Xclang-linker", "--config=\(Context.packageDirectory)/Sources/0-System/CLazyRocksDB/link.cfg",
     "-Xlinker", "--no-export-dynamic",
   ])
 ]
@@ -67,7 +67,7 @@ let metrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-met
 let http1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 
-/// A target of the layers below the programs. `TidyTests` checks that it imports only its dependencies.
+/// A library target. `TidyTests` checks that it imports only its dependencies.
 func module(
   _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [],
   settings: [SwiftSetting] = []
@@ -80,8 +80,11 @@ func systemModule(_ name: String, pkgConfig: String, package: String) -> Target 
   .systemLibrary(name: name, pkgConfig: pkgConfig, providers: [.apt([package])])
 }
 
-func program(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-  .executableTarget(name: name, dependencies: dependencies, swiftSettings: strict)
+func program(
+  _ name: String, _ dependencies: [Target.Dependency], folder: String? = nil, exclude: [String] = []
+) -> Target {
+  .executableTarget(
+    name: name, dependencies: dependencies, path: folder, exclude: exclude, swiftSettings: strict)
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
@@ -116,8 +119,20 @@ let package = Package(
     .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0", traits: []),
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", from: "0.2.0"),
   ],
-  targets: [
-    // Layer 0: C libraries.
+  // The standard with which `tools/build` precompiles the headers of the C++ library.
+  cxxLanguageStandard: .cxx17
+)
+
+/// Adds targets whose folders are in `directory`.
+@MainActor func add(_ directory: String, _ targets: [Target]) {
+  for target in targets { target.path = "\(directory)/\(target.path ?? target.name)" }
+  package.targets += targets
+}
+
+// C code and system libraries.
+add(
+  "Sources/0-System",
+  [
     systemModule("CNghttp2", pkgConfig: "libnghttp2", package: "libnghttp2-dev"),
     systemModule("CProtobufC", pkgConfig: "libprotobuf-c", package: "libprotobuf-c-dev"),
     systemModule("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
@@ -128,15 +143,21 @@ let package = Package(
     .target(name: "CChecksums"),
     .target(name: "CLinux"),
     .target(name: "CLazyRocksDB", dependencies: ["CRocksDB"], exclude: ["link.cfg"]),
-    .target(name: "CFaultLab"),
-    .target(name: "CSlowDisk"),
     .target(name: "CMessages", dependencies: ["CProtobufC"]),
+  ])
 
-    // Layer 1: values and messages.
+// Basic values and the API's messages.
+add(
+  "Sources/1-Values",
+  [
     module("Units", ["CChecksums"]),
     module("Messages", ["Units", "CMessages", "CProtobufC"], exclude: ["DESIGN.md"]),
+  ])
 
-    // Layer 2: logic without input or output.
+// Logic without input or output.
+add(
+  "Sources/2-Core",
+  [
     module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
@@ -152,10 +173,12 @@ let package = Package(
       ["Raft", "StateMachine", "Scheduler", "Journal", "Units", "Messages", deque, heap, ordered],
       exclude: ["DESIGN.md"]),
     module("JobImport", ["StateMachine", "Cron", "Masking", "Messages", "Units"]),
-    module("Checkers", ["Units", "Messages"]),
-    module("Workload", ["Checkers", "Units", "Messages"]),
+  ])
 
-    // Layer 3: disk, network and processes.
+// Disk, network and processes.
+add(
+  "Sources/3-IO",
+  [
     module("SystemClock", ["Units"]),
     module("Files", ["Units"]),
     module("Storage", ["CLinux", "CRocksDB", "Journal", "Units"], exclude: ["DESIGN.md"]),
@@ -185,8 +208,12 @@ let package = Package(
       ]
         + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
+  ])
 
-    // Layer 4: the node, its services, clients and workers.
+// The node, its services, clients and workers.
+add(
+  "Sources/4-Runtime",
+  [
     module(
       "Node",
       [
@@ -232,15 +259,12 @@ let package = Package(
       ] + nio),
     module(
       "Carillon", ["Worker", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + nio),
+  ])
 
-    // Layer 5: what simulates, operates or breaks whole clusters.
-    module(
-      "Simulator",
-      [
-        "Replica", "Raft", "StateMachine", "Scheduler", "Journal", "Cron", "Checkers", "Workload",
-        "Messages", "Units",
-      ]),
-    module("RaftScripts", ["Raft", "Messages", "Units"]),
+// The server and the command line.
+add(
+  "Sources/5-Programs",
+  [
     module(
       "Control",
       [
@@ -249,16 +273,6 @@ let package = Package(
         "Sealing",
         "Masking", "Units", "YAML", arguments,
       ] + nio),
-
-    module(
-      "FaultLab",
-      [
-        "Files", "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers",
-        "Messages",
-        "SystemClock", "Units", deque,
-      ] + nio),
-
-    // Layer 6: programs.
     program(
       "clusterd",
       [
@@ -274,6 +288,30 @@ let package = Package(
     .executableTarget(
       name: "clusterctl", dependencies: ["Control", "Sandbox", "CLazyRocksDB", arguments],
       swiftSettings: strict, linkerSettings: startsQuickly),
+  ])
+
+// The simulator, fault injection and benchmarks. The product depends on none of these.
+add(
+  "Sources/6-Lab",
+  [
+    .target(name: "CFaultLab"),
+    .target(name: "CSlowDisk"),
+    module("Checkers", ["Units", "Messages"]),
+    module("Workload", ["Checkers", "Units", "Messages"]),
+    module(
+      "Simulator",
+      [
+        "Replica", "Raft", "StateMachine", "Scheduler", "Journal", "Cron", "Checkers", "Workload",
+        "Messages", "Units",
+      ]),
+    module("RaftScripts", ["Raft", "Messages", "Units"]),
+    module(
+      "FaultLab",
+      [
+        "Files", "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers",
+        "Messages",
+        "SystemClock", "Units", deque,
+      ] + nio),
     program(
       "simulate",
       ["Files", "Simulator", "Checkers", "Raft", "RaftScripts", "Replica", "Units", arguments]),
@@ -285,24 +323,26 @@ let package = Package(
         "Carillon", "StateMachine", "SystemClock", "Units", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
-
     program("failover", ["FaultLab", "Units", arguments]),
+  ])
 
-    // Tests: one target for each module, and others for whole programs. They share three kits of
-    // fixtures, so that a test builds no more than it uses.
-    .target(name: "TestKit", dependencies: ["Units"], path: "Tests/TestKit", swiftSettings: strict),
-    .target(
-      name: "NetworkTestKit",
-      dependencies: ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Units", logging]
-        + nio,
-      path: "Tests/NetworkTestKit", swiftSettings: strict),
-    .target(
-      name: "NodeTestKit",
-      dependencies: ["TestKit", "NetworkTestKit", "Services", "Node", "GRPC", "Units", logging]
-        + nio,
-      path: "Tests/NodeTestKit", swiftSettings: strict),
+// The rules for the repository itself. Every other test is in the layer of the target that it tests.
+add(
+  "Tests",
+  [
+    tests("TidyTests", ["TestKit"])
+  ])
+
+add(
+  "Tests/1-Values",
+  [
     tests("UnitsTests", ["Units"]),
     tests("MessagesTests", ["Messages", "Units"], exclude: ["Fixtures"]),
+  ])
+
+add(
+  "Tests/2-Core",
+  [
     tests(
       "RaftTests", ["TestKit", "Raft", "RaftScripts", "Simulator", "Messages", "Units"],
       exclude: ["Scripts", "JSONScripts"]),
@@ -314,22 +354,21 @@ let package = Package(
     tests(
       "StateMachineTests", ["TestKit", "StateMachine", "ReleasedLog", "Messages", "Units"],
       exclude: ["Released"]),
-    .target(
-      name: "ReleasedLog", dependencies: ["StateMachine", "Messages", "Units"],
-      path: "Tests/ReleasedLog", swiftSettings: strict),
-    .executableTarget(
-      name: "record-log",
-      dependencies: [
+    module("ReleasedLog", ["StateMachine", "Messages", "Units"]),
+    program(
+      "record-log",
+      [
         "ReleasedLog", "StateMachine", "Storage", "Journal", "Raft", "Messages", "Units",
-      ],
-      path: "Tests/RecordLog", swiftSettings: strict),
+      ], folder: "RecordLog"),
     tests("SchedulerTests", ["TestKit", "Scheduler", "StateMachine", "Cron", "Messages", "Units"]),
     tests(
       "ReplicaTests",
       ["TestKit", "Replica", "Simulator", "Checkers", "Raft", "StateMachine", "Messages", "Units"]),
-    tests(
-      "SimulatorTests",
-      ["TestKit", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
+  ])
+
+add(
+  "Tests/3-IO",
+  [
     tests("SystemClockTests", ["SystemClock", "Units"]),
     tests("FilesTests", ["TestKit", "Files", "Units"]),
     tests("StorageTests", ["TestKit", "Storage", "Journal", "Units"]),
@@ -343,32 +382,11 @@ let package = Package(
         "TestKit", "NetworkTestKit", "GRPC", "Certificates", "HTTP2", "Units",
         .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio + tls),
-    .executableTarget(
-      name: "grpc-cost", dependencies: ["GRPC", "Certificates", "Units"] + nio,
-      path: "Tests/GRPCCost", swiftSettings: strict),
-    .executableTarget(
-      name: "grpc-interop", dependencies: ["GRPC", "Units", arguments] + nio,
-      path: "Tests/GRPCInterop", exclude: ["testing.proto"], swiftSettings: strict),
-    .executableTarget(
-      name: "fuzz",
-      dependencies: [
-        "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "StateMachine", "Messages", "Units",
-        "YAML",
-        .product(name: "NIOEmbedded", package: "swift-nio"),
-      ] + nio, path: "Tests/Fuzz", swiftSettings: strict),
-    // SwiftPM recompiles a target only for its direct dependencies, so the re-exported ones are listed.
-    .executableTarget(
-      name: "library-example", dependencies: ["Carillon", "Messages", "Units"],
-      path: "Tests/LibraryExample", swiftSettings: strict),
-    .executableTarget(
-      name: "log-start", dependencies: ["Storage", "Journal", "Units"], path: "Tests/LogStart",
-      swiftSettings: strict),
-    .executableTarget(
-      name: "flips",
-      dependencies: [
-        "Node", "Raft", "Storage", "Journal", "StateMachine", "Messages", "GRPC", "Units", logging,
-      ] + nio,
-      path: "Tests/Flips", swiftSettings: strict),
+    program("grpc-cost", ["GRPC", "Certificates", "Units"] + nio, folder: "GRPCCost"),
+    program(
+      "grpc-interop", ["GRPC", "Units", arguments] + nio, folder: "GRPCInterop",
+      exclude: ["testing.proto"]),
+    program("log-start", ["Storage", "Journal", "Units"], folder: "LogStart"),
     tests(
       "TelemetryTests",
       [
@@ -387,9 +405,19 @@ let package = Package(
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("YAMLTests", ["TestKit", "YAML", "StateMachine", "Messages", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
-    .executableTarget(
-      name: "SandboxHost", dependencies: ["Sandbox"], path: "Tests/SandboxHost",
-      swiftSettings: strict),
+    program("SandboxHost", ["Sandbox"]),
+  ])
+
+add(
+  "Tests/4-Runtime",
+  [
+    // SwiftPM recompiles a target only for its direct dependencies, so the re-exported ones are listed.
+    program("library-example", ["Carillon", "Messages", "Units"], folder: "LibraryExample"),
+    program(
+      "flips",
+      [
+        "Node", "Raft", "Storage", "Journal", "StateMachine", "Messages", "GRPC", "Units", logging,
+      ] + nio, folder: "Flips"),
     tests(
       "NodeTests",
       [
@@ -431,27 +459,58 @@ let package = Package(
         "Units",
         "Archives", "Telemetry", "NetworkTestKit", logging,
       ] + nio),
+  ])
+
+add(
+  "Tests/5-Programs",
+  [
     tests(
       "ControlTests",
       [
         "TestKit", "Control", "Console", "Client", "GRPC", "Certificates", "Messages", "Units",
         "APISchema", "StateMachine", "YAML", arguments,
       ]),
-    tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
-    tests(
-      "CheckersTests", ["TestKit", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),
-    tests("FaultLabTests", ["TestKit", "FaultLab", "Checkers", "GRPC", "Units"] + nio),
-    tests("TidyTests", ["TestKit"]),
     tests(
       "ProcessTests",
       [
         "TestKit", "NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Checkers",
         "Carillon", "Units", logging,
       ] + nio),
-  ],
-  // The standard with which `tools/build` precompiles the headers of the C++ library.
-  cxxLanguageStandard: .cxx17
-)
+  ])
+
+add(
+  "Tests/6-Lab",
+  [
+    tests(
+      "SimulatorTests",
+      ["TestKit", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
+    program(
+      "fuzz",
+      [
+        "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "StateMachine", "Messages", "Units",
+        "YAML",
+        .product(name: "NIOEmbedded", package: "swift-nio"),
+      ] + nio, folder: "Fuzz"),
+    tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
+    tests(
+      "CheckersTests", ["TestKit", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),
+    tests("FaultLabTests", ["TestKit", "FaultLab", "Checkers", "GRPC", "Units"] + nio),
+  ])
+
+// Shared fixtures. There are three kits, so that a test builds no more than it uses.
+add(
+  "Tests/Support",
+  [
+    module("TestKit", ["Units"]),
+    module(
+      "NetworkTestKit",
+      ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Units", logging]
+        + nio),
+    module(
+      "NodeTestKit",
+      ["TestKit", "NetworkTestKit", "Services", "Node", "GRPC", "Units", logging]
+        + nio),
+  ])
 
 // A keeper runs without most shared libraries, so it cannot bind symbols lazily (see SmallFork.c).
 for target in package.targets where ["clusterd", "SandboxHost"].contains(target.name) {

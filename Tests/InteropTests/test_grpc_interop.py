@@ -52,7 +52,7 @@ class Interop(unittest.TestCase):
             subprocess.run(
                 [sys.executable, "-m", "grpc_tools.protoc", "-I.", "testing.proto"]
                 + [f"--python_out={out}", f"--grpc_python_out={out}"],
-                cwd=Path(__file__).parent.parent / "GRPCInterop",
+                cwd=Path(__file__).parent.parent / "3-IO/GRPCInterop",
                 check=True,
             )
             sys.path.append(out)

@@ -21,7 +21,7 @@ class Clone(unittest.TestCase):
         shutil.copytree(ROOT / "tools", self.root / "tools")
         shutil.copytree(ROOT / ".ci", self.root / ".ci")
         self.git("init", "--initial-branch=main")
-        self.commit("Sources/Raft/Election.swift")
+        self.commit("Sources/2-Core/Raft/Election.swift")
         self.git("clone", ".", folder / "clone")
         self.root = folder / "clone"
         for kit in ("one", "two", "three"):
@@ -80,11 +80,11 @@ class Selection(Clone):
 
     def test_changes_add_their_steps(self):
         first = set(self.steps())
-        self.commit("Sources/Console/Page.swift")
+        self.commit("Sources/4-Runtime/Console/Page.swift")
         self.commit("README.md")
         self.assertEqual(set(self.steps()) - first, {"console"})
-        self.write("Sources/Raft/Election.swift")
-        self.write("Sources/Storage/Untracked.swift")
+        self.write("Sources/2-Core/Raft/Election.swift")
+        self.write("Sources/3-IO/Storage/Untracked.swift")
         added = {"console", "simulator", "failpoints", "power-cuts"}
         self.assertEqual(set(self.steps()) - first, added)
         self.git("remote", "remove", "origin")
@@ -133,7 +133,7 @@ class Continuation(Clone):
         return result.returncode, ran, result.stdout.splitlines()[-1]
 
     def test_every_step_runs_once_even_if_a_change_adds_it(self):
-        self.write("Sources/Console/Page.swift")
+        self.write("Sources/4-Runtime/Console/Page.swift")
         status, ran, last = self.run_ci()
         self.assertCountEqual(ran, self.steps("--ci"))
         self.assertEqual((status, last), (0, f"{len(ran)} passed, 0 failed"))

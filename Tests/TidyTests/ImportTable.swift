@@ -32,8 +32,8 @@ struct ImportTable {
         }
         dependencies[name] = allowed
         // A target in another folder is also known by the folder's name.
-        for path in strings where path.hasPrefix("Tests/") || path.hasPrefix("Sources/") {
-          dependencies[String(path.split(separator: "/").last ?? "")] = allowed
+        for rest in declaration.components(after: "folder: \"") {
+          dependencies[String(rest.prefix { $0 != "\"" })] = allowed
         }
       }
     }

@@ -28,7 +28,7 @@ import Testing
   /// What is wrong with a scenario; nil if it exists.
   static func complaint(about scenario: String) -> String? {
     if scenario.hasSuffix(".txt") {
-      let path = "Tests/RaftTests/Scripts/\(scenario)"
+      let path = "Tests/2-Core/RaftTests/Scripts/\(scenario)"
       return (try? Tree.read(path)) == nil ? "there is no \(path)" : nil
     }
     let parts = scenario.split(separator: ":").map { $0.trimmingCharacters(in: .whitespaces) }
@@ -49,7 +49,7 @@ import Testing
     let table = try Tree.read("docs/internals/known-bugs.md")
     let rows = table.split(separator: "\n").compactMap { Row($0) }
     #expect(rows.map(\.number) == Array(1...28))
-    let bugs = try Tree.read("Sources/Simulator/Bug.swift")
+    let bugs = try Tree.read("Sources/6-Lab/Simulator/Bug.swift")
     for row in rows {
       #expect(!row.scenarios.isEmpty, "bug \(row.number) has no scenario")
       for scenario in row.scenarios {
@@ -68,7 +68,7 @@ import Testing
   }
 
   private static func scripts() throws -> [String] {
-    let folder = Tree.root.appending(path: "Tests/RaftTests/Scripts").path
+    let folder = Tree.root.appending(path: "Tests/2-Core/RaftTests/Scripts").path
     return try FileManager.default.contentsOfDirectory(atPath: folder)
       .filter { $0.hasPrefix("bug-") }.sorted()
   }

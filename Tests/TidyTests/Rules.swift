@@ -20,20 +20,23 @@ struct Rules {
 
   /// Tests of real processes, sockets or threads, for which virtual time does not help.
   static let maySleep: [String] = [
-    "Tests/ProcessTests/", "Tests/SandboxTests/", "Tests/GRPCTests/LoopbackFixture.swift",
-    "Tests/WorkerTests/Edge/", "Tests/NodeTests/ClusterTests.swift",
-    "Tests/NodeTests/PulseThreadTests.swift",
-    "Tests/ServicesTests/ServiceCluster.swift", "Tests/ServicesTests/MemberTests.swift",
-    "Tests/TestKit/Eventually.swift", "Tests/NodeTests/NodeCluster.swift",
-    "Tests/NodeTests/ParticipationTests.swift", "Tests/Flips/Golden.swift",
-    "Tests/NodeTests/LongTurnTests.swift",
+    "Tests/5-Programs/ProcessTests/", "Tests/3-IO/SandboxTests/",
+    "Tests/3-IO/GRPCTests/LoopbackFixture.swift",
+    "Tests/4-Runtime/WorkerTests/Edge/", "Tests/4-Runtime/NodeTests/ClusterTests.swift",
+    "Tests/4-Runtime/NodeTests/PulseThreadTests.swift",
+    "Tests/4-Runtime/ServicesTests/ServiceCluster.swift",
+    "Tests/4-Runtime/ServicesTests/MemberTests.swift",
+    "Tests/Support/TestKit/Eventually.swift", "Tests/4-Runtime/NodeTests/NodeCluster.swift",
+    "Tests/4-Runtime/NodeTests/ParticipationTests.swift", "Tests/4-Runtime/Flips/Golden.swift",
+    "Tests/4-Runtime/NodeTests/LongTurnTests.swift",
   ]
 
   /// Code that searches the text of other programs, which we cannot reword.
   static let mayReadSentences: [String] = [
-    "Sources/JobImport/Crontab/CronFlavor.swift", "Sources/Storage/Rocks.swift",
-    "Sources/Worker/State/HostHint.swift", "Sources/Functions/FunctionCheck.swift",
-    "Sources/FaultLab/Cluster/LabDisk.swift", "Sources/Worker/State/AttemptLog.swift",
+    "Sources/2-Core/JobImport/Crontab/CronFlavor.swift", "Sources/3-IO/Storage/Rocks.swift",
+    "Sources/4-Runtime/Worker/State/HostHint.swift", "Sources/3-IO/Functions/FunctionCheck.swift",
+    "Sources/6-Lab/FaultLab/Cluster/LabDisk.swift",
+    "Sources/4-Runtime/Worker/State/AttemptLog.swift",
   ]
   static let searchCalls = [
     ".contains(\"", ".hasPrefix(\"", ".hasSuffix(\"", ".firstRange(of: \"", ".split(separator: \"",

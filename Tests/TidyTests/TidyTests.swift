@@ -54,9 +54,9 @@ import Testing
     }
   }
 
-  static let raft = "Sources/Raft/A.swift"
-  static let node = "Sources/Node/A.swift"
-  static let test = "Tests/RaftTests/A.swift"
+  static let raft = "Sources/2-Core/Raft/A.swift"
+  static let node = "Sources/4-Runtime/Node/A.swift"
+  static let test = "Tests/2-Core/RaftTests/A.swift"
 
   @Test(arguments: [
     Case.bad(raft, "import Foundation"),
@@ -69,7 +69,7 @@ import Testing
     .bad(raft, "import NIOCore"),
     .good(raft, "internal import DequeModule"),
     .good(raft, "public import struct Units.Term"),
-    .bad("Sources/Units/A.swift", "import DequeModule"),
+    .bad("Sources/1-Values/Units/A.swift", "import DequeModule"),
     .good(node, "internal import NIOPosix"),
     .good(node, "import Foundation"),
     .bad(node, "import HeapModule"),
@@ -94,7 +94,7 @@ import Testing
     .good(node, "let x: Double = 1"),
     .bad(test, "try await Task.sl" + "eep(for: .seconds(1))"),
     .bad(test, "usl" + "eep(10)"),
-    .good("Tests/ProcessTests/A.swift", "usl" + "eep(10)"),
+    .good("Tests/5-Programs/ProcessTests/A.swift", "usl" + "eep(10)"),
     .bad(node, String(repeating: "x", count: 107)),
     .good(node, String(repeating: "x", count: 106)),
     .bad(node, String(repeating: "x\n", count: 501)),

@@ -7,10 +7,11 @@ struct Tree {
     let path: String
     let text: String
 
-    /// `Sources/Raft/Log/HeaderLog.swift` → `Raft`.
+    /// `Sources/2-Core/Raft/Log/HeaderLog.swift` → `Raft`.
     var target: String {
       let parts = path.split(separator: "/")
-      return parts.count > 2 ? String(parts[1]) : ""
+      let index = path.hasPrefix("Tests/TidyTests/") ? 1 : 2
+      return parts.count > index + 1 ? String(parts[index]) : ""
     }
     var isTest: Bool { path.hasPrefix("Tests/") }
     var lines: [Substring] { text.split(separator: "\n", omittingEmptySubsequences: false) }

@@ -80,8 +80,8 @@ stage_programs() {
     use_private_libraries "$1/bin/$program"
   done
   # failover loads this into nodes to delay their syncs.
-  cc -shared -fPIC -O2 -s -D_FORTIFY_SOURCE=2 -Wl,-z,relro,-z,now -ISources/CSlowDisk/include \
-    -o "$1/lib/carillon/libSlowDisk.so" Sources/CSlowDisk/*.c
+  cc -shared -fPIC -O2 -s -D_FORTIFY_SOURCE=2 -Wl,-z,relro,-z,now -ISources/6-Lab/CSlowDisk/include \
+    -o "$1/lib/carillon/libSlowDisk.so" Sources/6-Lab/CSlowDisk/*.c
   chmod 644 "$1/lib/carillon/libSlowDisk.so"
 }
 
@@ -141,7 +141,7 @@ stage_examples() {
     if [ -e ../.git ]; then git ls-files -z; else find . -type f -printf '%P\0'; fi |
       grep -zvE '^package/|(^|/)(\.gitignore$|__pycache__/)' | xargs -0 cp --parents -t "$share"
   )
-  install -D -m 644 -t "$share/types" Sources/Functions/Assets/carillon{-handler.d.ts,_handler.py}
+  install -D -m 644 -t "$share/types" Sources/3-IO/Functions/Assets/carillon{-handler.d.ts,_handler.py}
   cp tools/cluster tools/kill-leader "$share/tools"
   cp tools/quickstart "$1/bin/carillon-quickstart"
 }

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-SUFFIXES = {"Console": (".css", ".js", ".svg"), "Functions": (".mjs", ".py", ".ts")}
+SUFFIXES = {"4-Runtime/Console": (".css", ".js", ".svg"), "3-IO/Functions": (".mjs", ".py", ".ts")}
 
 
 def assets() -> dict[str, str]:

@@ -64,4 +64,4 @@ def job_rows(files):
         "}",
         "",
     ]
-    return {"Sources/Console/Generated/JobRow+Derived.swift": "\n".join(lines)}
+    return {"Sources/4-Runtime/Console/Generated/JobRow+Derived.swift": "\n".join(lines)}

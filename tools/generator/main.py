@@ -17,19 +17,19 @@ import swift
 
 ROOTS = ("carillon", "google", "grpc")
 OWNED = (
-    "Sources/APISchema/Generated",
-    "Sources/CMessages/generated",
-    "Sources/CMessages/include",
-    "Sources/Console/Generated",
-    "Sources/Functions/Generated",
-    "Sources/Messages/Generated",
+    "Sources/2-Core/APISchema/Generated",
+    "Sources/0-System/CMessages/generated",
+    "Sources/0-System/CMessages/include",
+    "Sources/4-Runtime/Console/Generated",
+    "Sources/3-IO/Functions/Generated",
+    "Sources/1-Values/Messages/Generated",
     "proto/python/carillon/api",
 )
 BY_HAND = {
-    "Sources/CMessages/include/arena.h",
-    "Sources/CMessages/include/descriptors.h",
-    "Sources/CMessages/include/module.modulemap",
-    "Sources/CMessages/include/rules.h",
+    "Sources/0-System/CMessages/include/arena.h",
+    "Sources/0-System/CMessages/include/descriptors.h",
+    "Sources/0-System/CMessages/include/module.modulemap",
+    "Sources/0-System/CMessages/include/rules.h",
 }
 
 

@@ -1,4 +1,4 @@
-"""Generates Sources/Messages/Generated/Methods.swift: every method of every service."""
+"""Generates Sources/1-Values/Messages/Generated/Methods.swift: every method of every service."""
 
 import names
 
@@ -54,4 +54,4 @@ def methods(files, rules):
         name = service.name + ("Alpha" if file.package.endswith("v1alpha") else "")
         lines += [f"    all += {name}.all"]
     lines += ["    return all", "  }()", "}", ""]
-    return {"Sources/Messages/Generated/Methods.swift": "\n".join(lines)}
+    return {"Sources/1-Values/Messages/Generated/Methods.swift": "\n".join(lines)}

@@ -129,4 +129,4 @@ class Rules:
             ("char *const carillon_value_deprecations", value_notes + [f"[{len(values)}] = NULL,"]),
         ):
             lines += ["", f"const {declaration}[] = {{"] + [f"  {row}" for row in rows] + ["};"]
-        return {"Sources/CMessages/generated/rules.c": "\n".join(lines + [""])}
+        return {"Sources/0-System/CMessages/generated/rules.c": "\n".join(lines + [""])}

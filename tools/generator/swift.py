@@ -1,4 +1,4 @@
-"""Generates Sources/Messages/Generated: a value type for each message, with its codec and JSON."""
+"""Generates Sources/1-Values/Messages/Generated: a value type for each message, with its codec and JSON."""
 
 import names
 from carriers import is_carried
@@ -175,8 +175,8 @@ class Generator:
                 if file.package.startswith("google.protobuf"):
                     place = "WellKnown"
                 name = place + "".join(names.upper_camel(part) for part in stem[-1:])
-                made[f"Sources/Messages/Generated/{name}.swift"] = body
-        made["Sources/Messages/Generated/Registry.swift"] = self.registry()
+                made[f"Sources/1-Values/Messages/Generated/{name}.swift"] = body
+        made["Sources/1-Values/Messages/Generated/Registry.swift"] = self.registry()
         return made
 
     def file(self, file):

@@ -3,23 +3,27 @@
 
 # Each row has the form "STEPS: PATH", where PATH is a file or directory that the steps test.
 watched_paths=(
-  'simulator: Sources/'{Raft,StateMachine,Replica,Scheduler,Journal,Cron,Simulator,Checkers,Workload,simulate}
-  'failpoints power-cuts: '{Sources/{Storage,Journal},Tests/ProcessTests/Failpoints}
-  'fuzz: '{Sources/{HTTP2,JSONSchema,JobImport,Cron,YAML},Tests/Fuzz}
-  'load processes: '{Sources/Node,Tests/ProcessTests}
-  'commands: '{Sources/{Control,clusterd,clusterctl,CLazyRocksDB},Tests/ProcessTests}
-  'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
+  'simulator: 'Sources/2-Core/{Raft,StateMachine,Replica,Scheduler,Journal,Cron}
+  'simulator: 'Sources/6-Lab/{Simulator,Checkers,Workload,simulate}
+  'failpoints power-cuts: '{Sources/3-IO/Storage,Sources/2-Core/Journal,Tests/5-Programs/ProcessTests/Failpoints}
+  'fuzz: '{Sources/3-IO/{HTTP2,YAML},Sources/2-Core/{JSONSchema,JobImport,Cron},Tests/6-Lab/Fuzz}
+  'load processes: '{Sources/4-Runtime/Node,Tests/5-Programs/ProcessTests}
+  'commands: '{Sources/5-Programs/{Control,clusterd,clusterctl},Sources/0-System/CLazyRocksDB}
+  'commands: 'Tests/5-Programs/ProcessTests
+  'python: '{Sources/3-IO/{GRPC,HTTP2},Sources/4-Runtime/Services,proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
-  'rest: '{Sources/{Gateway,APISchema,YAML,Control/JobFiles},cluster/examples/git-sync,Tests/InteropTests/rest}
-  'handlers: '{Sources/{Functions,Worker,Sandbox,CLinux},Tests/InteropTests/handlers}
-  'launchers: '{cluster/launchers,Sources/Worker/Launchers,Tests/InteropTests/launchers}
-  'notices: '{Sources/Notices,Tests/InteropTests/notices}
-  'console: '{Sources/{Console,OpenID},Tests/InteropTests/console}
+  'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/YAML,Sources/5-Programs/Control/JobFiles}
+  'rest: '{cluster/examples/git-sync,Tests/InteropTests/rest}
+  'handlers: '{Sources/3-IO/{Functions,Sandbox},Sources/4-Runtime/Worker,Sources/0-System/CLinux}
+  'handlers: 'Tests/InteropTests/handlers
+  'launchers: '{cluster/launchers,Sources/4-Runtime/Worker/Launchers,Tests/InteropTests/launchers}
+  'notices: '{Sources/3-IO/Notices,Tests/InteropTests/notices}
+  'console: '{Sources/4-Runtime/Console,Sources/3-IO/OpenID,Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}
   'package: '{cluster/{package,container},tools/package,Tests/PackageTests}
-  'hosts: '{Sources/{Sandbox,CLinux,Worker},Tests/HostTests}
-  'failover: '{Sources/{FaultLab,failover},cluster/scenarios}
-  'upgrade: '{tools/{rolling,upgrade},proto/carillon,Sources/StateMachine/Flows}
+  'hosts: '{Sources/3-IO/Sandbox,Sources/0-System/CLinux,Sources/4-Runtime/Worker,Tests/HostTests}
+  'failover: '{Sources/6-Lab/{FaultLab,failover},cluster/scenarios}
+  'upgrade: '{tools/rolling,tools/upgrade,proto/carillon,Sources/2-Core/StateMachine/Runs/Flows}
 )
 
 # Prints the steps whose paths have changed, committed or not, since this branch left the upstream branch. In a

@@ -1,6 +1,6 @@
 """Runs one group of the Swift tests for tools/test, and retries failed tests that are timing-sensitive.
 
-Every test belongs to exactly one group, which follows from its target and its tags (Tests/TestKit/Tags.swift).
+Every test belongs to exactly one group, which follows from its target and its tags (Tests/Support/TestKit/Tags.swift).
 The last line of the output is "N passed, N failed".
 """
 
@@ -42,7 +42,7 @@ GROUPS = ["unit", "unit-io", "latency", "processes", *PROCESS_GROUPS.values()]
 
 # With more failures than this, a busy machine is an unlikely cause.
 MAX_RETRIES = 3
-# The lanes of tools/test use the port ranges below this one (Tests/NetworkTestKit/Ports.swift).
+# The lanes of tools/test use the port ranges below this one (Tests/Support/NetworkTestKit/Ports.swift).
 FIRST_PORT_RANGE = 5
 WAITING_PROCESSES = 4
 

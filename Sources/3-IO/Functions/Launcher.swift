@@ -87,7 +87,7 @@ public enum Launcher {
 
   private static func asset(_ name: String) -> String {
     guard let found = AssetFiles.all.first(where: { $0.name == name }) else {
-      preconditionFailure("Sources/Functions/Assets has no \(name): run tools/generate")
+      preconditionFailure("Sources/3-IO/Functions/Assets has no \(name): run tools/generate")
     }
     return found.text
   }

@@ -1,5 +1,6 @@
 import Foundation
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -79,7 +80,7 @@ import Units
 
   /// The paths of the served fields of a message, down to those that a mask replaces as a whole.
   private static func writablePaths(of message: String) throws -> [String] {
-    let folder = #filePath.replacing("Tests/StateMachineTests/FieldTableTests.swift", with: "proto")
+    let folder = Repository.path("proto")
     var fields: [String: [(type: String, name: String)]] = [:]
     for file in ["jobs", "schedules", "types"] {
       let text = try String(contentsOfFile: "\(folder)/carillon/v1/\(file).proto", encoding: .utf8)

@@ -1,5 +1,6 @@
 import Foundation
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -59,8 +60,7 @@ import Units
 
   /// A new event of the runtime has to be in `RuntimeEvents`, or clients can imitate it.
   @Test func runtimeEventsAreListed() throws {
-    let sources = URL(filePath: #filePath).appending(path: "../../../Sources/StateMachine")
-      .standardized
+    let sources = URL(filePath: Repository.path("Sources/2-Core/StateMachine"))
     let files = try FileManager.default.subpathsOfDirectory(atPath: sources.path)
     var names = ExecutionState.allCases.filter(\.isTerminal).map(\.eventName)
     for file in files where file.hasSuffix(".swift") {

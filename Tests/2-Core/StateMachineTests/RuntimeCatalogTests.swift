@@ -1,6 +1,7 @@
 import Foundation
 import Messages
 import ReleasedLog
+import TestKit
 import Testing
 import Units
 
@@ -94,8 +95,7 @@ import Units
   }
 
   @Test func manualHasARowForEachEvent() throws {
-    let page = URL(filePath: #filePath).appending(path: "../../../docs/guides/events.md")
-      .standardized
+    let page = URL(filePath: Repository.path("docs/guides/events.md"))
     let lines = Set(try String(contentsOf: page, encoding: .utf8).components(separatedBy: "\n"))
     #expect(RuntimeCatalog.entries.keys.sorted() == RuntimeEvents.names)
     let rows = RuntimeCatalog.entries.map { name, entry in

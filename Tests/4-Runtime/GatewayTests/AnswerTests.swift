@@ -2,6 +2,7 @@ import APISchema
 import Client
 import Foundation
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -33,8 +34,7 @@ import Units
 
   /// Both directions against bytes and JSON that Google's own library has written.
   @Test func agreesWithGooglesLibrary() throws {
-    let file = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../MessagesTests/Fixtures/foreign.txt")
+    let file = URL(filePath: Repository.path("Tests/1-Values/MessagesTests/Fixtures/foreign.txt"))
     var compared = 0
     for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n") {
       let parts = line.split(separator: "\t", maxSplits: 2).map(

@@ -1,6 +1,7 @@
 import APISchema
 import Foundation
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -14,8 +15,7 @@ import Units
     "CARILLON_WRITE_PAGES=1 tools/test --only ControlTests --filter JobFieldsPageTests"
 
   @Test func pageOfTheManualIsCurrent() throws {
-    let file = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../../docs/reference/job-fields.md").standardized
+    let file = URL(filePath: Repository.path("docs/reference/job-fields.md"))
     if ProcessInfo.processInfo.environment["CARILLON_WRITE_PAGES"] != nil {
       try Self.page.write(to: file, atomically: true, encoding: .utf8)
     }

@@ -1,12 +1,12 @@
 import Foundation
+import TestKit
 import Testing
 
 @testable import Control
 
 @Suite struct ReferenceTests {
   @Test func pageOfTheManualIsCurrent() throws {
-    let file = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../../docs/reference/clusterctl.md")
+    let file = URL(filePath: Repository.path("docs/reference/clusterctl.md"))
     let page = Reference.page()
     let isCurrent = try String(contentsOf: file, encoding: .utf8) == page
     #expect(isCurrent, "it is stale: clusterctl reference > docs/reference/clusterctl.md")

@@ -11,8 +11,7 @@ struct ManualPage {
 
   /// - Parameter name: The page's path below `docs/`, without the extension, such as `operate/nodes`.
   init(_ name: String) throws {
-    let page = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../../docs/\(name).md")
+    let page = URL(filePath: Repository.path("docs/\(name).md"))
     text = try String(contentsOf: page, encoding: .utf8)
   }
 
@@ -35,7 +34,7 @@ struct ManualPage {
       cd '\(directory)'
       export HOME="$PWD"
       export PATH='\(Products.directory)':"$PATH"
-      ln -s '\(URL(filePath: #filePath).deletingLastPathComponent().path)/../../cluster' cluster
+      ln -s '\(Repository.path("cluster"))' cluster
       trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT
 
       """

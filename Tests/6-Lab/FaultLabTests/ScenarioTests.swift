@@ -270,8 +270,7 @@ struct ScenarioTests {
   }
 
   @Test func everyScenarioOfTheRepositoryIsValid() throws {
-    let folder = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
-    let found = Session.scenarios(in: "/\(folder)/cluster/scenarios")
+    let found = Session.scenarios(in: Repository.path("cluster/scenarios"))
     #expect(found.count >= 20)
     for (name, path) in found {
       let scenario = try Scenario(path: path)
@@ -282,9 +281,8 @@ struct ScenarioTests {
   }
 
   @Test func suggestsTheNearestScenario() throws {
-    let folder = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
     let error = #expect(throws: LabError.self) {
-      try Session.read(["leader-kil"], folder: "/\(folder)/cluster/scenarios")
+      try Session.read(["leader-kil"], folder: Repository.path("cluster/scenarios"))
     }
     #expect(error?.code == .noInput)
     #expect(error?.description.contains("did you mean 'leader-kill'?") == true)

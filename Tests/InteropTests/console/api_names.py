@@ -10,7 +10,7 @@ STATES = {value for body in ENUMS for value in re.findall(r"^\s*([A-Z]+) = ", bo
 METHODS = set(re.findall(r"rpc ([A-Z][a-z]+[A-Z]\w*)", PROTO))
 FIELDS = set(re.findall(r"^\s*[\w.<>, ]+ ([a-z_]+) = \d+", PROTO, re.M))
 # Other words with dots, such as execution.failed, are the names of events or files.
-JOB_ROWS = (ROOT / "Sources/Console/Generated/JobRow+Derived.swift").read_text()
+JOB_ROWS = (ROOT / "Sources/4-Runtime/Console/Generated/JobRow+Derived.swift").read_text()
 JOB_PATHS = set(re.findall(r'case "(?:\w+\.)*(\w+\.\w+)"', JOB_ROWS))
 # The text outside code blocks, logs and the values of fields, including collapsed sections.
 TEXT = """() => {

@@ -182,7 +182,7 @@ VARIANTS = [("light", "light", WIDE), ("dark", "dark", WIDE), ("phone", "light",
 
 class Routes(unittest.TestCase):
     def test_every_address_is_visited(self):
-        source = (ROOT / "Sources/Console/Server/Routes.swift").read_text()
+        source = (ROOT / "Sources/4-Runtime/Console/Server/Routes.swift").read_text()
         routes = re.findall(r'\(\s*"([^"]*)",\s*\.\w+\(', source)
         self.assertIn("executions/*", routes)
         paths = [entry[1].partition("?")[0][1:] for entry in PAGES + FORMS + DATA]

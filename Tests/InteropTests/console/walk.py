@@ -10,7 +10,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from nodes import ROOT
 
-CONSOLE = ROOT / "Sources/Console"
+CONSOLE = ROOT / "Sources/4-Runtime/Console"
 ROUTES = dict(
     re.findall(r'\(\s*"([^"]*)",\s*\.(\w+)\(', (CONSOLE / "Server/Routes.swift").read_text())
 )

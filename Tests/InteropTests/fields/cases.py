@@ -44,7 +44,7 @@ class Repeats(Sent):
 
 @dataclasses.dataclass
 class Tested:
-    """One node cannot show it within a moment; this test does, as `FILE:FUNCTION` below Tests/."""
+    """One node cannot show it within a moment; this test does, as `FILE:FUNCTION` below its layer."""
 
     test: str
 

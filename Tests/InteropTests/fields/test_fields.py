@@ -97,7 +97,8 @@ class Fields(unittest.TestCase):
             with self.subTest(test):
                 file, function = test.split(":")
                 pattern = rf"(@Test(?:(?!func ).)*func |def (?=test_)){function}\("
-                self.assertTrue(re.search(pattern, (TESTS / file).read_text(), re.DOTALL))
+                (path,) = [*TESTS.glob(file), *TESTS.glob(f"*/{file}")]
+                self.assertTrue(re.search(pattern, path.read_text(), re.DOTALL))
 
     def test_the_manual_lists_fields_without_effect(self):
         for name, path, field, _ in self.fields:

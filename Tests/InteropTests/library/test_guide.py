@@ -64,5 +64,5 @@ class Guide(Case):
 
     def test_its_version_is_the_releases(self):
         self.assertIn(
-            f'"{carillon.__version__}"', (ROOT / "Sources/Units/Release.swift").read_text()
+            f'"{carillon.__version__}"', (ROOT / "Sources/1-Values/Units/Release.swift").read_text()
         )

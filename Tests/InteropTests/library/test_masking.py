@@ -24,7 +24,7 @@ class Masking(unittest.TestCase):
         )
 
     def test_the_cases_of_the_nodes_own_worker(self):
-        source = (ROOT / "Tests/MaskingTests/PatternTests.swift").read_text()
+        source = (ROOT / "Tests/2-Core/MaskingTests/PatternTests.swift").read_text()
         table = re.sub(
             r"\\#?\(data\)", "MIIEvQ+/" * 8, source.split("cases = [")[1].split('"no ---')[0]
         )

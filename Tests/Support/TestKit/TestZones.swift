@@ -10,8 +10,7 @@ package enum TestZones {
 
   /// The TZif file of a zone.
   package static func tzif(_ name: String) throws -> Bytes {
-    let file = "CronTests/Zones/" + name.replacing("/", with: "-") + ".tzif"
-    let tests = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    return Bytes(try Data(contentsOf: tests.appending(path: file)))
+    let file = "Tests/2-Core/CronTests/Zones/" + name.replacing("/", with: "-") + ".tzif"
+    return Bytes(try Data(contentsOf: URL(filePath: Repository.path(file))))
   }
 }

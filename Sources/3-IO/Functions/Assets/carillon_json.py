@@ -1,1 +1,1 @@
-../../../proto/python/carillon/_json.py
+../../../../proto/python/carillon/_json.py

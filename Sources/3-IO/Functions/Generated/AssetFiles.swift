@@ -1,4 +1,4 @@
-// Made by tools/generate from Sources/Functions/Assets; do not edit.
+// Made by tools/generate from Sources/3-IO/Functions/Assets; do not edit.
 // swift-format-ignore-file
 
 /// As strings, which compile in a fraction of the time that arrays of bytes take.

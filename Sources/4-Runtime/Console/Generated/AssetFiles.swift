@@ -1,4 +1,4 @@
-// Made by tools/generate from Sources/Console/Assets; do not edit.
+// Made by tools/generate from Sources/4-Runtime/Console/Assets; do not edit.
 // swift-format-ignore-file
 
 /// As strings, which compile in a fraction of the time that arrays of bytes take.

@@ -2,7 +2,7 @@
 
     protoc -Iproto -I/usr/include --python_out=DIR $(cd proto && find carillon google/rpc -name '*.proto') \
       google/api/http.proto google/api/annotations.proto
-    PYTHONPATH=DIR python3 Tests/MessagesTests/Fixtures/make.py > Tests/MessagesTests/Fixtures/foreign.txt
+    PYTHONPATH=DIR python3 Tests/1-Values/MessagesTests/Fixtures/make.py > Tests/1-Values/MessagesTests/Fixtures/foreign.txt
 
 One line for each type: full name, bytes in hex, canonical JSON. Bytes fields hold no valid JSON, so that both
 sides show them as base64; sealed fields, which we never show, stay empty."""

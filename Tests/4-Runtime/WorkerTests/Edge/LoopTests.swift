@@ -9,8 +9,7 @@ import Units
 
 /// The whole worker over a real stream: sockets, supervisor, handlers, files.
 @Suite struct LoopTests {
-  static let example = #filePath.replacing(
-    "/Tests/WorkerTests/Edge/LoopTests.swift", with: "/cluster/examples/datacenter")
+  static let example = Repository.path("cluster/examples/datacenter")
 
   /// A ustar archive of a directory, as any tar makes it.
   static func tar(_ directory: String) throws -> Bytes {

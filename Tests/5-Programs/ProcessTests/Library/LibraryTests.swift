@@ -33,8 +33,7 @@ extension ProcessTests {
     }
 
     @Test func theGuidesProgramRuns() async throws {
-      let source = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "../../LibraryExample/main.swift")
+      let source = URL(filePath: Repository.path("Tests/4-Runtime/LibraryExample/main.swift"))
       let text = try String(contentsOf: source, encoding: .utf8)
       let page = try ManualPage("guides/libraries")
       #expect(page.blocks(of: "swift").contains(String(text.dropLast())))

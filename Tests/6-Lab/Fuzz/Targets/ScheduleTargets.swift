@@ -10,7 +10,7 @@ extension FuzzTarget {
 
   static func cron() throws -> FuzzTarget {
     let zones = try ["Europe-Berlin", "Australia-Lord_Howe", "Pacific-Apia"].map {
-      try Zone(tzif: Fuzz.contents(of: "Tests/CronTests/Zones/\($0).tzif"))
+      try Zone(tzif: Fuzz.contents(of: "Tests/2-Core/CronTests/Zones/\($0).tzif"))
     }
     // Shortly before these zones change their clocks.
     let starts: [Int64] = [1_806_190_000, 1_824_935_000, 1_806_760_000, 1_325_230_000]
