@@ -24,7 +24,7 @@ public struct StateMachine: Sendable {
   public internal(set) var version = StateMachine.firstVersion {
     didSet {
       jobs.countsByVersion = version <= Version2.last
-      if version >= .v10 { idempotency.dropExactKeys() }
+      if version.follows(.keyFingerprints) { idempotency.dropExactKeys() }
     }
   }
   /// The release of the leader that raised the machine version to its current value. Empty up to

@@ -8,7 +8,7 @@ enum BatchConversion {
     _ body: Bytes, _ version: UInt32
   ) throws(Failure) -> ServiceContext.ConvertedRequest {
     var warnings = BatchWarnings()
-    guard version >= .v4 else {
+    guard version.follows(.longWorkInSteps) else {
       for (index, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
         try check(request, index)
         warnings.add(request, at: index)
@@ -31,7 +31,7 @@ enum BatchConversion {
       warnings.add(request, at: index)
       // Earlier machine versions ignore these fields, and their builds cannot read a command that
       // has them.
-      if version < .v9 {
+      if !version.follows(.batchOptions) {
         (request.target, request.childPolicy) = (nil, .unspecified)
         let refuses = request.deduplication?.conflict == .refuse && !request.dedupKey.isEmpty
         request.deduplication = refuses ? Deduplication(conflict: .refuse) : nil

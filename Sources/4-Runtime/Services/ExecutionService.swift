@@ -143,7 +143,7 @@ struct ExecutionService {
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
         let request = try RequeueExecutionsRequest(decoding: call.request)
-        if request.selection?.ids.isEmpty != false, node.machineVersion >= .v6 {
+        if request.selection?.ids.isEmpty != false, node.machineVersion.follows(.operations) {
           let (spec, isDryRun) = try OperationRequests.requeue(request)
           return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)
         }
@@ -163,12 +163,12 @@ struct ExecutionService {
         try Checks.json(request.payload, request.contentType, at: "payload")
         let header = try context.header(.requeue, call, method)
         let isPlain = !request.validateOnly && !request.keepDefinition && !request.failedOnly
-        guard isPlain || node.machineVersion >= .v3 else {
+        guard isPlain || node.machineVersion.follows(.requeueOptions) else {
           throw Failure(
             .unimplemented, .unimplemented,
             """
             validate_only, keep_definition and failed_only require machine version \
-            \(MachineVersion.v3.rawValue), but the cluster is at version \
+            \(VersionRule.requeueOptions.since.rawValue), but the cluster is at version \
             \(node.machineVersion): upgrade all nodes first
             """)
         }
@@ -242,7 +242,7 @@ struct ExecutionService {
     _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest,
     version: UInt32
   ) -> RequeueCommand {
-    guard version >= .v3 else {
+    guard version.follows(.requeueOptions) else {
       return RequeueCommand(sources: found.map(\.source).filter { filter.keeps($0.execution) })
     }
     var command = RequeueCommand(sources: [])

@@ -261,7 +261,7 @@ struct ServiceContext {
         if call.isAnswered(earlier) { idempotency = earlier }
       }
       let ttl = try ServiceContext.keyTTL(call.metadata["idempotency-ttl"])
-      if node.machineVersion >= .v9 { idempotency?.ttl = ttl }
+      if node.machineVersion.follows(.keyLifetimes) { idempotency?.ttl = ttl }
     }
     let refusal =
       if let versionCheck { versionCheck.refusal } else { refusal(of: call.request, method) }

@@ -15,7 +15,7 @@ struct SettingsService {
     context.registerWrite(&router, Method.updateSettings, .updateSettings) {
       (body: Bytes, version: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
       guard let request = try? UpdateSettingsRequest(decoding: body) else { return nil }
-      guard version < .v9 else {
+      guard !version.follows(.extendedSettings) else {
         try Checks.masking(
           rules: request.settings?.redactionRules ?? [], at: "settings.redaction_rules")
         return nil

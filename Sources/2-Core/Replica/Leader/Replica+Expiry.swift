@@ -87,7 +87,9 @@ extension Replica {
       let overdue = TimeSpan(microseconds: (now - silentSince).microseconds / 101 * 100)
       // The first command does not revoke a lease yet. It only records the silence, so that a
       // notification can be sent.
-      if overdue >= shortest || machine.version >= .v10 && !machine.isSilent(session: session) {
+      if overdue >= shortest
+        || machine.version.follows(.silentSessions) && !machine.isSilent(session: session)
+      {
         command.overdue = max(overdue, .microseconds(1))
         expired.append(command)
       } else {

@@ -11,8 +11,8 @@ public import Units
 ///
 /// The behavior of a released version never changes. Versions 1 and 2 are implemented in
 /// `Version2`, which must not be edited. A later version may change until a build that knows it is
-/// released. After that, the next change takes the next number, and a check such as `version >=
-/// .v10` guards the change wherever it is applied or encoded. A new command kind, record or field
+/// released. After that, the next change takes the next number, and a `VersionRule`
+/// guards the change wherever it is applied or encoded. A new command kind, record or field
 /// is proposed only after the cluster has reached its version.
 public enum MachineVersion: UInt32, Sendable, CaseIterable {
   /// Every build knows this version, and a new cluster starts with it.
@@ -57,9 +57,6 @@ extension StateMachine {
   /// The newest version that this build knows.
   public static let newestVersion = MachineVersion.v10.rawValue
 
-  /// Whether large batches are created, and schedules removed, in steps.
-  var splitsLongWork: Bool { version >= .v4 }
-
   mutating func raiseVersion(
     _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -68,20 +65,23 @@ extension StateMachine {
       output.unknown = .version(command.version, source: invocation.principal)
       return .success([])
     }
-    if version < .v6, command.version >= .v6 {
+    let earlier = version
+    func begins(_ rule: VersionRule) -> Bool {
+      !earlier.follows(rule) && command.version.follows(rule)
+    }
+    if begins(.executionIndex) {
       searchIndex.since = RecordID(index: index.next(), position: 0)
     }
     // Every release raises the version when it founds a cluster, so only a new cluster has the first one.
-    if version == StateMachine.firstVersion, command.version >= .v10,
+    if earlier == StateMachine.firstVersion, begins(.keyFingerprints),
       settings.idempotencyKeys == MachineSettings().idempotencyKeys
     {
       settings.idempotencyKeys = MachineSettings.defaults(at: command.version).idempotencyKeys
       output.put(Keys.key(.setting), settings.encoded())
     }
-    let fixesRuns = version < .v10 && command.version >= .v10
     version = command.version
-    if fixesRuns { fixEarlierRuns(&output) }
-    versionSource = version > Version2.last ? invocation.principal : ""
+    if begins(.fixedRuns) { fixEarlierRuns(&output) }
+    versionSource = version.follows(.storedVersionSource) ? invocation.principal : ""
     return .success([])
   }
 

@@ -40,7 +40,7 @@ extension Node {
   private func submit(
     _ request: Internal.ProposeRequest, from host: String, completion: @escaping (Failure?) -> Void
   ) {
-    guard machineVersion >= .v5 else {
+    guard machineVersion.follows(.accessControl) else {
       let why = "access control is unavailable until all nodes have been upgraded"
       return turn.atEnd { completion(Failure(.unimplemented, .unimplemented, why)) }
     }

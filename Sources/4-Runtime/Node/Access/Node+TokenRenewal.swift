@@ -5,7 +5,7 @@ extension Node {
   /// Extends the caller's token if that is due. The leader calls this whenever a worker opens or renews
   /// its session, so a proposal that is lost is repeated with the next heartbeat.
   public func renewToken(of call: NodeCall) {
-    guard machineVersion >= .v10, case .token(let hash)? = credential(of: call),
+    guard machineVersion.follows(.tokenRenewal), case .token(let hash)? = credential(of: call),
       access.isDueForRenewal(hash, at: wallClock),
       accessWork.renewingTokens.insert(hash).inserted
     else { return }

@@ -53,7 +53,9 @@ extension Checks {
         for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
-    if version >= .v10, case .array(let items) = tree["capabilities"]?["events"]?["listeners"] {
+    if version.follows(.listenerSchemas),
+      case .array(let items) = tree["capabilities"]?["events"]?["listeners"]
+    {
       for (index, listener) in items.prefix(ManifestCheck.maxItems).enumerated() {
         let failure = schemaRefusal(of: listener, at: "/capabilities/events/listeners/\(index)")
         if let failure, let found = failure.violations.first {
@@ -61,7 +63,9 @@ extension Checks {
         }
       }
     }
-    if version >= .v9, case .array(let items) = tree["capabilities"]?["events"]?["emitters"] {
+    if version.follows(.eventTypes),
+      case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
+    {
       for (index, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
         guard let schema = emitter["schema"], schema != .null else { continue }
         let failure = PayloadSchema(eventType: "", source: Bytes(schema.encoded.utf8))
@@ -138,7 +142,7 @@ extension Checks {
   /// payload, but that is checked when the module is applied, because an operator may have given
   /// the schedule a payload.
   private func schemaRefusal(of handler: JSON, at path: String) -> Failure? {
-    guard version >= .v6, let schema = handler["payloadSchema"] else {
+    guard version.follows(.payloadSchemas), let schema = handler["payloadSchema"] else {
       return nil
     }
     return PayloadSchema(job: "", source: Bytes(schema.encoded.utf8))

@@ -61,7 +61,7 @@ struct Checks: Sendable {
 
   /// Whether apply treats this schedule expression as `at_boot`.
   func meansBoot(_ schedule: String?) -> Bool {
-    schedule == Job.bootSchedule && version >= .v9
+    schedule == Job.bootSchedule && version.follows(.bootJobs)
   }
 
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {
@@ -117,7 +117,7 @@ struct Checks: Sendable {
       // the expression.
       return try Recurrence(
         checking: text, anchor: anchor,
-        allowsWraparound: version >= .v3)
+        allowsWraparound: version.follows(.wrappingCronRanges))
     } catch {
       throw Checks.failure(error, at: field)
     }

@@ -25,7 +25,7 @@ enum VersionCheck {
     // Release 0.1.0 ignored unknown fields, so they are still ignored at the machine versions that
     // it supports.
     let fields = method.requestRules.unsupportedFields(
-      in: request, at: version, countsUnknown: version >= .v3)
+      in: request, at: version, countsUnknown: version.follows(.unknownFieldsAreRejected))
     if fields.first?.cause == .malformed {
       return Failure(
         .invalidArgument, .messageMalformed,

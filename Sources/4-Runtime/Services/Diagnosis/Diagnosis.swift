@@ -74,7 +74,7 @@ struct Diagnosis {
     facts.keys = node.readMachine { $0.keyUsage }
     facts.notices = node.readMachine { $0.noticeStatistics } ?? NoticeStatistics()
     facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
-    if node.machineVersion >= .v10 {
+    if node.machineVersion.follows(.backupTime) {
       facts.lastBackup = node.readMachine { $0.lastBackup ?? .epoch }
     }
     facts.trial = node.trial

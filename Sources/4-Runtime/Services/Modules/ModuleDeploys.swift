@@ -28,7 +28,7 @@ struct ModuleDeploys {
         }
         let handlers = handlers(of: request)
         var request = request
-        if node.machineVersion >= .v9 {
+        if node.machineVersion.follows(.functionHandlers) {
           request.functions = contents.functions
         } else if !call.isAnswered(command.header.idempotency),
           let first = handlers.declared.first(where: { contents.isFunction($0.handler) })
@@ -132,6 +132,6 @@ struct ModuleDeploys {
     Failure(
       .unimplemented, .unimplemented,
       "handler '\(handler)' is a function, which "
-        + VersionCheck.newer(MachineVersion.v9.rawValue, version))
+        + VersionCheck.newer(VersionRule.functionHandlers.since.rawValue, version))
   }
 }

@@ -151,7 +151,7 @@ extension Checks {
     if case .object = manifest, manifest["name"] == nil {
       throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
     }
-    if version >= .v9,
+    if version.follows(.listenerFilters),
       case .array(let listeners) = manifest["capabilities"]?["events"]?["listeners"]
     {
       for index in listeners.indices.prefix(ManifestCheck.maxItems) {
@@ -164,7 +164,7 @@ extension Checks {
       case .array(let handlers) = list
     else { return }
     for (index, handler) in handlers.enumerated() {
-      if handler["timeout"]?.text != nil, version < .v3 {
+      if handler["timeout"]?.text != nil, !version.follows(.durationsInManifests) {
         throw Failure.field(
           "manifest.capabilities.jobs.handlers[\(index)].timeout", .fieldInvalid,
           """

@@ -94,7 +94,7 @@ final class NoticeCourier {
       result.retryAfter = failure?.retryAfter ?? .zero
       let isSuspect = !outgoing.isShortened && outgoing.tries >= NoticeCourier.maxUnclearTries
       result.isRejected =
-        node.machineVersion >= .v10
+        node.machineVersion.follows(.rejectedMessages)
         && (failure?.scope == .message || (failure?.scope == .unclear && isSuspect))
       if let failure, outgoing.tries == 0 || result.isRejected, isActive {
         node.logger.warning(

@@ -43,7 +43,9 @@ final class NoticeDetails {
 
   private func readChanges(of execution: Execution, at index: Int, then done: @escaping () -> Void)
   {
-    guard node.machineVersion >= .v10, [.failed, .timeout].contains(execution.state) else {
+    guard node.machineVersion.follows(.notificationDetails),
+      [.failed, .timeout].contains(execution.state)
+    else {
       return done()
     }
     let request = GetExecutionChangesRequest(execution: execution.id)
@@ -82,7 +84,8 @@ final class NoticeDetails {
     func finish(_ excerpt: @escaping @Sendable () -> LogExcerpt) {
       node.runInBackground(excerpt) { [self] excerpt in
         command.details[index].log = excerpt.text
-        command.details[index].logPart = node.machineVersion >= .v10 ? excerpt.part : .end
+        command.details[index].logPart =
+          node.machineVersion.follows(.notificationDetails) ? excerpt.part : .end
         done()
       }
     }

@@ -107,7 +107,7 @@ extension ServiceContext {
   func payloadRules(of job: JobReference) -> [PayloadRule] {
     guard let found = schemas.definition(of: job, at: node) else { return [] }
     let own = found.schema.map { [PayloadRule(schema: $0)] } ?? []
-    guard !found.steps.isEmpty, node.machineVersion >= .v10 else { return own }
+    guard !found.steps.isEmpty, node.machineVersion.follows(.stepSchemas) else { return own }
     return own
       + PayloadRule.rules(through: found.steps, of: found.schema) {
         schemas.definition(of: .nameOrID($0), at: node)

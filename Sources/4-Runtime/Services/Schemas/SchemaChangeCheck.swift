@@ -115,13 +115,15 @@ extension PayloadSchema {
       if let conflict = schema.dialectConflict { throw conflict }
       if isOfJob, let mark = schema.misplacedMark { throw mark }
       if let parameterSchema {
-        guard version >= .v10 else {
+        guard version.follows(.parameters) else {
           return .field(
             field, .fieldInvalid, "parameters require release 0.4.0 or later on all nodes")
         }
         try parameterSchema.checkDefinition()
       }
-      guard version < .v9, var feature = schema.firstNewFeature else { return nil }
+      guard !version.follows(.extendedSchemas), var feature = schema.firstNewFeature else {
+        return nil
+      }
       feature.message += " requires release 0.3.0 or later on all nodes"
       throw feature
     } catch {

@@ -91,7 +91,7 @@ final class ExecutionFollower {
   /// order of its lines. A stream that began without the joint log continues without it.
   private func chooseLog(of id: RecordID) throws(Failure) {
     guard request.partLogs, !request.omitLogs else { return }
-    if request.position.isEmpty, node.machineVersion >= .v10 {
+    if request.position.isEmpty, node.machineVersion.follows(.jointLogs) {
       position.logs = JointLogCursor.start.text(in: id)
     }
     guard JointLogCursor.isCursor(position.logs) else { return }

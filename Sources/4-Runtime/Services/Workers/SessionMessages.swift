@@ -30,7 +30,7 @@ extension Node {
 
   /// Returns nil if the active machine version does not support capabilities.
   func capabilities(of session: RecordID) -> Capabilities? {
-    guard machineVersion >= .v9 else { return nil }
+    guard machineVersion.follows(.workerCapabilities) else { return nil }
     return readMachine { $0.session(session)?.capabilities } ?? Capabilities()
   }
 

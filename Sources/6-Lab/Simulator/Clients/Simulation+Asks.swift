@@ -205,7 +205,7 @@ extension Simulation {
     guard !clients.isClosing else { return }
     queue.add(.client(.freeze), at: now + .seconds(3))
     guard let leader, let version = nodes[leader].replicaBox?.summary.version,
-      version >= .v7
+      version.follows(.freezes)
     else { return }
     let request = FreezeRequest(scope: .queues, untilTime: latestTimestamp + .milliseconds(500))
     ask(Command(CommandHeader(.freeze, principal: "test"), body: request.encoded()), .freeze)

@@ -50,7 +50,7 @@ extension Simulation {
     }
     queue.add(.client(.guardedJobs), at: now + .milliseconds(700))
     guard let leader, var replica = nodes[leader].replicaBox?.read({ $0 }),
-      replica.machine.version >= .v9
+      replica.machine.version.follows(.deduplicationAndApproval)
     else { return }
     let known = Set(replica.machine.oldestJobs(.max).map(\.name))
     guard GuardedJobs.all.allSatisfy({ known.contains($0.name) }) else {

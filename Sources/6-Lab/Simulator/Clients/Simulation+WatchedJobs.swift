@@ -38,7 +38,7 @@ extension Simulation {
   func driveWatchedJobs() {
     queue.add(.client(.watchedJobs), at: now + .milliseconds(isHealed ? 200 : 500))
     guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }),
-      machine.version >= .v10
+      machine.version.follows(.jobHealth)
     else { return }
     let jobs = (WatchedJobs.scheduled + [WatchedJobs.step]).compactMap {
       machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)

@@ -38,7 +38,7 @@ extension Simulation {
     queue.add(.client(.operateRuns), at: now + .milliseconds(Int64(random.runs.draw(20...60))))
     if runs.follower == nil, let leader,
       let machine = nodes[leader].replicaBox?.read({ $0.machine }),
-      machine.version >= .v10
+      machine.version.follows(.fixedRuns)
     {
       runs.follower = LogFollower(machine)
     }

@@ -12,9 +12,9 @@ struct DefinitionField<Message: WireMessage>: Sendable {
   let isSame: @Sendable (Message, Message) -> Bool
   /// Throws a refusal if the value is invalid. `field` is the value's path in the request.
   var check: @Sendable (Message, _ field: String) throws(Refusal) -> Void = { _, _ in }
-  /// Replaces `check` under machine versions before the given one, whose refusals must not change.
+  /// Replaces `check` under machine versions before the given rule, whose refusals must not change.
   var earlierCheck:
-    (before: MachineVersion, check: @Sendable (Message, String) throws(Refusal) -> Void)?
+    (before: VersionRule, check: @Sendable (Message, String) throws(Refusal) -> Void)?
   var manifest: InManifest?
 
   /// The location of the field in a manifest.
@@ -30,7 +30,9 @@ struct DefinitionField<Message: WireMessage>: Sendable {
   var isTopLevel: Bool { !path.utf8.contains(UInt8(ascii: ".")) }
 
   func check(_ message: Message, _ field: String, at version: UInt32) throws(Refusal) {
-    guard let earlierCheck, version < earlierCheck.before else { return try check(message, field) }
+    guard let earlierCheck, !version.follows(earlierCheck.before) else {
+      return try check(message, field)
+    }
     try earlierCheck.check(message, field)
   }
 

@@ -51,12 +51,12 @@ extension FieldTable<Job> {
   private static var steps: JobField {
     var field = row("steps", \.steps, "steps", .steps)
     field.check = { job, path throws(Refusal) in
-      try FlowCheck.steps(of: job, path, at: StateMachine.newestVersion)
+      try FlowCheck.steps(of: job, path, at: VersionRule.stepsOnHosts.since.rawValue)
     }
     field.earlierCheck = (
-      .v10,
+      .stepsOnHosts,
       { job, path throws(Refusal) in
-        try FlowCheck.steps(of: job, path, at: MachineVersion.v9.rawValue)
+        try FlowCheck.steps(of: job, path, at: VersionRule.flows.since.rawValue)
       }
     )
     return field

@@ -89,7 +89,8 @@ extension FieldTable<Job> {
   private static var notify: JobField {
     var field = row("notify", \.notify, "notify", .object(.notify), check: NotifyCheck.check(_:_:))
     field.earlierCheck = (
-      .v10, { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
+      .jobHealth,
+      { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
     )
     return field
   }
@@ -97,7 +98,8 @@ extension FieldTable<Job> {
   private static let notices: [JobField] = [
     notify,
     row("notify.to", \.notify.orEmpty.to, "notify/to", .texts),
-    row("notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0 >= .v10 ? .max : 6 }),
+    row(
+      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0.follows(.jobHealth) ? .max : 6 }),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
       .duration(max: NotifyCheck.maxLimit)),

@@ -271,7 +271,9 @@ struct JobTable: Sendable {
     _ output: inout ApplyOutput
   ) {
     jobs[Int(job)].counts.statistics.add(id, ended, &output)
-    if version >= .v9 { jobs[Int(job)].counts.statistics.history.add(id, ended, &output) }
+    if version.follows(.dailyJobHistory) {
+      jobs[Int(job)].counts.statistics.history.add(id, ended, &output)
+    }
   }
 
   // MARK: Ready executions

@@ -12,9 +12,9 @@ enum JobValidation {
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
     if let refusal = Names.refuse(job: job.name, "\(path).name", at: version) { throw refusal }
-    if job.isCommand, version >= .v9 {
+    if job.isCommand, version.follows(.commandJobs) {
       guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
-    } else if job.handler.isEmpty, job.steps.isEmpty || version < .v9 {
+    } else if job.handler.isEmpty, job.steps.isEmpty || !version.follows(.commandJobs) {
       throw .required("\(path).handler")
     }
     try Bounds.check(text: job.handler, "\(path).handler", 1_024)
@@ -33,9 +33,11 @@ enum JobValidation {
     _ = try Bounds.check(span: job.timeouts?.attempt, "\(path).timeouts.attempt", .hours(24 * 30))
     _ = try Bounds.check(
       span: job.timeouts?.startWithin, "\(path).timeouts.start_within", .hours(24 * 366))
-    if version >= .v6 { try checkPayloadFields(of: job, path) }
+    if version.follows(.payloadSchemas) { try checkPayloadFields(of: job, path) }
     try FieldTable.job.check(job, path, at: version)
-    if version >= .v10 { try LaunchCheck.parameters(of: job, "\(path).payload_schema") }
+    if version.follows(.parameters) {
+      try LaunchCheck.parameters(of: job, "\(path).payload_schema")
+    }
     return JobDefinition(job, at: version)
   }
 
@@ -135,7 +137,7 @@ enum JobValidation {
   /// Converts the schedule `@reboot` to `at_boot`, and removes empty policies so that they place no
   /// requirements on workers.
   static func normalized(_ job: Job, at version: UInt32) -> Job {
-    guard version >= .v9 else { return job }
+    guard version.follows(.bootJobs) else { return job }
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
     if job.placement == Placement() { job.placement = nil }

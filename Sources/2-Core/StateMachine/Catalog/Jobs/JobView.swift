@@ -21,7 +21,7 @@ extension Rendering {
     job.retry = retry
     job.timeouts.orEmpty.attempt = definition.statedTimeout
     if job.timeouts == Timeouts() { job.timeouts = nil }
-    if machine.version >= .v9 { job.owner = state.owner }
+    if machine.version.follows(.jobOwnersAreShown) { job.owner = state.owner }
     job.createTime = state.created
     job.updateTime = state.updated
     job.creator = state.creator
@@ -32,7 +32,7 @@ extension Rendering {
       job.lastState = self.state(last)
     }
     // A disabled job has no next run, because its scheduled runs are skipped.
-    let isDue = definition.isEnabled || machine.version < .v9
+    let isDue = definition.isEnabled || !machine.version.follows(.skippedNextRunsAreShown)
     for index in state.schedules.compactMap(machine.schedules.index(of:)) where isDue {
       let schedule = machine.schedules[index]
       guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
@@ -40,7 +40,8 @@ extension Rendering {
       else { continue }
       // The job runs at that time unless all schedules that are due then skip it.
       let othersSkip = next != job.nextRunTime || job.nextRunSkipped
-      job.nextRunSkipped = machine.version >= .v9 && othersSkip && schedule.skipsNextRun
+      job.nextRunSkipped =
+        machine.version.follows(.skippedNextRunsAreShown) && othersSkip && schedule.skipsNextRun
       job.nextRunTime = next
     }
     job.counts = counts(of: slot, in: machine)
@@ -87,7 +88,8 @@ extension Rendering {
             deleted; the job is listed until its executions have ended (live executions: \
             \(state.live))
             """))
-    } else if state.module == .none, !definition.module.isEmpty, machine.version >= .v9,
+    } else if state.module == .none, !definition.module.isEmpty,
+      machine.version.follows(.attachedJobs),
       let text = warning(ofUnattached: definition, machine)
     {
       warnings.append(Warning(.moduleOutOfSync, about: definition.module, message: text))

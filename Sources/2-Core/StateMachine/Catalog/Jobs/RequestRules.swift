@@ -38,7 +38,7 @@ extension StateMachine {
   /// an execution.
   @inline(__always)
   func tracksRequester(of job: Int32) -> Bool {
-    version >= .v9
+    version.follows(.deduplicationAndApproval)
       && (hasRequestRules(job)
         || jobs[version: jobs[job: job].current].definition.policy.flow != nil)
   }

@@ -22,7 +22,7 @@ extension StateMachine {
   /// only the waiting ones if the job was deleted with its module. It lists at most
   /// `JobCancellation.maximum`, except under machine versions 1 and 2, which list all of them.
   func sweep(of job: Int32) -> JobCancellation {
-    let maximum = version > Version2.last ? JobCancellation.maximum : .max
+    let maximum = version.follows(.boundedJobCancellations) ? JobCancellation.maximum : .max
     let isWaitingOnly = jobs[job: job].deletion == .deletedWithModule
     var left: [RecordID] = []
     var index = executions.first(ofJob: job)

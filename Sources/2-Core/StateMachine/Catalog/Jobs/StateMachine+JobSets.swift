@@ -96,7 +96,7 @@ extension StateMachine {
     }
     if !jobs[job: slot].isEditable, let refusal = refuse(new: definition) { throw refusal }
     let old = jobs[version: jobs[job: slot].current].definition
-    if version < .v9 { definition.bundle = old.bundle }
+    if !version.follows(.attachedJobs) { definition.bundle = old.bundle }
     var message = job
     if job.enabled == nil && !old.isEnabled {
       // A job that a user disabled stays disabled unless the set gives a value for `enabled`.
@@ -129,7 +129,7 @@ extension StateMachine {
       Rendering.jobSource(self, slot), plan.message, at: version)
     let oldOwner = jobs[job: slot].owner
     let owner = request.owner.isEmpty ? oldOwner : request.owner
-    if version >= .v9, owner != oldOwner { item.changedFields.append("owner") }
+    if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
     let moves = Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
@@ -143,7 +143,7 @@ extension StateMachine {
       item.after = Rendering.job(self, slot)
     }
     item.after?.codedWarnings += moves
-    if version >= .v9, !oldOwner.isEmpty, owner != oldOwner {
+    if version.follows(.jobOwnersAreShown), !oldOwner.isEmpty, owner != oldOwner {
       let text =
         """
         the owner of job '\(item.job)' changes from '\(oldOwner)' to '\(owner)', so a prune by \

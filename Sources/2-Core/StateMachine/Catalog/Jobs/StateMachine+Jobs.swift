@@ -80,7 +80,7 @@ extension StateMachine {
     job.creator = principal
     job.module = module
     job.owner = owner
-    job.hasRevisions = version >= .v10
+    job.hasRevisions = version.follows(.jobRevisions)
     let slot = jobs.insert(job)
     entry.versionedJob = job.id
     var version = JobVersion()
@@ -125,7 +125,9 @@ extension StateMachine {
   mutating func defaultScheduleChanged(
     of job: RecordID, from old: ScheduleState?, _ output: inout ApplyOutput
   ) {
-    guard version >= .v9, job != entry.versionedJob, let slot = jobs.slot(of: job) else {
+    guard version.follows(.defaultScheduleIsVersioned), job != entry.versionedJob,
+      let slot = jobs.slot(of: job)
+    else {
       return
     }
     jobs[job: slot].definedAt = jobs[job: slot].definedAt ?? jobs[job: slot].number
@@ -242,7 +244,7 @@ extension StateMachine {
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
     retireVersions(ofRemoved: slot, &output)
-    if version >= .v6, jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
+    if version.follows(.executionIndex), jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }
     for version in versionsInOrder(of: slot) where version != jobs[job: slot].current {

@@ -7,7 +7,7 @@ import Units
 extension StateMachine {
   @inline(__always)
   func parameters(ofVersion slot: Int32) -> JobParameters? {
-    version >= .v10 ? jobs[version: slot].parameters : nil
+    version.follows(.parameters) ? jobs[version: slot].parameters : nil
   }
 
   @inline(__always)

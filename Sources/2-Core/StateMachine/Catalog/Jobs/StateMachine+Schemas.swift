@@ -142,7 +142,7 @@ extension StateMachine {
   /// Returns the schema changes that a command would make now. The result is also empty for a
   /// malformed command, which apply will reject.
   public func schemaChanges(of command: Command) -> [SchemaChange] {
-    guard version >= .v6 else { return [] }
+    guard version.follows(.payloadSchemas) else { return [] }
     switch command.header.kind {
     case .createJob:
       let job = (try? CreateJobRequest(decoding: command.body))?.job
@@ -184,7 +184,9 @@ extension StateMachine {
     var module = old
     module.apply(manifest, bundle: old.bundle, bytes: [])
     let items = planRegistration(of: module, since: old).items
-      .prefix(manifest.handlers.count + (version >= .v10 ? manifest.subscriptions.count : 0))
+      .prefix(
+        manifest.handlers.count
+          + (version.follows(.listenerSchemas) ? manifest.subscriptions.count : 0))
     return items.enumerated().compactMap { index, item in
       var (sets, replaced, payloads) = (false, [String](), [SchedulePayload]())
       for change in item.schedules {

@@ -8,7 +8,7 @@ extension StateMachine {
 
   /// Maps each of `names` to the visible jobs that have a step that runs it, sorted by name. O(jobs).
   func flows(using names: Set<String>, _ visibility: Visibility) -> [String: [String]] {
-    guard version >= .v10, !names.isEmpty else { return [:] }
+    guard version.follows(.stepWarnings), !names.isEmpty else { return [:] }
     var users: [String: [String]] = [:]
     for slot in jobs.order where hasFlow(job: slot) && jobs[job: slot].isEditable {
       let used = Set((flowDefinition(of: slot)?.steps ?? []).filter(\.runsJob).map(\.jobName))
@@ -43,7 +43,8 @@ extension StateMachine {
 
   /// Returns a warning for each step that cannot run because a job is missing or out of service.
   func warnings(aboutStepsOf slot: Int32) -> [Warning] {
-    guard version >= .v10, !jobs[job: slot].isDeleting, let steps = flowDefinition(of: slot)?.steps
+    guard version.follows(.stepWarnings), !jobs[job: slot].isDeleting,
+      let steps = flowDefinition(of: slot)?.steps
     else { return [] }
     var seen: Set<String> = []
     return steps.filter { $0.runsJob && seen.insert($0.jobName).inserted }.compactMap { step in
@@ -80,7 +81,7 @@ extension StateMachine {
   /// Returns a job that the named job runs as a step, at any depth, and over which `rights` lack the
   /// role. Used by `CheckAccess`.
   public func stepJob(of job: String, beyond rights: AccessRights, _ role: Access.Role) -> String? {
-    guard version >= .v9, let slot = jobs.slot(nameOrID: job) else { return nil }
+    guard version.follows(.flows), let slot = jobs.slot(nameOrID: job) else { return nil }
     return jobsOfSteps(flowDefinition(of: slot)?.steps ?? []).first {
       !rights.has(role, over: target(ofJob: $0))
     }

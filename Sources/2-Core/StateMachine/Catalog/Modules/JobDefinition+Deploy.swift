@@ -12,7 +12,9 @@ extension JobDefinition {
   func deployed(
     over current: JobDefinition, since base: JobDefinition, at version: UInt32
   ) -> JobDefinition {
-    guard version >= .v9 else { return deployedUpToVersion8(over: current, since: base) }
+    guard version.follows(.deploysMergeEveryField) else {
+      return deployedUpToVersion8(over: current, since: base)
+    }
     let (new, present) = (effectiveMessage, current.effectiveMessage)
     var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
     job.module = module
@@ -35,10 +37,12 @@ extension JobDefinition {
     if (try? LaunchCheck.reuse(of: job, "")) == nil { job.reuse = false }
     // A wave's size is one value, whether it is a number of hosts or a percentage.
     let (waves, earlier) = (new.target.orEmpty, base.message.target.orEmpty)
-    if version >= .v10, (waves.wave, waves.wavePercent) != (earlier.wave, earlier.wavePercent) {
+    if version.follows(.wavePercentages),
+      (waves.wave, waves.wavePercent) != (earlier.wave, earlier.wavePercent)
+    {
       (job.target.orEmpty.wave, job.target.orEmpty.wavePercent) = (waves.wave, waves.wavePercent)
     }
-    if version < .v10, !job.steps.isEmpty {
+    if !version.follows(.stepsOnHosts), !job.steps.isEmpty {
       job.target = nil
     } else if (try? FlowCheck.target(job.target, "")) == nil {
       job.target = new.target
@@ -59,7 +63,9 @@ extension JobDefinition {
   /// Returns the names of the fields that differ, as in an update mask. `bundle` stands for the
   /// module's files.
   func differences(from other: JobDefinition, at version: UInt32) -> [String] {
-    guard version >= .v9 else { return differencesUpToVersion8(from: other) }
+    guard version.follows(.deploysMergeEveryField) else {
+      return differencesUpToVersion8(from: other)
+    }
     return FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)
       + (bundle == other.bundle ? [] : ["bundle"])
   }

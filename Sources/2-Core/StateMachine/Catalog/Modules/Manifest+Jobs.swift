@@ -49,7 +49,7 @@ extension Manifest {
         job.retry?.jitterPercent = defaults.backoff.jitterPercent
       }
     }
-    guard version >= .v9 else { return job }
+    guard version.follows(.commandJobs) else { return job }
     if isCommand, !job.isCommand { throw .badLaunch(item.field("command"), rule: .blank, text: "") }
     // A listener is normally named after its handler's file, but a command has no file.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
@@ -64,13 +64,17 @@ extension Manifest {
         job, item.field((entry.objects + [entry.key.name]).joined(separator: "/")), at: item.version
       )
     }
-    if version >= .v10 { try LaunchCheck.parameters(of: job, item.field("payloadSchema")) }
+    if version.follows(.parameters) {
+      try LaunchCheck.parameters(of: job, item.field("payloadSchema"))
+    }
     return job
   }
 
   func definition(of job: Job) -> JobDefinition {
-    var definition = JobDefinition(job, at: StateMachine.newestVersion)
-    if version < .v9 {
+    // A manifest's jobs have always followed this rule, but a later rule must not apply early.
+    var definition = JobDefinition(
+      job, at: max(version, VersionRule.completeJobMessages.since.rawValue))
+    if !version.follows(.completeJobMessages) {
       // Earlier machine versions do not store the limits of a module's job in its message.
       var stored = JobValidation.stored(job)
       stored.resources = nil

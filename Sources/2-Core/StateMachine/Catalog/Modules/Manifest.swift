@@ -57,7 +57,7 @@ struct Manifest {
           throw refusal
         }
         emitters.append(Label(event, try item.text("description") ?? ""))
-        if version >= .v9 { declarations.append(try EmitterDeclaration(item)) }
+        if version.follows(.eventTypes) { declarations.append(try EmitterDeclaration(item)) }
       }
     }
     for item in try capabilities.objects("routes") {

@@ -116,7 +116,7 @@ extension StateMachine {
   ) -> ModulePlan.Item {
     var definition = definition
     definition.bundle = module.bundle
-    if version >= .v9 { definition.useFiles(of: module) }
+    if version.follows(.attachedJobs) { definition.useFiles(of: module) }
     var change = ModulePlan.Change(kind: "job", name: definition.name, change: "created")
     guard let slot = jobs.slot(named: definition.name), jobs[job: slot].isDeclared(by: module.id)
     else {
@@ -131,7 +131,7 @@ extension StateMachine {
       item.definition = definition.deployed(over: current, since: declared, at: version)
     }
     // The merge may have kept a handler that an operator set.
-    if version >= .v9 { item.definition.useFiles(of: module) }
+    if version.follows(.attachedJobs) { item.definition.useFiles(of: module) }
     item.disableRecord = disableRecord(of: slot, declared: declared)
     if item.disableRecord != nil {
       item.definition.isEnabled = false

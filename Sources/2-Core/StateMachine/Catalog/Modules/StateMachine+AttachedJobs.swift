@@ -13,7 +13,7 @@ extension StateMachine {
 
   /// Attaches a job to the module that its definition names, or detaches it.
   mutating func attachToModule(_ slot: Int32, _ output: inout ApplyOutput) {
-    guard version >= .v9, mayBeAttached(slot) else { return }
+    guard version.follows(.attachedJobs), mayBeAttached(slot) else { return }
     let name = jobs[version: jobs[job: slot].current].definition.module
     attach(slot, to: modules.index(ofName: name).map { modules.modules[$0] }, &output)
   }
@@ -73,7 +73,7 @@ extension StateMachine {
 
   /// Returns the jobs that are attached to a module. O(jobs), like every change to a module.
   func attachedJobs(of module: String) -> [Int32] {
-    guard version >= .v9 else { return [] }
+    guard version.follows(.attachedJobs) else { return [] }
     return jobs.order.filter {
       mayBeAttached($0) && jobs[version: jobs[job: $0].current].definition.module == module
     }

@@ -11,7 +11,7 @@ extension StateMachine {
     try Bounds.check(text: request.key, "key", ReportRules.maxEventKeyBytes)
     var new = NewEvent(name: route.event, payload: request.payload)
     new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key
-    if version >= .v10 {
+    if version.follows(.hookHeaders) {
       // A deploy may have changed the route since `Services` selected the headers.
       new.headers = ModuleRoute.keptHeaders(route.headers) { name in
         request.headers.first { $0.key.utf8.elementsEqual(name.utf8) }?.value
@@ -79,7 +79,7 @@ extension StateMachine {
 
   /// Returns the headers that the event of a call would keep.
   public func keptHeaders(of request: CallHookRequest, among headers: HookHeaders) -> [Label] {
-    guard version >= .v10 else { return [] }
+    guard version.follows(.hookHeaders) else { return [] }
     // An earlier entry that is not applied yet may create or enable the route.
     let route = modules.index(nameOrID: request.module).flatMap {
       modules.modules[$0].routes.first { $0.name == request.route }

@@ -36,7 +36,7 @@ extension StateMachine {
     var module = known.map { modules.modules[$0] } ?? ModuleState()
     let old = module
     module.apply(manifest, bundle: hash, bytes: request.manifest)
-    if version >= .v9 { module.scripts = try StateMachine.scripts(of: request) }
+    if version.follows(.functionHandlers) { module.scripts = try StateMachine.scripts(of: request) }
     let enables = request.enable || module.isEnabled
     if enables { try checkRegistration(of: module) }
     let isSame =

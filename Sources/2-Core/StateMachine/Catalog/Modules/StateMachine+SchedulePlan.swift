@@ -91,7 +91,8 @@ extension StateMachine {
     // by itself does not declare a schedule.
     let isSame =
       declared?.schedule == handler.schedule
-      && (declared?.zone == handler.zone || version >= .v9 && handler.schedule.isEmpty)
+      && (declared?.zone == handler.zone
+        || version.follows(.zoneAloneKeepsSchedule) && handler.schedule.isEmpty)
     guard let slot = item.slot, let index = scheduleIndex(of: slot, "default") else {
       guard !handler.schedule.isEmpty else { return }
       guard item.slot != nil else {

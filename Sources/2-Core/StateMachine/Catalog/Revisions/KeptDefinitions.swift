@@ -70,7 +70,8 @@ struct KeptDefinitions: Hashable, Sendable {
 extension StateMachine {
   /// Adds the definitions to an encoded `RequeueCommand`.
   func addKeptDefinitions(to body: Bytes) -> QueryStep {
-    guard version >= .v10, let command = RequeueCommand(body[...]), let options = command.options
+    guard version.follows(.requeueKeepsEarlierDefinition), let command = RequeueCommand(body[...]),
+      let options = command.options
     else {
       return .answer(body)
     }
@@ -125,7 +126,7 @@ extension StateMachine {
     let same = newestVersion(of: job, ifDefinedAs: number)
     let gone = Refusal.definitionGone(
       command.sources[index].execution, version: number, newest: jobs[job: job].number)
-    guard version >= .v10 else {
+    guard version.follows(.requeueKeepsEarlierDefinition) else {
       if same == nil { throw gone }
       return nil
     }

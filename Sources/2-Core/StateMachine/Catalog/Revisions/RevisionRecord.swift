@@ -17,7 +17,9 @@ struct JobSnapshot: Hashable, Sendable {
   func source(at version: UInt32) -> Job {
     var job = definition.message
     (job.name, job.enabled) = (definition.name, definition.isEnabled)
-    if version >= .v9, job.resources == nil, definition.limits != AttemptLimits() {
+    if version.follows(.completeJobMessages), job.resources == nil,
+      definition.limits != AttemptLimits()
+    {
       job.resources = definition.resourceLimits
     }
     setTiming(of: &job)

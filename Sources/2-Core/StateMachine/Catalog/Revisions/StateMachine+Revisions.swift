@@ -20,7 +20,7 @@ extension StateMachine {
   mutating func noteRevision(
     of slot: Int32, after previous: JobSnapshot?, _ output: inout ApplyOutput
   ) {
-    guard version >= .v10 else { return }
+    guard version.follows(.jobRevisions) else { return }
     let (id, number) = (jobs[job: slot].id, jobs[job: slot].number)
     entry.revisions.append(
       RevisionRecord(
@@ -79,7 +79,7 @@ extension StateMachine {
   mutating func recordEarlierVersions(
     of slot: Int32, current: JobSnapshot, _ output: inout ApplyOutput
   ) {
-    guard version >= .v10, !jobs[job: slot].hasRevisions else { return }
+    guard version.follows(.jobRevisions), !jobs[job: slot].hasRevisions else { return }
     jobs[job: slot].hasRevisions = true
     for known in versionsInOrder(of: slot) {
       var revision = revision(inMemory: known)
@@ -101,7 +101,7 @@ extension StateMachine {
 
   /// Records that a version is leaving memory, so that no later execution can use it.
   func retire(version slot: Int32, _ output: inout ApplyOutput) {
-    guard version >= .v10 else { return }
+    guard version.follows(.jobRevisions) else { return }
     let (job, number) = (jobs[version: slot].job, jobs[version: slot].number)
     let id = jobs[job: job].id
     if !jobs[job: job].hasRevisions { record(earlier: revision(inMemory: slot), &output) }
@@ -114,7 +114,7 @@ extension StateMachine {
   /// Hands the versions of a job that is being removed over to retention. They stay for as long as
   /// their executions do.
   mutating func retireVersions(ofRemoved slot: Int32, _ output: inout ApplyOutput) {
-    guard version >= .v10 else { return }
+    guard version.follows(.jobRevisions) else { return }
     let (id, newest) = (jobs[job: slot].id, jobs[job: slot].number)
     let hasRun = jobs[job: slot].counts.created > 0
     if hasRun {

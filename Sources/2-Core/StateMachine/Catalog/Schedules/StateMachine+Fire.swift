@@ -199,7 +199,7 @@ extension StateMachine {
     guard isBusy, overlap != .allow else { return start(index, waiting, &output) }
     // Before machine version 10, the buffer does not store who triggered a run, so that person could
     // approve their own run. Skip it instead.
-    if version < .v10, waiting.standsFor == 0, overlap != .terminateOther,
+    if !version.follows(.indirectRequesters), waiting.standsFor == 0, overlap != .terminateOther,
       let job = jobs.slot(of: schedules[index].job),
       requestRules(of: job)?.approval?.notSelf == true
     {
@@ -244,7 +244,8 @@ extension StateMachine {
       let held = schedules[index].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
       return UInt64(held + payload.bytes.count) <= settings.payloadLimit
     }
-    guard version >= .v9, schedules[index].runs > 0, waiting.standsFor > 0 else {
+    guard version.follows(.bufferedRunsAreChecked), schedules[index].runs > 0, waiting.standsFor > 0
+    else {
       return true
     }
     let promised = UInt64(schedules[index].buffered.count { $0.standsFor > 0 })
@@ -301,7 +302,7 @@ extension StateMachine {
     new.standsFor = waiting.standsFor
     new.role = role
     if waiting.standsFor == 0, tracksRequester(of: job) {
-      new.principal = version >= .v10 ? waiting.requester : entry.triggeredBy
+      new.principal = version.follows(.indirectRequesters) ? waiting.requester : entry.triggeredBy
     }
     let decision = deduplicate(&new)
     guard decision.creates else { return .overlap }
@@ -358,7 +359,7 @@ extension StateMachine {
     let role: ScheduleRole = ended.role == .backfill || isCatchingUp ? .delayed : .own
     if let reason = start(index, waiting, as: role, &output) {
       skip(index, waiting.dueTimes, reason, &output)
-      if version >= .v9 { skipBuffered(index, reason, &output) }
+      if version.follows(.bufferedRunsAreChecked) { skipBuffered(index, reason, &output) }
     } else if let range = schedules[index].skips?.newest, range.reason == .missed,
       range.last == waiting.due, range.count == waiting.standsFor
     {
@@ -394,8 +395,8 @@ extension StateMachine {
   ) -> (execution: RecordID, reason: SkipReason?) {
     let own = (schedules[index].payload, schedules[index].contentType)
     var waiting = ScheduleState.Buffered(due: time, standsFor: 0)
-    if version >= .v10 { waiting.requester = entry.triggeredBy }
-    if let payload, version >= .v9 {
+    if version.follows(.indirectRequesters) { waiting.requester = entry.triggeredBy }
+    if let payload, version.follows(.triggersKeepPayloads) {
       waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
     } else if let payload {
       // Under earlier machine versions, a trigger loses its payload if it has to be buffered.

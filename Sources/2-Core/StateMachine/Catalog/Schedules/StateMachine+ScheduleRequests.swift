@@ -13,13 +13,17 @@ extension StateMachine {
     guard var message = request.schedule else {
       throw .required("schedule")
     }
-    if version < .v9 { ScheduleState.Options().fill(&message) }
+    if !version.follows(.scheduleOptions) { ScheduleState.Options().fill(&message) }
     let slot = try job(message.job, "schedule.job")
-    if version >= .v9, message.zone.isEmpty, ["", "default"].contains(message.name) {
+    if version.follows(.scheduleOptions), message.zone.isEmpty,
+      ["", "default"].contains(message.name)
+    {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
     var definition = try ScheduleValidation.definition(message, settings, "schedule")
-    if version >= .v10, message.name.isEmpty, scheduleIndex(of: slot, definition.name) != nil {
+    if version.follows(.furtherSchedulesAreNamed), message.name.isEmpty,
+      scheduleIndex(of: slot, definition.name) != nil
+    {
       message.name = name(forFurther: definition, of: slot)
       definition = try ScheduleValidation.definition(message, settings, "schedule")
     }
@@ -61,7 +65,7 @@ extension StateMachine {
     var merged = try ScheduleValidation.merge(
       Rendering.schedule(self, index), message, request.updateMask, at: version)
     merged.name = schedules[index].name
-    if version < .v9 { ScheduleState.Options().fill(&merged) }
+    if !version.follows(.scheduleOptions) { ScheduleState.Options().fill(&merged) }
     let definition = try ScheduleValidation.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
     let isEnabledByOmission =
@@ -92,7 +96,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     let index = try scheduleIndex(request.schedule)
-    let until = version >= .v9 ? try checkedEnd(request.untilTime) : nil
+    let until = version.follows(.pausesCanEnd) ? try checkedEnd(request.untilTime) : nil
     pauseSchedule(
       at: index, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
     return answer(output) { Rendering.schedule(self, index).encoded() }

@@ -55,7 +55,7 @@ extension LiveExecution {
 extension StateMachine {
   /// Returns a request's limit options, with the keys that the job extracts from the payload added.
   func limitOptions(_ given: LimitOptions?, job: Int32, payload: Bytes) -> LimitOptions? {
-    guard version >= .v9, let limits = jobs[job: job].limits else { return given }
+    guard version.follows(.startLimits), let limits = jobs[job: job].limits else { return given }
     var options = given ?? LimitOptions()
     func key(at pointer: PayloadPointer?) -> String? { pointer.map { $0.label(in: payload) ?? "" } }
     if options.concurrencyKey == nil || options.fromPayload & 1 != 0 {

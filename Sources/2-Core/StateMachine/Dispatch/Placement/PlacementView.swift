@@ -5,7 +5,9 @@ extension Rendering {
   /// Explains why no worker meets the requirements of a kind of work. Returns nil if some worker
   /// does, or if there are no requirements.
   static func unmet(_ kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
-    guard let requirements = kind.requirements, machine.version >= .v9 else { return nil }
+    guard let requirements = kind.requirements, machine.version.follows(.workerCapabilities) else {
+      return nil
+    }
     let queue = machine.queues[kind.queue].name
     var unable: (index: Int, gap: Requirements.Gap)?
     var uninterested: Int?

@@ -72,12 +72,12 @@ final class Requirements: Sendable, Hashable {
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }
 
   func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
-    guard version >= .v9 else { return nil }
+    guard version.follows(.workerCapabilities) else { return nil }
     for selector in selectors where !selector.matches(session) { return .labels }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
       // Under earlier machine versions, the mark of a parameter is only an annotation.
-      if feature != .parameters || version >= .v10 { return .feature(feature) }
+      if feature != .parameters || version.follows(.parameters) { return .feature(feature) }
     }
     if !parts.launcher.isEmpty, !features.hasBytes(of: LauncherName.feature(of: parts.launcher)) {
       return .launcher(parts.launcher)

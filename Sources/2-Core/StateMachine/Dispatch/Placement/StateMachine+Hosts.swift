@@ -29,7 +29,7 @@ extension StateMachine {
   /// listed.
   func listing(with session: SessionState) -> HostRecord.Listing? {
     var listing = hosts[session.hostLabel]?.listing
-    guard version >= .v10, session.keepsHostListed else { return listing }
+    guard version.follows(.listedHosts), session.keepsHostListed else { return listing }
     // A session that is still being opened has no opening time yet.
     let joined = session.opened == .epoch ? time : session.opened
     listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)
@@ -42,7 +42,7 @@ extension StateMachine {
   mutating func noteDeparture(
     of session: SessionState, isLost: Bool, _ output: inout ApplyOutput
   ) {
-    guard version >= .v9 else { return }
+    guard version.follows(.departedHosts) else { return }
     let others = sessions(onHost: session.hostLabel)
     // A worker that was killed often reconnects before its old session is declared lost.
     let isBack = others.contains { sessions[$0].id > session.id && sessions[$0].replaces(session) }

@@ -36,7 +36,7 @@ extension QueueState {
   mutating func take(_ settings: Queue, at version: UInt32) {
     (description, labels) = (settings.description, settings.labels)
     (concurrency, depth) = (settings.concurrency, settings.depthLimit)
-    if version >= .v9 { limits = settings }
+    if version.follows(.startLimits) { limits = settings }
   }
 
   /// The settings that the queue's record stores as an encoded `Queue` message.

@@ -71,7 +71,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     var until = Instant.epoch
-    if version >= .v9, let end = request.untilTime {
+    if version.follows(.pausesCanEnd), let end = request.untilTime {
       let latest = time + StateMachine.maxQueuePause
       guard time < end, end <= latest else {
         throw .timeOutOfRange("until_time", after: time, latest: latest)

@@ -93,7 +93,7 @@ extension StateMachine {
     guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
-        || version >= .v10 && !sessions[index].capabilities.bootId.isEmpty
+        || version.follows(.listedHosts) && !sessions[index].capabilities.bootId.isEmpty
     else { return "" }
     return sessions[index].hostLabel
   }

@@ -15,7 +15,7 @@ extension StateMachine {
       (rest.job, rest.payload, rest.contentType, rest.dedupKey) = ("", [], "", "")
       guard rest != EnqueueRequest() else { return followUp }
       let path = "complete.enqueues[\(index)]"
-      guard version >= .v9 else {
+      guard version.follows(.followUpsAreRequests) else {
         throw .unsupportedHere(path, instead: ["job", "payload", "content_type", "dedup_key"])
       }
       // A follow-up's cause is always the completed execution, so that the limits of its chain
@@ -54,7 +54,7 @@ extension StateMachine {
       if decision.creates || isFreed { created.append(new) }
       planned.append(new)
     }
-    guard version >= .v9 else { return planned }
+    guard version.follows(.followUpsAreRequests) else { return planned }
     try checkLimits(queues: followUps.map(\.queue))
     try executions.placements.checkRoom(for: created.compactMap(\.placement))
     try checkLimits(of: created)

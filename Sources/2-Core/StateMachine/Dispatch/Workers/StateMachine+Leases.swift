@@ -144,7 +144,7 @@ extension StateMachine {
           session: executions[slot].session, execution: lease.execution, token: lease.token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, record(of: slot, .cancelled), &output)
-      } else if version >= .v9, executions[slot].logged > 0 {
+      } else if version.follows(.loggedAttemptsCount), executions[slot].logged > 0 {
         // The log proves that the attempt ran. If its number were reused, the next attempt would
         // overwrite that log.
         endLost(slot, record(of: slot, .lost), waits: false, &output)

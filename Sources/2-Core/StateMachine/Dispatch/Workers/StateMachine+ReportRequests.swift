@@ -26,7 +26,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.result = message.result
-    if version >= .v10 { report.exitCode = message.exitCode }
+    if version.follows(.successExitCodes) { report.exitCode = message.exitCode }
     if let details = message.report { report.details = AttemptDetails(details) }
     if !message.contentType.isEmpty {
       try Bounds.check(text: message.contentType, "complete.content_type", 255)
@@ -61,7 +61,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.error =
-      version >= .v4
+      version.follows(.errorsAreCutByBytes)
       ? message.error.prefix(bytes: FailureReport.maxErrorBytes)
       : FailureReport.truncate(message.error)
     report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
@@ -89,7 +89,7 @@ extension StateMachine {
       report.outcome = .snoozed
       report.retryAfter = try Bounds.check(span: duration, "fail.snooze", maximum)
     case .hold:
-      guard version >= .v9 else { throw .meaningless("fail.hold") }
+      guard version.follows(.holds) else { throw .meaningless("fail.hold") }
       // Treat it as a snooze. The hold blocks this execution too, so it can start as soon as the
       // hold is released.
       report.outcome = .snoozed
@@ -150,7 +150,7 @@ extension StateMachine {
       throw .outOfRange("progress.percent", value: Int64(report.percent), minimum: 0, maximum: 100)
     }
     try Bounds.check(text: report.message, "progress.message", ReportRules.maxProgressMessageBytes)
-    let stopError = version >= .v10 ? report.stopError : ""
+    let stopError = version.follows(.launchers) ? report.stopError : ""
     try Bounds.check(text: stopError, "progress.stop_error", ReportRules.maxProgressMessageBytes)
     let session = try sessionID(command, request.session)
     let cancelling =

@@ -32,11 +32,11 @@ extension StateMachine {
     session.queues = hello.queues
     session.labels = hello.labels
     session.isolation = hello.isolation
-    if version >= .v9, let capabilities = hello.capabilities {
+    if version.follows(.workerCapabilities), let capabilities = hello.capabilities {
       try capabilities.check("hello.capabilities")
       session.capabilities = capabilities
     }
-    if version >= .v9 { session.builds = HandlerBuilds(hello.handlers) }
+    if version.follows(.attemptDetails) { session.builds = HandlerBuilds(hello.handlers) }
     session.host = hello.host
     session.process = hello.process
     guard !hello.handlers.isEmpty || hello.anyHandler else {
@@ -82,7 +82,7 @@ extension StateMachine {
   mutating func closeSession(
     _ request: CloseSessionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let crash = version >= .v10 ? request.crash : nil
+    let crash = version.follows(.crashReports) ? request.crash : nil
     if let evidence = crash?.evidence, evidence != .processesGone, evidence != .rebooted {
       throw .required("crash.evidence")
     }
@@ -91,7 +91,8 @@ extension StateMachine {
       if let crash {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
-        closeSession(at: index, reason: version >= .v9 ? request.reason : "", &output)
+        closeSession(
+          at: index, reason: version.follows(.workerNotes) ? request.reason : "", &output)
       }
     }
     return answer(output) { Empty().encoded() }

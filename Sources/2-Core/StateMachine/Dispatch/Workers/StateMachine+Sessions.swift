@@ -105,7 +105,7 @@ extension StateMachine {
   mutating func drain(at index: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
     let before = sessions[index].drain
     var (deadline, note) = (order.deadline, "")
-    if version >= .v9 {
+    if version.follows(.workerNotes) {
       (deadline, note) = (deadline ?? before.deadline, order.note)
       sessions[index].drain =
         undo

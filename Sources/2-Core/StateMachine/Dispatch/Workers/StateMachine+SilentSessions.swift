@@ -9,7 +9,7 @@ extension StateMachine {
   }
 
   mutating func markSilent(at index: Int, _ output: inout ApplyOutput) {
-    guard version >= .v10, sessions[index].silentSince == nil else { return }
+    guard version.follows(.silentSessions), sessions[index].silentSince == nil else { return }
     sessions[index].silentSince = time
     output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())
     for slot in sessions[index].leases.compactMap(executions.slot(of:)) {

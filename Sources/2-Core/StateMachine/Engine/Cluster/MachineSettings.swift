@@ -69,7 +69,7 @@ public struct MachineSettings: Hashable, Sendable {
   /// The settings that a new cluster gets at this machine version, and that a reset restores.
   static func defaults(at version: UInt32) -> MachineSettings {
     var settings = MachineSettings()
-    if version >= .v10 { settings.idempotencyKeys = 64_000_000 }
+    if version.follows(.keyFingerprints) { settings.idempotencyKeys = 64_000_000 }
     return settings
   }
 

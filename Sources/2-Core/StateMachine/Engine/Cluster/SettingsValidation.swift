@@ -8,19 +8,19 @@ enum SettingsValidation {
   ) throws(Refusal) -> MachineSettings {
     // A field option in proto/ cannot refuse this field, because `retention` has fields of the same
     // type and release 0.1.0 silently accepted the value there.
-    guard version >= .v9 || message.eventRetention?.bytes ?? 0 == 0 else {
+    guard version.follows(.extendedSettings) || message.eventRetention?.bytes ?? 0 == 0 else {
       throw .unsupportedHere("settings.event_retention.bytes", instead: ["event_retention.age"])
     }
     var new = settings
     let plain = MachineSettings.defaults(at: version)
     var wanted = values(message, version: version)
-    if version >= .v9 { wanted += try retentionBounds(message, mask) }
+    if version.follows(.extendedSettings) { wanted += try retentionBounds(message, mask) }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
-      guard version >= .v9, path == "redaction_rules" else {
+      guard version.follows(.extendedSettings), path == "redaction_rules" else {
         throw .notUpdatable(.settings, path: path)
       }
     }
-    if version >= .v9, mask.isEmpty || mask.contains("redaction_rules") {
+    if version.follows(.extendedSettings), mask.isEmpty || mask.contains("redaction_rules") {
       try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
       new.redactionRules = message.redactionRules
     }
@@ -78,10 +78,10 @@ enum SettingsValidation {
       ("retention.failed.age", "keep_failed_ms", milliseconds(message.retention?.failed?.age)),
       ("event_retention.age", "keep_events_ms", milliseconds(message.eventRetention?.age)),
     ]
-    if version >= .v5 {
+    if version.follows(.accessControl) {
       wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
     }
-    if version >= .v9 {
+    if version.follows(.extendedSettings) {
       wanted += [
         ("consumers", "consumers", UInt64(message.consumers)),
         ("flow_depth", "flow_depth", UInt64(message.flowDepth)),

@@ -23,7 +23,7 @@ extension StateMachine {
     }
     members = [command.member]
     if command.holds { heldSince = time }
-    if command.holds, version >= .v9 {
+    if command.holds, version.follows(.releaseOptions) {
       restore.running = Array(
         sessions.sessions.flatMap(\.leases).sorted().prefix(RestoreRecord.maxRunning))
       restore.write(&output)
@@ -52,12 +52,12 @@ extension StateMachine {
   mutating func release(
     _ request: ReleaseRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let isDryRun = request.validateOnly && version >= .v9
+    let isDryRun = request.validateOnly && version.follows(.releaseOptions)
     guard request.rerunRunning || isDryRun else {
       throw .rerunNotConfirmed
     }
     let choice: CatchUpPolicy? =
-      switch version >= .v9 ? request.makeUp : .unspecified {
+      switch version.follows(.releaseOptions) ? request.makeUp : .unspecified {
       case .unspecified: nil
       case .nothing: CatchUpPolicy.none
       case .latest: .latest
@@ -66,7 +66,7 @@ extension StateMachine {
       }
     var response = ReleaseResponse(held: false, snapshotTime: heldSince)
     guard let since = heldSince else { return .success(response.encoded()) }
-    if version >= .v9 {
+    if version.follows(.releaseOptions) {
       response.held = isDryRun
       response.running = restore.running.map(\.text)
       response.range = TimeRange(startTime: since, endTime: time)
@@ -77,7 +77,8 @@ extension StateMachine {
       restore.write(&output)
     }
     heldSince = nil
-    noticeState.watches.markReleased(at: time, always: version >= .v10, &output)
+    noticeState.watches.markReleased(
+      at: time, always: version.follows(.releaseTimeIsAlwaysStored), &output)
     var text = JSONText()
     text.member("snapshot_time", since)
     announce("cluster.released", key: "", text, principal: command.principal, &output)

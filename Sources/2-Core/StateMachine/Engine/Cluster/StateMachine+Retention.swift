@@ -222,7 +222,9 @@ extension StateMachine {
     output.delete(Keys.key(.payload, item.execution))
     output.delete(Keys.key(.result, item.execution))
     output.delete(Keys.key(.requeued, item.execution))
-    if version >= .v9 { forgetFlow(item.execution, &output) }
-    if version >= .v10 { ledger.note(.runRemoved(item.execution, job: item.job), &output) }
+    if version.follows(.flows) { forgetFlow(item.execution, &output) }
+    if version.follows(.partsAreKeptWithRun) {
+      ledger.note(.runRemoved(item.execution, job: item.job), &output)
+    }
   }
 }

@@ -71,8 +71,8 @@ extension Rendering {
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
     // Omit settings that the machine version does not have, so that a client can send back what it
     // has read without being refused.
-    if version >= .v5 { settings.auditAge = duration(own.keepAudit) }
-    if version >= .v9 {
+    if version.follows(.accessControl) { settings.auditAge = duration(own.keepAudit) }
+    if version.follows(.extendedSettings) {
       settings.consumers = UInt32(clamping: own.consumers)
       settings.flowDepth = UInt32(clamping: own.flowDepth)
       settings.flowWidth = UInt32(clamping: own.flowWidth)

@@ -7,7 +7,7 @@ extension StateMachine {
 
   /// Stores the current settings in the history. Call this before replacing `settings`.
   func keepEarlierSettings(_ output: inout ApplyOutput) {
-    guard version >= .v9 else { return }
+    guard version.follows(.settingsHistory) else { return }
     output.put(Keys.key(.earlierSettings, settings.number), settings.encoded())
     guard settings.number > StateMachine.maxEarlierSettings else { return }
     output.delete(Keys.key(.earlierSettings, settings.number - StateMachine.maxEarlierSettings))

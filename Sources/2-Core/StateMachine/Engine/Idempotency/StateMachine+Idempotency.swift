@@ -9,7 +9,7 @@ extension StateMachine {
     guard !mutations.contains(.forgetsKeys) else { return nil }
     let outcome: DeferredOutcome
     let record: RecordID
-    if version >= .v10 {
+    if version.follows(.keyFingerprints) {
       let candidates = idempotency.candidates(for: key.scope).drop { $0 <= key.checkedThrough }
       guard let newest = candidates.last else { return nil }
       let lookup = KeyLookup(
@@ -51,7 +51,7 @@ extension StateMachine {
   /// Returns the lane for a new key, or nil if the table is full. Keys are never evicted early to
   /// make space.
   func lane(for key: CommandHeader.Idempotency, of kind: CommandKind) -> KeyLane? {
-    guard version >= .v9 else { return keyUsage.isFull ? nil : KeyLane() }
+    guard version.follows(.keyLifetimes) else { return keyUsage.isFull ? nil : KeyLane() }
     let lane = KeyLane(ttl: key.ttl)
     guard keyUsage.isFull else { return lane }
     guard !kind.has(.floods), idempotency.count(in: lane.reserve) < StateMachine.maxReservedKeys
@@ -62,7 +62,7 @@ extension StateMachine {
   /// When the leader should write an entry just to remove expired keys, which an idle cluster would
   /// otherwise keep counting. It waits a few seconds, so that one entry removes many keys.
   var keyCleanupTime: Instant? {
-    guard version >= .v9, let end = idempotency.soonestEnd(within: keyWindow) else {
+    guard version.follows(.keyLifetimes), let end = idempotency.soonestEnd(within: keyWindow) else {
       return nil
     }
     return max(end + .seconds(10), time + StateMachine.pauseBetweenSteps)
@@ -76,7 +76,7 @@ extension StateMachine {
     switch outcome {
     case .success(var bytes):
       // This count includes stale items of the ready index, which a restarted node does not have.
-      if version >= .v9, kind.answerRules == Execution.rules,
+      if version.follows(.storedAnswersOmitPosition), kind.answerRules == Execution.rules,
         var execution = try? Execution(decoding: bytes), execution.waiting?.reason == .behind
       {
         execution.waiting?.behind = 0
@@ -87,7 +87,7 @@ extension StateMachine {
       answer = .success(kind.answerRules?.kept(bytes, at: version) ?? bytes)
     case .refused(let refusal):
       // Clients retry such a call with the same key, and the retry may succeed.
-      if splitsLongWork && refusal.retryAfter != nil { return }
+      if version.follows(.retriableRefusalsAreNotStored), refusal.retryAfter != nil { return }
       // A denial is not stored, because the permission may be granted a moment later.
       if refusal.reason == .permissionDenied { return }
       answer = .failure(refusal)
@@ -98,7 +98,7 @@ extension StateMachine {
     let stored = keyRecords.add(key, answer, in: lane, id: entry.nextID())
     idempotency.insert(key.scope, stored, at: time)
     // A refusal's encoding has no length, so nothing may follow it in the record.
-    if case .success = answer, version >= .v9 { return }
+    if case .success = answer, version.follows(.keysShareRecords) { return }
     keyRecords.write(at: time, &output)
   }
 

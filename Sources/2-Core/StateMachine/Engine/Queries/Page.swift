@@ -127,5 +127,5 @@ extension StateMachine {
   /// Returns the name that distinguishes a list's page tokens from those of other lists. It is
   /// empty before machine version 6, because some nodes may only understand tokens without a name.
   /// Those tokens remain valid in later versions.
-  func listName(_ name: String) -> String { version >= .v6 ? name : "" }
+  func listName(_ name: String) -> String { version.follows(.namedPageTokens) ? name : "" }
 }

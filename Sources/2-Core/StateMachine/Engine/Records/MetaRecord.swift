@@ -21,8 +21,8 @@ extension StateMachine {
     // The first version is omitted, because builds that support only that version cannot read the
     // field.
     if version > StateMachine.firstVersion { record.number(UInt64(version)) }
-    if version > Version2.last { record.text(versionSource) }
-    if version >= .v6 {
+    if version.follows(.storedVersionSource) { record.text(versionSource) }
+    if version.follows(.executionIndex) {
       searchIndex.write(to: &record)
       outcomes.write(to: &record)
     }
@@ -50,13 +50,13 @@ extension StateMachine {
       if !record.isAtEnd {
         guard let version = UInt32(exactly: record.number()) else { return false }
         self.version = version
-        if version > Version2.last { versionSource = record.text() }
+        if version.follows(.storedVersionSource) { versionSource = record.text() }
         // These fields are optional, so that loading gets far enough to report an unsupported
         // version.
-        if version >= .v6, !record.isAtEnd {
+        if version.follows(.executionIndex), !record.isAtEnd {
           searchIndex.read(from: &record)
           outcomes = OutcomeMinute(from: &record)
-          if version >= .v10, !record.isAtEnd { lastBackup = record.time() }
+          if version.follows(.backupTime), !record.isAtEnd { lastBackup = record.time() }
         }
       }
     }

@@ -26,7 +26,7 @@ enum Names {
   /// it may contain capitals, unless it is then a printed id, which would hide the job with that id.
   static func refuse(job name: String, _ field: String, at version: UInt32) -> Refusal? {
     guard let refusal = refuse(name, field) else { return nil }
-    guard version >= .v10 else { return refusal }
+    guard version.follows(.capitalsInJobNames) else { return refusal }
     let lower = String(decoding: name.utf8.map { isCapital($0) ? $0 | 0x20 : $0 }, as: UTF8.self)
     let isValid = refuse(lower, field) == nil && RecordID(text: name)?.text != name
     return isValid ? nil : .badName(field, kind: .job, name: name)
@@ -38,7 +38,8 @@ enum Names {
     -> Refusal?
   {
     let isValid =
-      ReportRules.isEventName(name) && (version >= .v10 || !name.utf8.contains(UInt8(ascii: ":")))
+      ReportRules.isEventName(name)
+      && (version.follows(.colonsInEventNames) || !name.utf8.contains(UInt8(ascii: ":")))
     return isValid ? nil : .badName(field(), kind: .event, name: name)
   }
 
@@ -46,7 +47,7 @@ enum Names {
   /// which any part may be `*`, and the last part may be `**`.
   static func refuse(pattern: String, _ field: String, at version: UInt32) -> Refusal? {
     let parts = pattern.utf8.split(omittingEmptySubsequences: false) {
-      version >= .v10 ? EventPattern.isSeparator($0) : $0 == UInt8(ascii: ".")
+      version.follows(.colonsInEventNames) ? EventPattern.isSeparator($0) : $0 == UInt8(ascii: ".")
     }
     var plain: [String] = []
     for (index, part) in parts.enumerated() {

@@ -113,7 +113,7 @@ struct ConsumerDefinition: Sendable {
   static func merge(_ new: Consumer, into old: Consumer, mask: [String], version: UInt32)
     throws(Refusal) -> Consumer
   {
-    let writable = writableFields + (version >= .v10 ? ["lagging_after"] : [])
+    let writable = writableFields + (version.follows(.consumerLag) ? ["lagging_after"] : [])
     var merged = old
     var (filter, backoff) = (old.filter ?? EventFilter(), old.backoff ?? RetryPolicy())
     let (newFilter, newBackoff) = (new.filter ?? EventFilter(), new.backoff ?? RetryPolicy())
@@ -140,7 +140,8 @@ struct ConsumerDefinition: Sendable {
       case "coalesce": merged.coalesce = new.coalesce
       case "reenter": merged.reenter = new.reenter
       case "labels": merged.labels = new.labels
-      case "lagging_after" where version >= .v10: merged.laggingAfter = new.laggingAfter
+      case "lagging_after" where version.follows(.consumerLag):
+        merged.laggingAfter = new.laggingAfter
       default: throw .notUpdatable(.consumer, path: path)
       }
     }

@@ -172,7 +172,8 @@ extension StateMachine {
       if item.phase == .inFlight {
         let isNextLast = item.deliveries &+ 1 >= consumers[index].definition.message.maxDeliveries
         item.isSuspect =
-          version >= .v10 && (isNextLast || item.deliveries >= PendingEvent.suspectAfter)
+          version.follows(.suspectEvents)
+          && (isNextLast || item.deliveries >= PendingEvent.suspectAfter)
         fail(item, of: index, reason: "NOT_ACKNOWLEDGED", delay: .zero, isFinal: false, &output)
       } else {
         (item.phase, item.due) = (.waiting, nil)

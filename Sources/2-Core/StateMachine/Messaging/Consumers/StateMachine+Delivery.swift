@@ -27,7 +27,7 @@ extension StateMachine {
     return nil
   }
 
-  private var deliveryTime: Instant? { version >= .v10 ? time : nil }
+  private var deliveryTime: Instant? { version.follows(.consumerLag) ? time : nil }
 
   mutating func deliver(_ command: DeliverCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard let index = consumers.resources.index(of: command.consumer),

@@ -15,7 +15,7 @@ extension StateMachine {
       return nil
     }
     let coalesces = listener.options.coalesces
-    let isTracked = version >= .v10 && tracksRequester(of: job)
+    let isTracked = version.follows(.indirectRequesters) && tracksRequester(of: job)
     if let reason = stopReason(listener, event) {
       recordStop(listener, event, reason, &output)
     } else if coalesces, let holder = dedup[dedupHash(job, event.dedupKey)] {
@@ -56,7 +56,8 @@ extension StateMachine {
   {
     var new = NewExecution(job: job)
     new.origin = .listener
-    new.payload = event.envelope(isReplay: isReplay, count: count, withHeaders: version >= .v10)
+    new.payload = event.envelope(
+      isReplay: isReplay, count: count, withHeaders: version.follows(.hookHeaders))
     new.contentType = "application/json"
     new.cause = event.id
     new.root = event.root

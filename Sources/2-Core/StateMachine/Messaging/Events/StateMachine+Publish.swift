@@ -84,7 +84,7 @@ extension StateMachine {
       return .tooManyListeners(event: new.name, count: listeners.count)
     }
     needs.records += 1 + 2 * listeners.count
-    guard version >= .v9 else { return nil }
+    guard version.follows(.publishingIsChecked) else { return nil }
     if let refusal = refuseByType(new, at: path()) { return refusal }
     guard !listeners.isEmpty || new.notBefore != nil else { return nil }
     let event = EventRecord(new, origin, id: .none, at: time)
@@ -141,7 +141,7 @@ extension StateMachine {
     event.offset = events.next
     events.next += mutations.contains(.skipsOffsets) && entry.index.rawValue % 8 == 0 ? 2 : 1
     let chain = event.chain
-    if version < .v9 { event.chain = [] }
+    if !version.follows(.eventsStoreTheirChain) { event.chain = [] }
     store(event, &output)
     event.chain = chain
     if event.hasTraceRecord {

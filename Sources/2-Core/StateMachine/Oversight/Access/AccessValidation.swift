@@ -55,7 +55,7 @@ enum AccessValidation {
 
   static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
     var holder = message.principal
-    if version >= .v10, holder.utf8.contains(UInt8(ascii: ":")) {
+    if version.follows(.singleSignOn), holder.utf8.contains(UInt8(ascii: ":")) {
       guard let external = ExternalPrincipal(holder) else {
         throw .badName("binding.principal", kind: .externalPrincipal, name: holder)
       }
@@ -63,7 +63,7 @@ enum AccessValidation {
     } else {
       try check(principal: holder, "binding.principal")
     }
-    let isSupported = version >= .v10 || ![.runner, .backup].contains(message.role)
+    let isSupported = version.follows(.singleSignOn) || ![.runner, .backup].contains(message.role)
     guard Access.Role.grantable.contains(message.role), isSupported else {
       throw .unknownValue("binding.role", value: message.role.rawValue)
     }
@@ -79,7 +79,8 @@ enum AccessValidation {
       // Events have no queue, and only a route's event has a module, so such a binding would permit
       // nothing.
       let fitsEvents =
-        field == "binding.names" || field == "binding.modules" && version >= .v9
+        field == "binding.names"
+        || field == "binding.modules" && version.follows(.publishersOfModules)
       if message.role == .publisher, !fitsEvents, !list.isEmpty {
         throw .publisherScope(field)
       }
@@ -112,7 +113,7 @@ enum AccessValidation {
     (1...Names.maximum).contains(text.utf8.count)
       && text.utf8.allSatisfy { byte in
         (0x61...0x7A).contains(byte | 0x20) || "0123456789._-/*".utf8.contains(byte)
-          || byte == UInt8(ascii: ":") && version >= .v10
+          || byte == UInt8(ascii: ":") && version.follows(.colonsInEventNames)
       }
   }
 

@@ -8,7 +8,7 @@ extension StateMachine {
       fields: ["principal"])
     func message(_ token: TokenRecord) -> Token {
       var message = token.message
-      message.renewable = version >= .v10 && access.isRenewable(token, at: time)
+      message.renewable = version.follows(.tokenRenewal) && access.isRenewable(token, at: time)
       message.displayName = access.displayName(of: token.principal)
       return message
     }

@@ -51,7 +51,8 @@ extension StateMachine {
     token.creator = command.principal
     // A certificate's record is never renewed, so the flag applies only to bearer tokens.
     token.hasFixedExpiry =
-      version >= .v10 && token.secretHash != nil && request.token?.fixedExpiry == true
+      version.follows(.tokenRenewal) && token.secretHash != nil
+      && request.token?.fixedExpiry == true
     var response = CreateTokenResponse()
     if let binding = request.binding {
       response.binding = try add(binding, command, to: &change).message
@@ -83,7 +84,9 @@ extension StateMachine {
   /// An issuer's user must not obtain a token that keeps working after the provider has closed the
   /// user's account.
   private func checkMayCreateTokens(_ command: Invocation) throws(Refusal) {
-    if version >= .v10, ExternalPrincipal(command.principal) != nil { throw .signIn(.lastingToken) }
+    if version.follows(.singleSignOn), ExternalPrincipal(command.principal) != nil {
+      throw .signIn(.lastingToken)
+    }
   }
 
   mutating func rotateToken(

@@ -7,7 +7,7 @@ extension StateMachine {
   mutating func createIssuer(
     _ request: CreateIssuerRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard version >= .v10 else { throw .unreadable("") }
+    guard version.follows(.singleSignOn) else { throw .unreadable("") }
     guard let given = request.issuer else { throw .required("issuer") }
     try Bounds.check(text: given.name, "issuer.name", IssuerRecord.maxNameBytes)
     if let refusal = Names.refuse(given.name, "issuer.name") { throw refusal }

@@ -44,7 +44,7 @@ extension StateMachine {
     var scope = try scope(of: command)
     let isPermitted = isRunner ? try permitsRunner(command, in: scope, method.name) : false
     if !isPermitted {
-      if version >= .v9, !rights.hasEverywhere(method.role) {
+      if version.follows(.flows), !rights.hasEverywhere(method.role) {
         scope = scope.adding(try flowScope(of: command, beside: scope).items)
       }
       try check(scope, for: principal, method)

@@ -306,7 +306,8 @@ extension StateMachine {
     let target = jobs.directory.target(of: index.map { schedules[$0].job } ?? .none)
     // Giving a schedule its own queue requires the same right as enqueuing into that queue.
     let named =
-      index.map { [schedules[$0].options.queue, version >= .v9 ? queue : ""] } ?? []
+      index.map { [schedules[$0].options.queue, version.follows(.scheduleOptions) ? queue : ""] }
+      ?? []
     return CommandScope(
       [Item(kind: .schedule, name: text, target: target)]
         + named.flatMap { running(target.name, in: $0).dropFirst() },
@@ -350,7 +351,8 @@ extension StateMachine {
   private func subject(_ request: FreezeRequest) -> String {
     let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
     let duration = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
-    let other = request.scope == .modules && version >= .v9 ? "modules" : "everything"
+    let other =
+      request.scope == .modules && version.follows(.partialFreezes) ? "modules" : "everything"
     let filter = request.filter.isEmpty ? "" : " \(request.filter.prefix(bytes: 256))"
     return "scope=\(scope.isEmpty ? other : scope)\(duration)\(filter)"
   }

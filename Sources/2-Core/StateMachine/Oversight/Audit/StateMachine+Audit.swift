@@ -22,7 +22,7 @@ extension StateMachine {
   mutating func recordAudit(_ command: AuditCommand) throws(Refusal) -> CommandOutcome {
     guard entry.audit.hasRoom(for: command.records.count) else { throw .entryFull }
     for record in command.records {
-      if version >= .v10, record.method == AuditRecord.backupSent.method {
+      if version.follows(.backupTime), record.method == AuditRecord.backupSent.method {
         lastBackup = time
       } else {
         entry.audit.add(record)
@@ -33,7 +33,7 @@ extension StateMachine {
 
   /// Returns the principal's own explanation for a change.
   func auditNote(of command: Invocation) throws(Refusal) -> String {
-    guard version >= .v9 else { return "" }
+    guard version.follows(.auditNotes) else { return "" }
     let note: String =
       switch command.kind {
       case .approveExecution: try (command.request() as ApproveExecutionRequest).note

@@ -26,7 +26,7 @@ struct HealthReader {
   mutating func job(_ slot: Int32, in machine: StateMachine, _ visibility: Visibility) -> Job {
     var job = Rendering.job(machine, slot)
     // Clients send whole jobs back, and a leader of release 0.3.0 rejects fields that it does not know.
-    guard machine.version >= .v10 else {
+    guard machine.version.follows(.jobHealth) else {
       job.warningDetails = []
       return job
     }

@@ -191,7 +191,7 @@ extension StateMachine {
   /// Also asks the recipients of a flow to approve one of its steps, because the flow cannot
   /// continue without the approval.
   mutating func notifyFlow(ofApproval step: LiveExecution, _ output: inout ApplyOutput) {
-    guard version >= .v10, let parent = step.options.flow?.parent,
+    guard version.follows(.approvalsOfParts), let parent = step.options.flow?.parent,
       let top = flows[parent].flatMap({ executions.slot(of: $0.source.top) }),
       let policy = notifyPolicy(of: executions[top].job)
     else { return }

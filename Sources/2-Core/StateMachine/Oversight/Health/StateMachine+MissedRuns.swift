@@ -13,7 +13,8 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     if mutations.contains(.ignoresSkips), cause == .overlap { return }
-    guard version >= .v10, count > 0, let job = jobs.slot(of: schedules[position].job) else {
+    guard version.follows(.jobHealth), count > 0, let job = jobs.slot(of: schedules[position].job)
+    else {
       return
     }
     let other = occupant(of: position).flatMap { parentExecution(of: $0.id) }
@@ -64,7 +65,7 @@ extension StateMachine {
   /// Returns why the schedule's previous run counts as missed now that another one is due, or nil
   /// if it does not. Call it before the overlap policy is applied.
   func causeOfDelay(at index: Int) -> MissedRuns.Cause? {
-    guard version >= .v10 else { return nil }
+    guard version.follows(.jobHealth) else { return nil }
     switch schedules[index].overlap {
     case .allow:
       guard let slot = executions.slot(of: schedules[index].lastExecution) else { return nil }

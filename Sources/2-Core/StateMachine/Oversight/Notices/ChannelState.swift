@@ -34,7 +34,8 @@ struct ChannelState: StoredResource {
 
   /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
   mutating func merge(_ new: NoticeChannel, mask: [String], at version: UInt32) throws(Refusal) {
-    let fields = ChannelState.fields + (version >= .v10 ? ChannelState.newerFields : [])
+    let fields =
+      ChannelState.fields + (version.follows(.notificationOptions) ? ChannelState.newerFields : [])
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .notUpdatable(.noticeChannel, path: path) }
       switch path {

@@ -23,7 +23,9 @@ extension NoticeSettings {
   /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
   /// `Services` checks the syntax of URLs and hosts.
   mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32) throws(Refusal) {
-    let fields = NoticeSettings.fields + (version >= .v10 ? NoticeSettings.newerFields : [])
+    let fields =
+      NoticeSettings.fields
+      + (version.follows(.notificationOptions) ? NoticeSettings.newerFields : [])
     let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }

@@ -128,7 +128,8 @@ extension StateMachine {
     }
     if command.single != 0 { serials = [command.single] }
     for notice in serials.lazy.compactMap({ noticeState.outboxes.notices[$0] }) {
-      if version >= .v10, command.jobs.count < SealNoticesCommand.maxJobs, !notice.jobId.isEmpty,
+      if version.follows(.notificationDetails), command.jobs.count < SealNoticesCommand.maxJobs,
+        !notice.jobId.isEmpty,
         !command.jobs.contains(where: { $0.job == notice.jobId })
       {
         command.jobs.append(SealNoticesCommand.JobDetail(job: notice.jobId))

@@ -89,11 +89,13 @@ extension StateMachine {
     } else {
       noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
     }
-    let hasNewAudience = version >= .v10 && (old.addresses != new.addresses || old.on != new.on)
+    let hasNewAudience =
+      version.follows(.newRecipientsAreNotified)
+      && (old.addresses != new.addresses || old.on != new.on)
     guard old.allJobs != new.allJobs || old.modules != new.modules || hasNewAudience else { return }
     noticeState.indexSubscriptions()
     for job in jobs.order
-    where version >= .v10
+    where version.follows(.newRecipientsAreNotified)
       || jobs[version: jobs[job: job].current].definition.policy.notify == nil
     {
       updateWatch(of: job, &output)
@@ -110,7 +112,7 @@ extension StateMachine {
     // ASCII one.
     let isASCII = request.recipient.utf8.allSatisfy { $0 < 0x80 }
     var count = 0
-    if isASCII, request.rejectedOnly, version >= .v10 {
+    if isASCII, request.rejectedOnly, version.follows(.rejectedMessages) {
       count = noticeState.outboxes.discardRejected(request.recipient, at: time, &output)
     } else if isASCII {
       count = noticeState.outboxes.discard(request.recipient, at: time, &output)
@@ -139,7 +141,7 @@ extension StateMachine {
     let backoff = Backoff().delay(afterAttempt: Int(min(command.tries, 30)) + 1, &generator)
     let delay = max(backoff, command.retryDelay)
     var command = command
-    if version < .v10 { command.isRejected = false }
+    if !version.follows(.rejectedMessages) { command.isRejected = false }
     noticeState.outboxes.settle(command, at: time, delay: delay, &output)
     return .success([])
   }

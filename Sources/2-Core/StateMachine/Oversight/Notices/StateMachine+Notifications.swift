@@ -20,7 +20,9 @@ extension StateMachine {
   mutating func noteEnd(
     of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
-    guard version < .v10 else { return updateHealth(after: execution, ended, &output) }
+    guard !version.follows(.jobHealth) else {
+      return updateHealth(after: execution, ended, &output)
+    }
     let job = execution.job
     guard !execution.options.isOwnPart, let policy = notifyPolicy(of: job),
       ended.state != .cancelled
@@ -80,7 +82,7 @@ extension StateMachine {
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
     if reason == .frozen || reason == .requested || reason == .excluded {
       expectSuccessAnew(ofJob: id, &output)
-    } else if version < .v10, reason == .missed || reason == .queueFull,
+    } else if !version.follows(.jobHealth), reason == .missed || reason == .queueFull,
       !isStopped(job, in: jobs[version: jobs[job: job].current].queue)
     {
       raise(JobNotice(kind: .didNotStart, reason: reason.name), job, nil, &output)
@@ -99,7 +101,7 @@ extension StateMachine {
   mutating func raise(
     _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
   ) {
-    guard version < .v10 else { return checkSoon(job, &output) }
+    guard !version.follows(.jobHealth) else { return checkSoon(job, &output) }
     let id = jobs[job: job].id
     var watch = noticeState.watches[id]
     guard !watch.alerts.contains(notice.kind), notifyPolicy(of: job) != nil else { return }

@@ -47,7 +47,7 @@ extension StateMachine {
       // The job's health is still shown, even though nobody is notified.
       var kept = JobWatch(
         failure: watch.failure, misses: watch.misses, failedPart: watch.failedPart)
-      if version >= .v10, jobs[job: job].live > 0 {
+      if version.follows(.jobHealth), jobs[job: job].live > 0 {
         kept.enabled = isResumed ? time : watch.enabled
       }
       return noticeState.watches.set(kept, of: id, &output)
@@ -60,7 +60,7 @@ extension StateMachine {
     }
     if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
     // A new recipient is notified of the problems that the job already has.
-    if version >= .v10,
+    if version.follows(.newRecipientsAreNotified),
       jobs[job: job].counts.statistics.failingSince != nil || !watch.misses.isEmpty
     {
       watch.nextCheck = time
@@ -85,7 +85,7 @@ extension StateMachine {
     guard let policy = notifyPolicy(of: job), jobs[job: job].live > 0 else { return }
     let id = jobs[job: job].id
     var watch = noticeState.watches[id]
-    let interval = version >= .v10 ? checkInterval(of: job, policy) : policy.startLimit
+    let interval = version.follows(.jobHealth) ? checkInterval(of: job, policy) : policy.startLimit
     watch.nextCheck = min(watch.nextCheck, time + interval)
     noticeState.watches.set(watch, of: id, &output)
   }
@@ -95,7 +95,7 @@ extension StateMachine {
   private mutating func checkWatch(of id: RecordID, _ output: inout ApplyOutput) {
     guard let job = jobs.slot(of: id) else { return removeWatch(of: id, &output) }
     guard let policy = notifyPolicy(of: job) else { return updateWatch(of: job, &output) }
-    guard version < .v10 else { return checkHealth(of: job, policy, &output) }
+    guard !version.follows(.jobHealth) else { return checkHealth(of: job, policy, &output) }
     let start = checkStart(of: job, within: policy.startLimit, &output)
     let success = policy.successWithin.map { checkSuccess(of: job, within: $0, &output) }
     var watch = noticeState.watches[id]
@@ -142,7 +142,7 @@ extension StateMachine {
     guard since + limit <= now else { return since }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
     // Pausing the job after the alert was raised does not end the alert.
-    if version >= .v10, watch.alerts.contains(.noSuccess) { return since }
+    if version.follows(.pauseKeepsAlert), watch.alerts.contains(.noSuccess) { return since }
     let resumed = lastResumption(of: queue) { freeze in
       covers(freeze, job: job) || covers(freeze, queue: queue)
         || scheduleIndexes(of: job).contains { covers(freeze, schedule: $0) }
@@ -218,7 +218,7 @@ extension StateMachine {
   /// Returns when an attempt reaches `longer_than`, according to the definition that it runs.
   @inline(__always)
   private func overrunTime(of slot: Int32) -> Instant? {
-    guard version < .v10 else { return nil }
+    guard !version.follows(.jobHealth) else { return nil }
     return jobs[version: executions[slot].version].definition.policy.notify?.longerThan
       .map { executions[slot].granted + $0 }
   }

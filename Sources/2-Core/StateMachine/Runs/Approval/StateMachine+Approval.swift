@@ -86,7 +86,9 @@ extension StateMachine {
     try Bounds.check(text: note, "note")
     let id = try id(text, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, text) }
-    if version >= .v10, !executions[slot].blocks.contains(.approval), hasPartAwaitingApproval(id) {
+    if version.follows(.approvalsOfParts), !executions[slot].blocks.contains(.approval),
+      hasPartAwaitingApproval(id)
+    {
       throw .approval(ApprovalRefusal(.partWaits))
     }
     guard var state = executions[slot].options.approval else {

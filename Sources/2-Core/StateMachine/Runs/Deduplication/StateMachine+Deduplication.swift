@@ -83,7 +83,7 @@ extension StateMachine {
     }
     let isFixed =
       live.schedule != .none || live.requeuedFrom != .none || flows[id]?.source.kind == .children
-      || version >= .v10 && !new.asksForSameHosts(as: live)
+      || version.follows(.replacementNeedsSameHosts) && !new.asksForSameHosts(as: live)
     return isFixed ? .fixed : .replaceable
   }
 

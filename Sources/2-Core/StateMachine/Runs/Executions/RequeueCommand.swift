@@ -42,8 +42,8 @@ public struct RequeueSource: Hashable, Sendable {
       execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
       labels: creation.labels)
-    if version >= .v9 { cause = creation.firstCause }
-    if version >= .v10 { dedupKey = creation.dedupKey }
+    if version.follows(.requeueKeepsCause) { cause = creation.firstCause }
+    if version.follows(.requeueKeepsKey) { dedupKey = creation.dedupKey }
     placement = creation.placement
     options = creation.options
   }

@@ -77,7 +77,7 @@ extension StateMachine {
   mutating func returnToQueue(
     _ slot: Int32, notBefore: Instant, hasStarted: Bool = true, _ output: inout ApplyOutput
   ) {
-    if hasStarted, version >= .v10 { executions[slot].startBy = .epoch }
+    if hasStarted, version.follows(.startDeadlineEndsAtStart) { executions[slot].startBy = .epoch }
     releaseLease(executions[slot])
     if executions[slot].lost == 0 { executions[slot].isSuspect = false }
     executions[slot].phase = .waiting
@@ -116,7 +116,7 @@ extension StateMachine {
     attempt.exitCode = exitCode
     attempt.logged = execution.logged
     attempt.logDropped = execution.logDropped
-    if version >= .v9 {
+    if version.follows(.attemptDetails) {
       attempt.details = details
       attempt.details.handlerVersion = handlerVersion(of: slot)
       attempt.details.host = host(of: slot)
@@ -176,12 +176,15 @@ extension StateMachine {
     if failIfNotRepeatable(slot, attempt, &output) { return }
     executions[slot].lost += 1
     let limit = rules(of: slot).policy.lostLimit
-    let extra = version >= .v10 && isShared && limit > 1 ? SuspectTable.losses : 0
+    let extra =
+      version.follows(.suspectExecutions) && isShared && limit > 1 ? SuspectTable.losses : 0
     guard executions[slot].lost < limit + extra else {
       finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
-    if version >= .v10, attempt.outcome == .lost, !mutations.contains(.retriesTogether) {
+    if version.follows(.suspectExecutions), attempt.outcome == .lost,
+      !mutations.contains(.retriesTogether)
+    {
       executions[slot].isSuspect =
         executions[slot].lost >= min(SuspectTable.losses, limit - 1)
         && time - attempt.started < SuspectTable.probation
@@ -252,7 +255,7 @@ extension StateMachine {
         slot, .timeout, reason: StateMachine.totalTimeoutReason, after: attempt, &output)
     }
     var attempt = attempt
-    if version >= .v9 { attempt.details.retryDelay = wait }
+    if version.follows(.attemptDetails) { attempt.details.retryDelay = wait }
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     let start = mutations.contains(.retriesAtOnce) ? time : time + max(wait, .zero)
     returnToQueue(slot, notBefore: start, &output)

@@ -13,7 +13,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try executions.placements.checkRoom(for: command.shapes.compactMap(\.placement))
     let (jobs, tally) = try validate(command, &output)
-    if version >= .v9, tally.needsPlan || jobs.contains(where: { needsPlan($0) }) {
+    if version.follows(.batchOptions), tally.needsPlan || jobs.contains(where: { needsPlan($0) }) {
       return try enqueuePlanned(command, shapeJobs: jobs, invocation, &output)
     }
     let targets = targets(of: command, jobs, &output)

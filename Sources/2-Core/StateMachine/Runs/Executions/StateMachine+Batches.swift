@@ -20,7 +20,7 @@ extension StateMachine {
 
   /// Whether the leader may mark its next entry as a small step, and doing so can have an effect.
   public var mayTakeSmallStep: Bool {
-    version >= .v8 && !batches.isEmpty
+    version.follows(.smallBatchSteps) && !batches.isEmpty
   }
 
   /// Whether a batch, identified by the id of its first execution, still has executions to create.

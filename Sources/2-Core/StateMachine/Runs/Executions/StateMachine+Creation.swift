@@ -100,7 +100,9 @@ extension StateMachine {
     live.notBefore = max(new.notBefore ?? time, time)
     live.startBy = new.startBy
     let startWithin = jobs[version: current].definition.startWithin
-    if new.startBy == .epoch, startWithin > .zero, !(version >= .v10 && new.options.isOwnPart) {
+    if new.startBy == .epoch, startWithin > .zero,
+      !(version.follows(.startDeadlineEndsAtStart) && new.options.isOwnPart)
+    {
       live.startBy = live.due + startWithin
     }
     live.schedule = new.schedule
@@ -130,7 +132,7 @@ extension StateMachine {
       live.dedup = dedupHash(new.job, new.dedupKey)
       if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }
     }
-    if version >= .v6 {
+    if version.follows(.executionIndex) {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
     if ledger.isOpen { live.footprint = Footprint(payloadBytes: UInt32(new.payload.count)) }

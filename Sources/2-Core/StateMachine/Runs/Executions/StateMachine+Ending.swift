@@ -50,7 +50,7 @@ extension StateMachine {
       ended.result = result
     }
     if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
-    if version >= .v10 {
+    if version.follows(.runContexts) {
       // Computed arguments would copy the state machine (decision 0014).
       let (jobVersion, started, hasSucceeded) = (before.version, ended.started, state == .completed)
       ended.context = runContext(of: jobVersion, startedAt: started, hasSucceeded: hasSucceeded)
@@ -63,14 +63,14 @@ extension StateMachine {
       deadLetters.insert(letter)
       output.put(Keys.key(.deadLetter, before.id), letter.encoded())
     }
-    if version >= .v6 {
+    if version.follows(.executionIndex) {
       ended.priority = before.priority
       ended.labelHashes = before.labelHashes
-      if version >= .v10, !ended.last.details.host.isEmpty {
+      if version.follows(.runContexts), !ended.last.details.host.isEmpty {
         ended.labelHashes.append(
           searchIndex.note(host: ended.last.details.host, in: index, &output))
       }
-      if version >= .v10, ended.hasIgnoredFailures {
+      if version.follows(.runContexts), ended.hasIgnoredFailures {
         ended.labelHashes.append(ExecutionIndex.ignoredFailures)
       }
       searchIndex.insert(before.id, ended, &output)
@@ -84,7 +84,7 @@ extension StateMachine {
     // because the finished record names the event. That record is therefore written after the
     // event.
     let namesEvent =
-      version >= .v9 && state == .completed && before.root == before.id
+      version.follows(.finishedRecordNamesEvent) && state == .completed && before.root == before.id
       && events.listeners(of: state.eventName).isEmpty
     if !namesEvent { output.insert(.finished, before.id) { ended.write(to: &$0) } }
     enter(before, ended, &output)
@@ -92,7 +92,7 @@ extension StateMachine {
     counts.ended[Int(state.rawValue)] += 1
     let isOwnPart = before.options.isOwnPart
     if isOwnPart { jobs[job: before.job].liveParts -= 1 }
-    if isOwnPart, version >= .v10 {
+    if isOwnPart, version.follows(.jobsCountWholeRuns) {
       jobs[job: before.job].live -= 1
     } else {
       jobs[job: before.job].recordEnd(of: before.id, state, at: time)
@@ -154,7 +154,7 @@ extension StateMachine {
     _ slot: Int32, because note: String, grace: TimeSpan? = nil, _ output: inout ApplyOutput
   ) {
     let before = executions[slot]
-    if version >= .v9, !note.isEmpty || before.cancelling == .timeout,
+    if version.follows(.cancelReasons), !note.isEmpty || before.cancelling == .timeout,
       before.cancelNote ?? "" == ""
     {
       executions[slot].cancelNote = note

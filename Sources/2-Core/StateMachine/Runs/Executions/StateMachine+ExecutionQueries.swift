@@ -88,7 +88,7 @@ extension StateMachine {
         it has ended: cancel it first
         """)
     }
-    let hasLedger = version >= .v9
+    let hasLedger = version.follows(.retentionLedger)
     return .read(
       [.get(Keys.key(.finished, id))] + RetentionReads.parts(from: id, through: id),
       QueryRun { found throws(Failure) in

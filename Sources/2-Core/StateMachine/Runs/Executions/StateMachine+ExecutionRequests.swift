@@ -105,7 +105,7 @@ extension StateMachine {
   func checkCreation(of new: NewExecution, in queue: String) throws(Refusal) {
     if let refusal = checkCapacity(new.job, queue: new.queue) { throw refusal }
     if !queue.isEmpty && new.queue == nil { try checkLimits(queues: [queue]) }
-    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version >= .v9 else {
+    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version.follows(.flows) else {
       return
     }
     try checkLimits(of: [new])
@@ -142,7 +142,7 @@ extension StateMachine {
     } else {
       answered.state = .cancelled
       answered.endTime = time
-      if version >= .v9 { answered.cancelReason = request.reason }
+      if version.follows(.cancelReasons) { answered.cancelReason = request.reason }
     }
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }
@@ -213,7 +213,9 @@ extension StateMachine {
       item.newJobVersion = jobs.slot(of: source.job).map { jobs[job: $0].number } ?? 0
       if let options, options.origins.indices.contains(index) {
         item.oldJobVersion = options.origins[index].jobVersion
-        if options.keepsDefinition, version >= .v10 { item.newJobVersion = item.oldJobVersion }
+        if options.keepsDefinition, version.follows(.requeueKeepsEarlierDefinition) {
+          item.newJobVersion = item.oldJobVersion
+        }
         item.requeuedBefore = Rendering.text(options.origins[index].before)
       }
       response.items.append(item)

@@ -39,8 +39,8 @@ extension StateMachine {
       new.options.flow = try flowOptions(repeating: source)
       planned.append(new)
     }
-    if version >= .v9 { try checkLimits(of: planned) }
-    if version >= .v10 {
+    if version.follows(.startLimits) { try checkLimits(of: planned) }
+    if version.follows(.requeueKeepsKey) {
       try checkLimits(of: planned.flatMap { unfinishedChildren(in: $0.options.flow?.plan ?? []) })
     }
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
@@ -54,13 +54,13 @@ extension StateMachine {
       new.requeuedFrom = source.execution
       // The handler still sees the original schedule, but the execution is not one of its runs, so
       // the overlap policy and the schedule's counts ignore it.
-      if version >= .v9 { new.inherited = source.cause }
+      if version.follows(.requeueKeepsCause) { new.inherited = source.cause }
       new.cause = source.execution
       new.root = source.root
       new.labels = source.labels
       new.placement = source.placement
       new.principal = principal
-      if version >= .v10 { new.dedupKey = dedupKey(of: new, repeating: source) }
+      if version.follows(.requeueKeepsKey) { new.dedupKey = dedupKey(of: new, repeating: source) }
       if let version = kept[index] { fix(&new, to: version, &output) }
       let id = createExecution(new, &output)
       created.append(id)

@@ -55,7 +55,9 @@ enum FlowCheck {
     guard !steps.isEmpty else { return }
     if !job.handler.isEmpty { throw .exclusive(path, other: "handler") }
     if job.isCommand { throw .exclusive(path, other: "command") }
-    if version < .v10, job.target?.isSpread == true { throw .exclusive(path, other: "target") }
+    if !version.follows(.stepsOnHosts), job.target?.isSpread == true {
+      throw .exclusive(path, other: "target")
+    }
     if job.atBoot { throw .exclusive(path, other: "at_boot") }
     guard steps.count <= maxSteps else {
       throw .tooMany(path, count: steps.count, maximum: maxSteps)

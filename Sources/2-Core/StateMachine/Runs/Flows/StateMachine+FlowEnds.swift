@@ -12,7 +12,7 @@ extension StateMachine {
     let (state, reason) = (ended.state, ended.reason)
     let error = state == .completed ? "" : Rendering.error(of: ended.last)
     if var end = flows[live.id].map({ FlowEnd($0) }) {
-      if version >= .v10 {
+      if version.follows(.failedPartIsNamed) {
         end.failedPart =
           flows[live.id]?.progress.obstacle
           ?? (FlowReason.isCausedByPart(reason) ? flows[live.id]?.members.firstFailedPart : nil)
@@ -39,16 +39,17 @@ extension StateMachine {
     // A top-level fleet run needs no copies of its results, because nothing runs after its hosts.
     let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
     let number = isRead ? flows.results.add(copy, for: source.top, &output) : 0
-    let (isParent, isNew) = (ended.flow != nil, version >= .v10)
+    let isParent = ended.flow != nil
+    let keepsError = version.follows(.failedPartIsNamed)
     let isRejected =
       live.options.approval.map { $0.decision != .approved } == true
       && !mutations.contains(.passesRejections)
     flows.update(member: index, of: options.parent, &output) {
       ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
       ($0.result, $0.resultBytes, $0.awaySince) = (number, copy.count, .epoch)
-      if isNew { ($0.isRejected, $0.error) = (isRejected, error.prefix(bytes: 200)) }
+      if keepsError { ($0.isRejected, $0.error) = (isRejected, error.prefix(bytes: 200)) }
     }
-    if isNew, source.kind == .steps, state == .completed {
+    if version.follows(.fanOuts), source.kind == .steps, state == .completed {
       takeLists(from: result, ofStep: options.step, in: options.parent, &output)
     }
     flows.wake(options.parent, at: time, &output)
@@ -59,7 +60,7 @@ extension StateMachine {
   mutating func keepEndedParent(
     _ live: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) -> Bool {
-    guard version >= .v10, let flow = flows[live.id],
+    guard version.follows(.endedRunsCleanUp), let flow = flows[live.id],
       flow.members.contains(where: { $0.status == .open })
         || !remainingCleanup(of: flow, after: state).isEmpty && !flow.members.allSatisfy(\.isOver)
     else { return false }
@@ -135,7 +136,7 @@ extension StateMachine {
     let lacksApproval = members.contains(where: \.isRejected) || hasUnreachedApproval(flow, members)
     flows.remove(id, &output)
     // Followers of the joint log wait for the last part, which may end after the parent.
-    if version >= .v10 { output.leaderEffects.append(.changed(execution: id)) }
+    if version.follows(.jointLogs) { output.leaderEffects.append(.changed(execution: id)) }
     if let endedParent {
       if endedParent.dedup != .zero {
         release(key: endedParent.dedup, of: id, &output)
@@ -165,7 +166,8 @@ extension StateMachine {
   /// requester could get past that step by cancelling the flow early.
   private func hasUnreachedApproval(_ flow: Flow, _ members: [FlowMember]) -> Bool {
     let options = flow.source.options
-    guard version >= .v10, flow.progress.parentState != .completed, !options.isCommandStep,
+    guard version.follows(.approvalsOfParts), flow.progress.parentState != .completed,
+      !options.isCommandStep,
       let outer = parentExecution(of: options.parent), let job = jobs.slot(of: flow.source.job)
     else { return false }
     let skipped = members.filter { $0.status == .skipped }

@@ -63,7 +63,7 @@ extension StateMachine {
   /// Returns whether the principal may run all jobs of a requeued flow. Operations need this check
   /// because their step commands have no principal.
   func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
-    guard access.isOn, version >= .v9 else { return true }
+    guard access.isOn, version.follows(.flows) else { return true }
     let rights = access.rights(of: principal)
     return flowItems(of: [source.job.text], [source.archivedFlow]).allSatisfy {
       rights.has(.operator, over: $0.target)

@@ -22,7 +22,7 @@ extension StateMachine {
     } else if source.kind != .children, flows.hasLine(source.job) || waitReason(ofFlow: slot) != nil
     {
       let line =
-        version >= .v10
+        version.follows(.flowsWaitByPriority)
         ? FlowLine(priority: live.priority, queue: queues[live.queue].name) : FlowLine()
       flows.update(live.id, &output) { ($0.stage, $0.line) = (.queued, line) }
     } else {
@@ -97,7 +97,7 @@ extension StateMachine {
   /// Returns the parent, at this level or above, whose job is disabled or frozen. While there is
   /// one, the flow starts no further step or wave.
   func pausedParent(of id: RecordID) -> Int32? {
-    guard version >= .v10 else { return nil }
+    guard version.follows(.pausesStopFlows) else { return nil }
     var id = id
     while let source = flows[id]?.source, let slot = executions.slot(of: id) {
       if source.kind != .children, pausesFlows(executions[slot].job) { return slot }

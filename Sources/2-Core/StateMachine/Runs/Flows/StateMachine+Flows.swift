@@ -95,7 +95,7 @@ extension StateMachine {
     guard flow.source.policy == .ignore else { return true }
     // No policy can ignore a missing approval, or a run that has succeeded on no host at all.
     return flow.members.contains(where: \.isRejected)
-      || version >= .v10 && flow.source.kind == .hosts
+      || version.follows(.fleetRunsNeedOneSuccess) && flow.source.kind == .hosts
         && !flow.members.contains(where: \.hasCompleted)
   }
 
@@ -109,7 +109,7 @@ extension StateMachine {
     let id = executions[slot].id
     let members = plannedMembers(of: slot, source)
     var stepsOfHosts = FlowSize()
-    if version >= .v10, source.hasSteps, !source.isTooLarge {
+    if version.follows(.stepsOnHosts), source.hasSteps, !source.isTooLarge {
       var fresh = source
       fresh.options.plan = []
       let steps = source.kind == .steps ? members : stepMembers(of: slot, fresh)
@@ -154,7 +154,8 @@ extension StateMachine {
     case .steps: return stepMembers(of: slot, source)
     case .hosts:
       let target =
-        version >= .v10 ? fixedDefinition(of: slot).options?.target : source.options.target
+        version.follows(.fixedRuns)
+        ? fixedDefinition(of: slot).options?.target : source.options.target
       return hostMembers(for: hostSearch(of: slot), target ?? Target(), after: source.options.plan)
     }
   }
@@ -220,7 +221,9 @@ extension StateMachine {
       }
       budget -= 1
     }
-    if version >= .v10, !open.isEmpty, let source = flows[id]?.source, source.kind == .hosts {
+    if version.follows(.endedRunsCleanUp), !open.isEmpty, let source = flows[id]?.source,
+      source.kind == .hosts
+    {
       // Otherwise a cleanup step on a lost host would keep the run and its key forever.
       watchHosts(of: id, source.options.target ?? Target(), &budget, &output)
     }
@@ -233,7 +236,7 @@ extension StateMachine {
   mutating func passCancellation(
     to id: RecordID, note: String, grace: TimeSpan?, _ output: inout ApplyOutput
   ) {
-    guard version >= .v10, !flows.isEmpty else { return }
+    guard version.follows(.cancellationReachesParts), !flows.isEmpty else { return }
     flows.update(id, &output) { ($0.cancelNote, $0.cancelGrace) = (note, grace) }
   }
 }

@@ -17,7 +17,7 @@ extension StateMachine {
         steps' jobs instead
         """)
     }
-    guard version >= .v10 else { return warnings }
+    guard version.follows(.runOptionWarnings) else { return warnings }
     let timeouts = request.timeouts.orEmpty
     let options: [(path: String, isSet: Bool)] = [
       ("timeouts.attempt", timeouts.attempt != nil),

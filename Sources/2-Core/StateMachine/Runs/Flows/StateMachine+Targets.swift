@@ -23,7 +23,7 @@ extension StateMachine {
 
   func hostSearch(of slot: Int32) -> HostSearch {
     let live = executions[slot]
-    guard version >= .v10 else {
+    guard version.follows(.fixedRuns) else {
       return HostSearch(
         version: jobs[job: live.job].current, queue: live.queue, placement: live.placement)
     }
@@ -79,7 +79,7 @@ extension StateMachine {
     -> Bool
   {
     if let flow = jobs[version: version].definition.policy.flow?.value, !flow.steps.isEmpty,
-      !flow.hasCommands, self.version >= .v10
+      !flow.hasCommands, self.version.follows(.stepsOnHosts)
     {
       return kind.requirements?.selectors.allSatisfy { $0.matches(session) } ?? true
     }
@@ -166,7 +166,7 @@ extension StateMachine {
   /// Returns whether an execution could not start even if its host were present. The wait for the
   /// host does not count during that time.
   private func isHeldBack(_ slot: Int32) -> Bool {
-    guard version >= .v10 else { return false }
+    guard version.follows(.pausesStopFlows) else { return false }
     let reason = Admission.waitReason(of: slot, in: self)
     return reason?.stopsFlows == true && reason != .notBefore
       || executions[slot].blocks.contains(.approval)

@@ -38,7 +38,7 @@ extension StateMachine {
       : try JointLogCursor(request.pageToken, in: id, field: "page_token")
     let isLive = executions.slot(of: id) != nil || batches.contains { $0.isUncreated(id) }
     let isLiveFlow = flows[id] != nil
-    let isIndexing = isLiveFlow && version >= .v10
+    let isIndexing = isLiveFlow && version.follows(.jointLogs)
     var reader = JointLogReader(
       run: id, request: request, maxLines: size, visibility: visibility,
       isSettled: isIndexing || !isLive, answer: answer, isLiveFlow: isLiveFlow,

@@ -126,7 +126,9 @@ extension StateMachine {
           maximum: StateMachine.maxPerStep, parts: [.state, .creation, .deadLetter]
         ) { [version, keeps = operation.spec.keepsDefinition] in
           StateMachine.requeueStep(empty, $0, at: version).then { end in
-            guard keeps, version >= .v10, case .answer(let step) = end else { return end }
+            guard keeps, version.follows(.requeueKeepsEarlierDefinition),
+              case .answer(let step) = end
+            else { return end }
             return StateMachine.addKeptDefinitions(toStep: step)
           }
         })
@@ -134,7 +136,9 @@ extension StateMachine {
     let maximum =
       operation.spec.kind == .reprioritize
       ? movable(plan.live, to: operation.spec.priority) : StateMachine.maxPerStep
-    let cancelsRuns = version >= .v10 && operation.spec.kind == .cancel && !selection.namesParts
+    let cancelsRuns =
+      version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .cancel
+      && !selection.namesParts
     return plan.begin(
       ExecutionSearch.Goal(maximum: maximum) { result in
         var step = empty

@@ -64,7 +64,7 @@ extension StateMachine {
   private mutating func touch(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
-    let isPurge = version >= .v10 && operation.spec.kind == .purge
+    let isPurge = version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .purge
     var begun: [RecordID: Bool] = [:]
     for id in step.executions {
       let slot = executions.slot(of: id)
@@ -73,7 +73,7 @@ extension StateMachine {
           || isPurge && isSparedByPurge(slot, known: &begun)
       {
         operation.skipped += 1
-      } else if let slot, version >= .v10, step.cancelsRuns,
+      } else if let slot, version.follows(.operationsCoverWholeRuns), step.cancelsRuns,
         mayChange(job: jobs[job: executions[slot].job].id, operation)
       {
         let stopsRunning = step.liveStates & LiveBrief.running != 0
@@ -118,7 +118,7 @@ extension StateMachine {
       removeReady(before)
       makeReady(executions[slot], at: slot)
     }
-    if version >= .v10, flows[before.id]?.progress.stage == .queued {
+    if version.follows(.flowsWaitByPriority), flows[before.id]?.progress.stage == .queued {
       flows.update(before.id, &output) { $0.line.priority = priority }
     }
     putLive(slot, &output)
@@ -211,7 +211,7 @@ extension StateMachine {
     (new.queue, new.priority) = (ownQueue(ofSchedule: index), ownPriority(ofSchedule: index))
     new.origin = .backfill
     new.backfill = operation.id
-    if version >= .v9 {
+    if version.follows(.backfillRoles) {
       new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
     }
     new.principal = operation.creator

@@ -78,7 +78,7 @@ extension StateMachine {
   var oneOffScope: CommandScope { CommandScope(CommandScope.cluster().items, subject: nil) }
 
   /// Returns whether apply treats a job as that of a one-off command.
-  func isOneOff(job: Int32) -> Bool { version >= .v10 && jobs[job: job].isOneOff }
+  func isOneOff(job: Int32) -> Bool { version.follows(.oneOffCommands) && jobs[job: job].isOneOff }
 }
 
 extension JobState {

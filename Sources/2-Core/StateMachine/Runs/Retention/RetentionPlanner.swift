@@ -45,7 +45,7 @@ public struct RetentionPlanner: Sendable {
   /// until it has been counted.
   public static func isUrgent(_ machine: StateMachine) -> Bool {
     (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty)
-      && machine.version >= .v9 && machine.heldSince == nil
+      && machine.version.follows(.retentionLedger) && machine.heldSince == nil
   }
 
   /// Begins a step. The caller passes the query's response to `end`. Returns nil while the cluster
@@ -54,7 +54,7 @@ public struct RetentionPlanner: Sendable {
   /// - Parameter now: the time that ages are measured against.
   public mutating func begin(_ machine: StateMachine, now: Instant) -> QueryStep? {
     guard machine.heldSince == nil else { return nil }
-    usesLedger = machine.version >= .v9
+    usesLedger = machine.version.follows(.retentionLedger)
     guard usesLedger else { return machine.retention(from: scanStart, at: now) }
     var step = RetentionStep(
       command: CleanCommand(revision: machine.ledger.revision, settings: machine.settings.number),

@@ -102,7 +102,7 @@ extension StateMachine {
     // Exclude executions that are created while the search runs.
     let ids = ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue)
     var plan = SearchPlan(filter: filter, ids: ids, isDescending: isDescending, time: time)
-    plan.indexedSince = version >= .v6 ? searchIndex.since : RecordID(.max)
+    plan.indexedSince = version.follows(.executionIndex) ? searchIndex.since : RecordID(.max)
     guard let created = filter.created, !ids.isEmpty else { return plan }
     var live = LiveSearch(ids: ids, created: created, isDescending: isDescending)
     var choices = [SearchPlan.Choice(indexes: [.ended], size: .max)]
