@@ -18,7 +18,7 @@ extension JobDefinition {
     if let retry = job.retry {
       if let retries = retry.retries { attempts = retries + 1 }
       // A policy that sets only the number of retries keeps the default backoff.
-      if retry.setsWaits || !version.follows(.completeJobMessages) { backoff = Backoff(retry) }
+      if retry.setsWaits { backoff = Backoff(retry) }
     }
     if let attempt = job.timeouts?.attempt, attempt > .zero { timeout = attempt }
     startWithin = job.timeouts?.startWithin ?? .zero
@@ -30,10 +30,9 @@ extension JobDefinition {
     limits.files = resources.openFiles
     limits.fileSize = resources.fileBytes
     var stored = JobValidation.stored(job)
-    // Builds for earlier machine versions do not know this field, and drop it.
-    if !version.follows(.executionIndex) { stored.indexedLabels = [] }
     // Without a schedule, the zone is kept in the job until one is added.
-    if version.follows(.completeJobMessages), job.schedule.isEmpty { stored.zone = job.zone }
+    if job.schedule.isEmpty { stored.zone = job.zone }
+    if !version.follows(.completeJobMessages) { adjustUpToVersion8(&stored, of: job, at: version) }
     resource = stored.encoded()
     policy = JobPolicy(stored)
   }

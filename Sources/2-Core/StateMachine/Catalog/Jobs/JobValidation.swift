@@ -12,11 +12,24 @@ enum JobValidation {
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
     if let refusal = Names.refuse(job: job.name, "\(path).name", at: version) { throw refusal }
-    if job.isCommand, version.follows(.commandJobs) {
+    guard version.follows(.commandJobs) else {
+      return try definitionUpToVersion8(job, path, at: version)
+    }
+    if job.isCommand {
       guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
-    } else if job.handler.isEmpty, job.steps.isEmpty || !version.follows(.commandJobs) {
+    } else if job.handler.isEmpty, job.steps.isEmpty {
       throw .required("\(path).handler")
     }
+    try checkBasicFields(of: job, path)
+    try checkPayloadFields(of: job, path)
+    try FieldTable.job.check(job, path, at: version)
+    if version.follows(.parameters) {
+      try LaunchCheck.parameters(of: job, "\(path).payload_schema")
+    }
+    return JobDefinition(job, at: version)
+  }
+
+  static func checkBasicFields(of job: Job, _ path: String) throws(Refusal) {
     try Bounds.check(text: job.handler, "\(path).handler", 1_024)
     try Bounds.check(text: job.description, "\(path).description")
     if !job.module.isEmpty, let refusal = Names.refuse(job.module, "\(path).module") {
@@ -33,16 +46,10 @@ enum JobValidation {
     _ = try Bounds.check(span: job.timeouts?.attempt, "\(path).timeouts.attempt", .hours(24 * 30))
     _ = try Bounds.check(
       span: job.timeouts?.startWithin, "\(path).timeouts.start_within", .hours(24 * 366))
-    if version.follows(.payloadSchemas) { try checkPayloadFields(of: job, path) }
-    try FieldTable.job.check(job, path, at: version)
-    if version.follows(.parameters) {
-      try LaunchCheck.parameters(of: job, "\(path).payload_schema")
-    }
-    return JobDefinition(job, at: version)
   }
 
   /// `Services` has already checked that the schema is valid.
-  private static func checkPayloadFields(of job: Job, _ path: String) throws(Refusal) {
+  static func checkPayloadFields(of job: Job, _ path: String) throws(Refusal) {
     guard job.payloadSchema.count <= maxSchemaBytes else {
       throw .tooLarge(
         "\(path).payload_schema", bytes: UInt64(job.payloadSchema.count),

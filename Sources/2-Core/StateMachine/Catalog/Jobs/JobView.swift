@@ -31,18 +31,11 @@ extension Rendering {
     if let last = ExecutionState(rawValue: state.counts.lastState) {
       job.lastState = self.state(last)
     }
-    // A disabled job has no next run, because its scheduled runs are skipped.
-    let isDue = definition.isEnabled || !machine.version.follows(.skippedNextRunsAreShown)
-    for index in state.schedules.compactMap(machine.schedules.index(of:)) where isDue {
-      let schedule = machine.schedules[index]
-      guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
-        next <= job.nextRunTime ?? .distantFuture
-      else { continue }
-      // The job runs at that time unless all schedules that are due then skip it.
-      let othersSkip = next != job.nextRunTime || job.nextRunSkipped
-      job.nextRunSkipped =
-        machine.version.follows(.skippedNextRunsAreShown) && othersSkip && schedule.skipsNextRun
-      job.nextRunTime = next
+    if !machine.version.follows(.skippedNextRunsAreShown) {
+      addNextRunUpToVersion8(of: slot, in: machine, to: &job)
+    } else if definition.isEnabled {
+      // A disabled job has no next run, because its scheduled runs are skipped.
+      addNextRun(of: slot, in: machine, to: &job)
     }
     job.counts = counts(of: slot, in: machine)
     job.usualDuration = state.counts.statistics.usualDuration
@@ -51,6 +44,19 @@ extension Rendering {
     job.disabled = state.disableRecord?.message
     job.codedWarnings = warnings(about: slot, logLimit: job.logs?.limitBytes ?? 0, in: machine)
     return job
+  }
+
+  static func addNextRun(of slot: Int32, in machine: StateMachine, to job: inout Job) {
+    for index in machine.jobs[job: slot].schedules.compactMap(machine.schedules.index(of:)) {
+      let schedule = machine.schedules[index]
+      guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
+        next <= job.nextRunTime ?? .distantFuture
+      else { continue }
+      // The job runs at that time unless all schedules that are due then skip it.
+      let othersSkip = next != job.nextRunTime || job.nextRunSkipped
+      job.nextRunSkipped = othersSkip && schedule.skipsNextRun
+      job.nextRunTime = next
+    }
   }
 
   private static func warnings(about slot: Int32, logLimit: UInt64, in machine: StateMachine)

@@ -35,17 +35,10 @@ extension JobDefinition {
     }
     // One side turned `reuse` on, and the other chose a handler or a secret that rules it out.
     if (try? LaunchCheck.reuse(of: job, "")) == nil { job.reuse = false }
-    // A wave's size is one value, whether it is a number of hosts or a percentage.
-    let (waves, earlier) = (new.target.orEmpty, base.message.target.orEmpty)
-    if version.follows(.wavePercentages),
-      (waves.wave, waves.wavePercent) != (earlier.wave, earlier.wavePercent)
-    {
-      (job.target.orEmpty.wave, job.target.orEmpty.wavePercent) = (waves.wave, waves.wavePercent)
-    }
-    if !version.follows(.stepsOnHosts), !job.steps.isEmpty {
-      job.target = nil
-    } else if (try? FlowCheck.target(job.target, "")) == nil {
-      job.target = new.target
+    if version.follows(.stepsOnHosts) {
+      job.mergeTarget(of: new, since: old)
+    } else {
+      job.mergeTargetUpToVersion9(of: new)
     }
     // Up to machine version 2, every update of a module's job dropped its limits, so missing limits
     // are not an operator's choice.
@@ -68,5 +61,16 @@ extension JobDefinition {
     }
     return FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)
       + (bundle == other.bundle ? [] : ["bundle"])
+  }
+}
+
+extension Job {
+  fileprivate mutating func mergeTarget(of new: Job, since old: Job) {
+    // A wave's size is one value, whether it is a number of hosts or a percentage.
+    let (waves, earlier) = (new.target.orEmpty, old.target.orEmpty)
+    if (waves.wave, waves.wavePercent) != (earlier.wave, earlier.wavePercent) {
+      (target.orEmpty.wave, target.orEmpty.wavePercent) = (waves.wave, waves.wavePercent)
+    }
+    if (try? FlowCheck.target(target, "")) == nil { target = new.target }
   }
 }

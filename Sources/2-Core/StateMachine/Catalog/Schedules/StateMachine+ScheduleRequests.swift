@@ -13,11 +13,10 @@ extension StateMachine {
     guard var message = request.schedule else {
       throw .required("schedule")
     }
-    if !version.follows(.scheduleOptions) { ScheduleState.Options().fill(&message) }
     let slot = try job(message.job, "schedule.job")
-    if version.follows(.scheduleOptions), message.zone.isEmpty,
-      ["", "default"].contains(message.name)
-    {
+    if !version.follows(.scheduleOptions) {
+      ScheduleState.Options().fill(&message)
+    } else if message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
     var definition = try ScheduleValidation.definition(message, settings, "schedule")

@@ -3,27 +3,36 @@ import Units
 
 /// Reads and validates settings. A value that is 0 or absent means the default.
 enum SettingsValidation {
+  /// A setting's path in the API, its name in the store, and its requested value.
+  typealias Value = (name: String, key: String, value: UInt64)
+
   static func read(
     _ message: Settings, over settings: MachineSettings, _ mask: [String], version: UInt32
   ) throws(Refusal) -> MachineSettings {
-    // A field option in proto/ cannot refuse this field, because `retention` has fields of the same
-    // type and release 0.1.0 silently accepted the value there.
-    guard version.follows(.extendedSettings) || message.eventRetention?.bytes ?? 0 == 0 else {
-      throw .unsupportedHere("settings.event_retention.bytes", instead: ["event_retention.age"])
+    guard version.follows(.extendedSettings) else {
+      return try readUpToVersion8(message, over: settings, mask, version: version)
     }
     var new = settings
-    let plain = MachineSettings.defaults(at: version)
-    var wanted = values(message, version: version)
-    if version.follows(.extendedSettings) { wanted += try retentionBounds(message, mask) }
-    for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
-      guard version.follows(.extendedSettings), path == "redaction_rules" else {
-        throw .notUpdatable(.settings, path: path)
-      }
-    }
-    if version.follows(.extendedSettings), mask.isEmpty || mask.contains("redaction_rules") {
+    let wanted = try values(message, version: version) + retentionBounds(message, mask)
+    try check(mask: mask.filter { $0 != "redaction_rules" }, names: wanted)
+    if mask.isEmpty || mask.contains("redaction_rules") {
       try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
       new.redactionRules = message.redactionRules
     }
+    return try merge(wanted, into: new, mask, version: version)
+  }
+
+  static func check(mask: [String], names wanted: [Value]) throws(Refusal) {
+    for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
+      throw .notUpdatable(.settings, path: path)
+    }
+  }
+
+  static func merge(
+    _ wanted: [Value], into settings: MachineSettings, _ mask: [String], version: UInt32
+  ) throws(Refusal) -> MachineSettings {
+    var new = settings
+    let plain = MachineSettings.defaults(at: version)
     for item in wanted {
       guard mask.isEmpty || mask.contains(where: { covers($0, item.name) }),
         let field = MachineSettings.fields.first(where: { $0.name == item.key })
@@ -51,10 +60,8 @@ enum SettingsValidation {
     }
   }
 
-  private static func values(_ message: Settings, version: UInt32)
-    -> [(name: String, key: String, value: UInt64)]
-  {
-    var wanted: [(name: String, key: String, value: UInt64)] = [
+  static func values(_ message: Settings, version: UInt32) -> [Value] {
+    var wanted: [Value] = [
       ("payload_bytes", "payload_limit", message.payloadBytes),
       ("result_bytes", "result_limit", message.resultBytes),
       ("event_bytes", "event_limit", message.eventBytes),
@@ -97,7 +104,7 @@ enum SettingsValidation {
   }
 
   private static func retentionBounds(_ message: Settings, _ mask: [String]) throws(Refusal)
-    -> [(name: String, key: String, value: UInt64)]
+    -> [Value]
   {
     let retention = message.retention
     if mask.isEmpty || mask.contains(where: { covers($0, "retention.keep_last") }) {

@@ -52,12 +52,15 @@ extension StateMachine {
   mutating func release(
     _ request: ReleaseRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let isDryRun = request.validateOnly && version.follows(.releaseOptions)
+    guard version.follows(.releaseOptions) else {
+      return try releaseUpToVersion8(request, command, &output)
+    }
+    let isDryRun = request.validateOnly
     guard request.rerunRunning || isDryRun else {
       throw .rerunNotConfirmed
     }
     let choice: CatchUpPolicy? =
-      switch version.follows(.releaseOptions) ? request.makeUp : .unspecified {
+      switch request.makeUp {
       case .unspecified: nil
       case .nothing: CatchUpPolicy.none
       case .latest: .latest
@@ -66,22 +69,24 @@ extension StateMachine {
       }
     var response = ReleaseResponse(held: false, snapshotTime: heldSince)
     guard let since = heldSince else { return .success(response.encoded()) }
-    if version.follows(.releaseOptions) {
-      response.held = isDryRun
-      response.running = restore.running.map(\.text)
-      response.range = TimeRange(startTime: since, endTime: time)
-    }
+    response.held = isDryRun
+    response.running = restore.running.map(\.text)
+    response.range = TimeRange(startTime: since, endTime: time)
     if isDryRun { return answer(output) { response.encoded() } }
     if let choice {
       (restore.choice, restore.choiceEnd) = (choice, time)
       restore.write(&output)
     }
+    endHold(since: since, command, &output)
+    return .success(output.wantsAnswers ? response.encoded() : [])
+  }
+
+  mutating func endHold(since: Instant, _ command: Invocation, _ output: inout ApplyOutput) {
     heldSince = nil
     noticeState.watches.markReleased(
       at: time, always: version.follows(.releaseTimeIsAlwaysStored), &output)
     var text = JSONText()
     text.member("snapshot_time", since)
     announce("cluster.released", key: "", text, principal: command.principal, &output)
-    return .success(output.wantsAnswers ? response.encoded() : [])
   }
 }

@@ -54,8 +54,11 @@ enum AccessValidation {
   }
 
   static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
+    guard version.follows(.singleSignOn) else {
+      return try bindingUpToVersion9(message, at: version)
+    }
     var holder = message.principal
-    if version.follows(.singleSignOn), holder.utf8.contains(UInt8(ascii: ":")) {
+    if holder.utf8.contains(UInt8(ascii: ":")) {
       guard let external = ExternalPrincipal(holder) else {
         throw .badName("binding.principal", kind: .externalPrincipal, name: holder)
       }
@@ -63,8 +66,14 @@ enum AccessValidation {
     } else {
       try check(principal: holder, "binding.principal")
     }
-    let isSupported = version.follows(.singleSignOn) || ![.runner, .backup].contains(message.role)
-    guard Access.Role.grantable.contains(message.role), isSupported else {
+    return try binding(message, holder: holder, at: version)
+  }
+
+  /// Validates everything but the principal, whose plain name is `holder`.
+  static func binding(_ message: Binding, holder: String, at version: UInt32) throws(Refusal)
+    -> BindingRecord
+  {
+    guard Access.Role.grantable.contains(message.role) else {
       throw .unknownValue("binding.role", value: message.role.rawValue)
     }
     let name = message.name.isEmpty ? "\(holder)-\(message.role.name)" : message.name

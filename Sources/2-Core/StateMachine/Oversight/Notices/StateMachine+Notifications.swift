@@ -1,8 +1,7 @@
 import Messages
 import Units
 
-/// Queues notifications and publishes their events. Up to machine version 9, this file also decides
-/// when an alert begins and ends. Later versions leave that to `Health`.
+/// Queues notifications and publishes their events. `Health` decides when an alert begins and ends.
 extension StateMachine {
   /// Returns the job's notification policy, or nil if neither the job nor any channel requests
   /// notifications for it. This is called for every execution, so it must be fast.
@@ -20,50 +19,10 @@ extension StateMachine {
   mutating func noteEnd(
     of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
-    guard !version.follows(.jobHealth) else {
-      return updateHealth(after: execution, ended, &output)
+    guard version.follows(.jobHealth) else {
+      return noteEndUpToVersion9(of: execution, ended, &output)
     }
-    let job = execution.job
-    guard !execution.options.isOwnPart, let policy = notifyPolicy(of: job),
-      ended.state != .cancelled
-    else { return }
-    if ended.state == .expired {
-      guard !isStopped(job, in: execution.queue) else { return }
-      return raise(JobNotice(kind: .didNotStart, reason: "EXPIRED"), job, execution, &output)
-    }
-    let over = endAlerts(
-      of: job, policy, by: ended, wasLate: execution.options.attempts?.isLate == true, &output)
-    guard ended.state != .completed || !over.isEmpty else { return }
-    var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
-    guard ended.state != .completed else {
-      return report(notice, job, execution, ending: over, &output)
-    }
-    notice.kind = .failed
-    LastFailure(ended, attempt: execution.attempt, host: notice.host).describe(in: &notice)
-    raise(notice, job, execution, &output)
-  }
-
-  /// Ends the alerts that this execution resolves, and returns those whose recovery should be
-  /// reported. A return to normal run times is not worth a message.
-  private mutating func endAlerts(
-    of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, wasLate: Bool,
-    _ output: inout ApplyOutput
-  ) -> [NotifyPolicy.Kind] {
-    var watch = noticeState.watches[ended.job]
-    guard !watch.alerts.isEmpty else { return [] }
-    let over = watch.alerts.filter { kind in
-      switch kind {
-      case .ranTooLong: !wasLate && policy.longerThan.map { time - ended.last.started < $0 } ?? true
-      // A backlog that is processed late causes one alert, not one for each execution.
-      case .didNotStart: maxWait(of: job).map { time - $0.since < policy.startLimit } ?? true
-      default: ended.state == .completed
-      }
-    }
-    guard !over.isEmpty else { return [] }
-    watch.alerts.removeAll { over.contains($0) }
-    watch.nextCheck = time
-    noticeState.watches.set(watch, of: ended.job, &output)
-    return over.filter { $0 != .ranTooLong }
+    updateHealth(after: execution, ended, &output)
   }
 
   /// Records that scheduled runs were skipped.
@@ -82,10 +41,8 @@ extension StateMachine {
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
     if reason == .frozen || reason == .requested || reason == .excluded {
       expectSuccessAnew(ofJob: id, &output)
-    } else if !version.follows(.jobHealth), reason == .missed || reason == .queueFull,
-      !isStopped(job, in: jobs[version: jobs[job: job].current].queue)
-    {
-      raise(JobNotice(kind: .didNotStart, reason: reason.name), job, nil, &output)
+    } else if !version.follows(.jobHealth) {
+      noteSkipUpToVersion9(reason, of: job, &output)
     }
   }
 
@@ -95,19 +52,6 @@ extension StateMachine {
 
   func host(of attempt: AttemptRecord) -> String {
     [host(ofSession: attempt.session), attempt.details.host].first { !$0.isEmpty } ?? attempt.worker
-  }
-
-  /// Raises an alert, unless the job already has one of this kind.
-  mutating func raise(
-    _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
-  ) {
-    guard !version.follows(.jobHealth) else { return checkSoon(job, &output) }
-    let id = jobs[job: job].id
-    var watch = noticeState.watches[id]
-    guard !watch.alerts.contains(notice.kind), notifyPolicy(of: job) != nil else { return }
-    watch.alerts.append(notice.kind)
-    noticeState.watches.set(watch, of: id, &output)
-    report(notice, job, execution, ending: [], &output)
   }
 
   mutating func report(

@@ -95,41 +95,10 @@ extension StateMachine {
   private mutating func checkWatch(of id: RecordID, _ output: inout ApplyOutput) {
     guard let job = jobs.slot(of: id) else { return removeWatch(of: id, &output) }
     guard let policy = notifyPolicy(of: job) else { return updateWatch(of: job, &output) }
-    guard !version.follows(.jobHealth) else { return checkHealth(of: job, policy, &output) }
-    let start = checkStart(of: job, within: policy.startLimit, &output)
-    let success = policy.successWithin.map { checkSuccess(of: job, within: $0, &output) }
-    var watch = noticeState.watches[id]
-    watch.nextCheck = min(start, success ?? .distantFuture)
-    noticeState.watches.set(watch, of: id, &output)
-  }
-
-  /// Raises an alert if an execution has waited too long, and returns when to check again. An
-  /// execution that becomes ready later cannot be late until `limit` has passed.
-  private mutating func checkStart(
-    of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
-  ) -> Instant {
-    guard jobs[job: job].live > 0 else { return .distantFuture }
-    guard let (slot, since) = maxWait(of: job) else { return time + limit }
-    guard since + limit <= time else { return since + limit }
-    raise(
-      JobNotice(kind: .didNotStart, reason: "WAITING", limit: limit), job, executions[slot], &output
-    )
-    return .distantFuture
-  }
-
-  /// Raises an alert if the job has had no success within `limit`, and returns when to check again.
-  private mutating func checkSuccess(
-    of job: Int32, within limit: TimeSpan, _ output: inout ApplyOutput
-  ) -> Instant {
-    guard let since = successExpectedSince(of: job, within: limit, at: time) else {
-      return time + limit
+    guard version.follows(.jobHealth) else {
+      return checkWatchUpToVersion9(of: job, policy, &output)
     }
-    var watch = noticeState.watches[jobs[job: job].id]
-    if since > jobs[job: job].counts.statistics.lastSuccess.time { watch.expectedSince = since }
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
-    guard since + limit <= time else { return since + limit }
-    raise(JobNotice(kind: .noSuccess, limit: limit), job, nil, &output)
-    return .distantFuture
+    checkHealth(of: job, policy, &output)
   }
 
   /// Returns the start of the period within which a success is expected, or nil if that period has
@@ -211,50 +180,5 @@ extension StateMachine {
     freezes.all.reduce(max(queues[queue].updated, noticeState.watches.released)) {
       applies($1) ? max($0, $1.ended ?? .epoch) : $0
     }
-  }
-
-  // MARK: Ran too long, up to machine version 9
-
-  /// Returns when an attempt reaches `longer_than`, according to the definition that it runs.
-  @inline(__always)
-  private func overrunTime(of slot: Int32) -> Instant? {
-    guard !version.follows(.jobHealth) else { return nil }
-    return jobs[version: executions[slot].version].definition.policy.notify?.longerThan
-      .map { executions[slot].granted + $0 }
-  }
-
-  /// Sets the timer for an attempt that has just started or has been loaded.
-  mutating func watchDuration(of slot: Int32) {
-    guard let when = overrunTime(of: slot) else { return }
-    let item = TimerHeap.Item(when: when, id: executions[slot].id, slot: slot)
-    guard isPending(overrun: item) else { return }
-    noticeState.watches.overruns.insert(when, item.id, slot)
-    guard noticeState.watches.overruns.needsRebuild(live: Int(counts.running)) else { return }
-    var overruns = noticeState.watches.overruns
-    overruns.rebuild { isPending(overrun: $0) }
-    noticeState.watches.overruns = overruns
-  }
-
-  private func isPending(overrun item: TimerHeap.Item) -> Bool {
-    noticeState.watches.lastOverrun < item && executions.slot(of: item.id) == item.slot
-      && executions[item.slot].phase == .running && overrunTime(of: item.slot) == item.when
-  }
-
-  mutating func removeStaleOverruns() {
-    while let item = noticeState.watches.overruns.first, !isPending(overrun: item) {
-      noticeState.watches.overruns.removeFirst()
-    }
-  }
-
-  private mutating func reportOverrun(_ item: TimerHeap.Item, _ output: inout ApplyOutput) {
-    noticeState.watches.markHandled(overrun: item, &output)
-    let execution = executions[item.slot]
-    // An attempt from before a restore is not really running. It is only waiting to be declared
-    // lost.
-    guard execution.granted >= noticeState.watches.released else { return }
-    let notice = JobNotice(
-      kind: .ranTooLong, host: host(ofSession: execution.session),
-      limit: item.when - execution.granted)
-    raise(notice, execution.job, execution, &output)
   }
 }

@@ -50,11 +50,6 @@ extension StateMachine {
       ended.result = result
     }
     if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
-    if version.follows(.runContexts) {
-      // Computed arguments would copy the state machine (decision 0014).
-      let (jobVersion, started, hasSucceeded) = (before.version, ended.started, state == .completed)
-      ended.context = runContext(of: jobVersion, startedAt: started, hasSucceeded: hasSucceeded)
-    }
     if state == .failed || state == .timeout, UInt64(deadLetters.count) < settings.deadLetters,
       !before.options.isChild, !isOneOff(job: before.job)
     {
@@ -63,21 +58,10 @@ extension StateMachine {
       deadLetters.insert(letter)
       output.put(Keys.key(.deadLetter, before.id), letter.encoded())
     }
-    if version.follows(.executionIndex) {
-      ended.priority = before.priority
-      ended.labelHashes = before.labelHashes
-      if version.follows(.runContexts), !ended.last.details.host.isEmpty {
-        ended.labelHashes.append(
-          searchIndex.note(host: ended.last.details.host, in: index, &output))
-      }
-      if version.follows(.runContexts), ended.hasIgnoredFailures {
-        ended.labelHashes.append(ExecutionIndex.ignoredFailures)
-      }
-      searchIndex.insert(before.id, ended, &output)
-      outcomes.add(state, at: time, job: .none, &output)
-      if !before.options.isOwnPart {
-        jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
-      }
+    if version.follows(.runContexts) {
+      addToHistory(before, &ended, &output)
+    } else {
+      addToHistoryUpToVersion9(before, &ended, &output)
     }
     output.delete(.live, before.id)
     // Most chains of causes consist of one execution and its completion event. They need no index,
@@ -89,15 +73,7 @@ extension StateMachine {
     if !namesEvent { output.insert(.finished, before.id) { ended.write(to: &$0) } }
     enter(before, ended, &output)
 
-    counts.ended[Int(state.rawValue)] += 1
-    let isOwnPart = before.options.isOwnPart
-    if isOwnPart { jobs[job: before.job].liveParts -= 1 }
-    if isOwnPart, version.follows(.jobsCountWholeRuns) {
-      jobs[job: before.job].live -= 1
-    } else {
-      jobs[job: before.job].recordEnd(of: before.id, state, at: time)
-    }
-    touch(before.job)
+    countEnd(of: before, state)
     releaseVersion(before.version, &output)
     output.leaderEffects.append(.changed(execution: before.id))
     output.leaderEffects.append(.finished(execution: before.id))
@@ -112,6 +88,40 @@ extension StateMachine {
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     if jobs[job: before.job].deletion != .none { settleDeletion(of: before.job, &output) }
     if before.schedule != .none, !keepsClaims { finishRun(before, state, &output) }
+  }
+
+  /// Adds an execution that is ending to the indexes and statistics, and records its context.
+  private mutating func addToHistory(
+    _ before: LiveExecution, _ ended: inout FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    // Computed arguments would copy the state machine (decision 0014).
+    let (jobVersion, started, hasSucceeded) = (
+      before.version, ended.started, ended.state == .completed
+    )
+    ended.context = runContext(of: jobVersion, startedAt: started, hasSucceeded: hasSucceeded)
+    ended.priority = before.priority
+    ended.labelHashes = before.labelHashes
+    if !ended.last.details.host.isEmpty {
+      ended.labelHashes.append(searchIndex.note(host: ended.last.details.host, in: index, &output))
+    }
+    if ended.hasIgnoredFailures { ended.labelHashes.append(ExecutionIndex.ignoredFailures) }
+    searchIndex.insert(before.id, ended, &output)
+    outcomes.add(ended.state, at: time, job: .none, &output)
+    if !before.options.isOwnPart {
+      jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
+    }
+  }
+
+  private mutating func countEnd(of before: LiveExecution, _ state: ExecutionState) {
+    counts.ended[Int(state.rawValue)] += 1
+    let isOwnPart = before.options.isOwnPart
+    if isOwnPart { jobs[job: before.job].liveParts -= 1 }
+    if isOwnPart, version.follows(.jobsCountWholeRuns) {
+      jobs[job: before.job].live -= 1
+    } else {
+      jobs[job: before.job].recordEnd(of: before.id, state, at: time)
+    }
+    touch(before.job)
   }
 
   /// Removes a deleted job once nothing uses it. If fixed runs still need it after its own executions

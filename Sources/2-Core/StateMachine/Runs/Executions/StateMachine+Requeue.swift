@@ -39,35 +39,32 @@ extension StateMachine {
       new.options.flow = try flowOptions(repeating: source)
       planned.append(new)
     }
-    if version.follows(.startLimits) { try checkLimits(of: planned) }
-    if version.follows(.requeueKeepsKey) {
-      try checkLimits(of: planned.flatMap { unfinishedChildren(in: $0.options.flow?.plan ?? []) })
+    guard version.follows(.requeueKeepsKey) else {
+      return try requeueUpToVersion9(planned, command, principal: principal, &output)
     }
+    try checkLimits(of: planned)
+    try checkLimits(of: planned.flatMap { unfinishedChildren(in: $0.options.flow?.plan ?? []) })
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
     if command.options?.isDryRun == true { return [] }
     var created: [RecordID] = []
     for (index, source) in command.sources.enumerated() {
-      var new = planned[index]
-      new.origin = .requeue
-      new.contentType = source.contentType
-      new.priority = source.priority
-      new.requeuedFrom = source.execution
+      var new = planned[index].repeating(source, for: principal)
       // The handler still sees the original schedule, but the execution is not one of its runs, so
       // the overlap policy and the schedule's counts ignore it.
-      if version.follows(.requeueKeepsCause) { new.inherited = source.cause }
-      new.cause = source.execution
-      new.root = source.root
-      new.labels = source.labels
-      new.placement = source.placement
-      new.principal = principal
-      if version.follows(.requeueKeepsKey) { new.dedupKey = dedupKey(of: new, repeating: source) }
+      new.inherited = source.cause
+      new.dedupKey = dedupKey(of: new, repeating: source)
       if let version = kept[index] { fix(&new, to: version, &output) }
-      let id = createExecution(new, &output)
-      created.append(id)
-      output.put(Keys.key(.requeued, source.execution.rawValue), RequeueLink.encode(id))
-      discard(source.execution, &output)
+      created.append(createRequeued(new, &output))
     }
     return created
+  }
+
+  /// Creates the execution, and links the original to it.
+  mutating func createRequeued(_ new: NewExecution, _ output: inout ApplyOutput) -> RecordID {
+    let id = createExecution(new, &output)
+    output.put(Keys.key(.requeued, new.requeuedFrom.rawValue), RequeueLink.encode(id))
+    discard(new.requeuedFrom, &output)
+    return id
   }
 
   /// Returns the children, at any depth, that a requeued flow will create again.
@@ -94,6 +91,22 @@ extension StateMachine {
     output.delete(Keys.key(.deadLetter, execution))
     ledger.note(.unmeasured(execution), &output)
     return true
+  }
+}
+
+extension NewExecution {
+  func repeating(_ source: RequeueSource, for principal: String) -> NewExecution {
+    var new = self
+    new.origin = .requeue
+    new.contentType = source.contentType
+    new.priority = source.priority
+    new.requeuedFrom = source.execution
+    new.cause = source.execution
+    new.root = source.root
+    new.labels = source.labels
+    new.placement = source.placement
+    new.principal = principal
+    return new
   }
 }
 

@@ -86,7 +86,12 @@ extension StateMachine {
   private mutating func reportLate(
     _ execution: LiveExecution, _ output: inout ApplyOutput
   ) {
-    raise(JobNotice(kind: .ranTooLong, reason: "LATE"), execution.job, execution, &output)
+    if version.follows(.jobHealth) {
+      checkSoon(execution.job, &output)
+    } else {
+      raiseUpToVersion9(
+        JobNotice(kind: .ranTooLong, reason: "LATE"), execution.job, execution, &output)
+    }
     announce(
       execution, job: jobs[job: execution.job].name, execution.state(at: time),
       as: "execution.late", &output)

@@ -80,3 +80,13 @@ extension JobDefinition {
     return names
   }
 }
+
+extension Job {
+  mutating func mergeTargetUpToVersion9(of new: Job) {
+    if !steps.isEmpty {
+      target = nil
+    } else if (try? FlowCheck.target(target, "")) == nil {
+      target = new.target
+    }
+  }
+}
