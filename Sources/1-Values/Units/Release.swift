@@ -1,6 +1,6 @@
 /// The version of this build, as `--version`, the status, backups and the log show it.
 public enum Release {
-  public static let version = "0.4.0"
+  public static let version = "0.5.0"
 
   /// A warning for people who might measure or deploy this build. It is nil if the build is optimized.
   ///

@@ -17,28 +17,21 @@ public import Units
 public enum MachineVersion: UInt32, Sendable, CaseIterable {
   /// Every build knows this version, and a new cluster starts with it.
   case v1 = 1
-  /// Attempts record how they ended, so that a repeated report can be answered. Release 0.1.0.
-  case v2 = 2
-  /// Resources that an operator disabled stay disabled after a deploy, modules have a history,
-  /// requeues have options, and unknown fields are refused.
-  case v3 = 3
-  /// Large batches and removals are applied in steps; queues and schedules have limits.
-  case v4 = 4
-  /// Tokens, bindings and audit events.
-  case v5 = 5
-  /// Indexes of ended executions, operations, statistics, payload schemas and skipping of scheduled
-  /// runs.
-  case v6 = 6
-  /// Freezes, sign-ins and the history of skipped runs.
-  case v7 = 7
-  /// The leader may request a smaller step of a large batch. Release 0.2.0.
-  case v8 = 8
-  /// Function handlers, worker capabilities, and jobs that follow changes to their module. Release
-  /// 0.3.0.
-  case v9 = 9
-  /// The health of jobs, hosts as resources, and notifications that cannot block each other.
-  /// Release 0.4.0.
-  case v10 = 10
+  /// Attempts record how they ended, so that a repeated report can be answered.
+  case v2
+  /// `VersionRule` lists what each of these versions changed.
+  case v3, v4, v5, v6, v7, v8, v9, v10, v11
+
+  /// The release whose newest version this is. It freezes this version and all earlier ones.
+  public var release: String? {
+    switch self {
+    case .v2: "0.1.0"
+    case .v8: "0.2.0"
+    case .v9: "0.3.0"
+    case .v10: "0.4.0"
+    case .v1, .v3, .v4, .v5, .v6, .v7, .v11: nil
+    }
+  }
 
   // The cluster's version is a plain number, because a log may contain a version that this build
   // does not know.
@@ -55,7 +48,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
 extension StateMachine {
   public static let firstVersion = MachineVersion.v1.rawValue
   /// The newest version that this build knows.
-  public static let newestVersion = MachineVersion.v10.rawValue
+  public static let newestVersion = MachineVersion.v11.rawValue
 
   mutating func raiseVersion(
     _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
