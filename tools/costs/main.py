@@ -28,7 +28,7 @@ from cluster import ROLES, ClockedCluster
 
 BUDGETS = Path(__file__).with_name("budgets.json")
 MEASURES = ("instructions", "allocations")
-ROUNDS = 16
+ROUNDS, FAST_ROUNDS = 16, 4
 # The rounds needed before the nodes treat the load as heavy. Until then, they buffer few changes.
 WARM_UP_ROUNDS = {"enqueue": 8, "keyed": 8, "publish": 8, "life": 3}
 MAX_EXCESS_PERCENT = 5
@@ -63,6 +63,11 @@ def parse() -> argparse.Namespace:
     )
     either("--write", action="store_true", help="save the counts as the new budgets")
     add(
+        "--fast",
+        action="store_true",
+        help="measure fewer rounds on the unoptimized build, which has its own budgets",
+    )
+    add(
         "--keep",
         action="store_true",
         help="keep the logs, and the profiles for callgrind_annotate",
@@ -72,7 +77,7 @@ def parse() -> argparse.Namespace:
         "--bin",
         type=Path,
         metavar="DIR",
-        help="use clusterd and clusterctl from DIR (default: build them in .build/release)",
+        help="use clusterd and clusterctl from DIR (default: build them)",
     )
     add("--dir", type=Path, help="keep temporary data in DIR (default: $TMPDIR or /tmp)")
     add("--port", type=int, metavar="P", help="use ports P to P+2 (default: free ports)")
@@ -83,7 +88,7 @@ def parse() -> argparse.Namespace:
     return options
 
 
-def measure(cluster: ClockedCluster, works: list[str]) -> dict[str, dict]:
+def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str, dict]:
     cluster.start()
     driver = Driver(cluster)
     before = cluster.control("status")
@@ -95,7 +100,7 @@ def measure(cluster: ClockedCluster, works: list[str]) -> dict[str, dict]:
             driver.round(work)
         cluster.callgrind("instrumentation", "on")
         cluster.callgrind("zero")
-        for _ in range(ROUNDS):
+        for _ in range(rounds):
             driver.round(work)
         driver.drain()
         cluster.callgrind("dump")
@@ -106,7 +111,7 @@ def measure(cluster: ClockedCluster, works: list[str]) -> dict[str, dict]:
             for name in MEASURES:
                 counts[name] = counts[f"loop_{name}"] + counts[f"other_{name}"]
         results[work] = {
-            role: {name: round(count / (ROUNDS * ROUND), 1) for name, count in counts.items()}
+            role: {name: round(count / (rounds * ROUND), 1) for name, count in counts.items()}
             for role, counts in sums.items()
         }
     after = cluster.control("status")
@@ -129,9 +134,11 @@ def print_table(results: dict[str, dict]) -> None:
             print(f"{work:9}{role:9}" + "".join(cells))
 
 
-def check_or_write_budgets(results: dict[str, dict], write: bool) -> None:
+def check_or_write_budgets(results: dict[str, dict], write: bool, fast: bool) -> None:
     machines = json.loads(BUDGETS.read_text())
-    budgets = machines.setdefault(platform.machine(), {})
+    kind = platform.machine() + (" unoptimized" if fast else "")
+    update = "tools/cost --write" + (" --fast" if fast else "")
+    budgets = machines.setdefault(kind, {})
     counts = {
         f"{work} {role} {name}": results[work][role][name]
         for work in results
@@ -143,7 +150,7 @@ def check_or_write_budgets(results: dict[str, dict], write: bool) -> None:
         BUDGETS.write_text(json.dumps(machines, indent=2) + "\n")
         return
     if missing := counts.keys() - budgets.keys():
-        fail(f"no budget for {min(missing)} on {platform.machine()}: run tools/cost --write", 69)
+        fail(f"no budget for {min(missing)} on {kind}: run {update}", 69)
     over = [
         name for name in counts if counts[name] > budgets[name] * (1 + MAX_EXCESS_PERCENT / 100)
     ]
@@ -154,7 +161,7 @@ def check_or_write_budgets(results: dict[str, dict], write: bool) -> None:
         )
     if over:
         print(
-            "to inspect the profiles, use --keep; to accept the new cost, run tools/cost --write",
+            f"to inspect the profiles, use --keep; to accept the new cost, run {update}",
             file=sys.stderr,
         )
     print(f"{len(counts) - len(over)} passed, {len(over)} failed", file=sys.stderr)
@@ -166,10 +173,10 @@ def main() -> None:
     if not shutil.which("valgrind"):
         fail("valgrind is missing: run tools/setup --cost", 69)
     if not options.bin:
-        subprocess.run(
-            [ROOT / "tools/build", "clusterd", "clusterctl"], stdout=sys.stderr, check=True
-        )
-    programs = (options.bin or ROOT / ".build/release").resolve()
+        build = [str(ROOT / "tools/build"), "clusterd", "clusterctl"] + ["--fast"] * options.fast
+        options.bin = Path(subprocess.check_output(build, text=True).strip())
+    programs = options.bin.resolve()
+    rounds = FAST_ROUNDS if options.fast else ROUNDS
     for name in ("clusterd", "clusterctl"):
         if not (programs / name).is_file():
             fail(f"{name} not found in {programs}", 69)
@@ -178,19 +185,19 @@ def main() -> None:
     folder = Path(tempfile.mkdtemp(prefix="cost.", dir=options.dir)).resolve()
     cluster = ClockedCluster(programs, folder, options.port)
     try:
-        results = measure(cluster, options.work)
+        results = measure(cluster, options.work, rounds)
     finally:
         cluster.stop()
         shutil.rmtree(folder / "data" if options.keep else folder, ignore_errors=True)
         if options.keep:
-            print(f"profiles of {ROUNDS * ROUND} operations each are in {folder}", file=sys.stderr)
+            print(f"profiles of {rounds * ROUND} operations each are in {folder}", file=sys.stderr)
     if options.output == "json":
         print(json.dumps(results))
     else:
         print_table(results)
     sys.stdout.flush()
     if options.check or options.write:
-        check_or_write_budgets(results, options.write)
+        check_or_write_budgets(results, options.write, options.fast)
 
 
 if __name__ == "__main__":
