@@ -12,6 +12,7 @@ struct Rules {
     "Units", "Messages", "Raft", "Journal", "Cron", "StateMachine", "Scheduler", "Replica",
   ]
   static let indeterminate = ["Date(", "UUID(", "Float", "Double", "SystemRandomNumberGenerator"]
+  static let versionComparisons = [">= .v", "< .v", ">= MachineVersion.v", "< MachineVersion.v"]
   static let sleepCalls = ["sleep(", "usleep(", "nanosleep(", "Task.sleep"]
   static let fileLength = 500
   /// The formatter breaks code at 100 columns. Comments and literals, which it leaves alone, may
@@ -75,6 +76,12 @@ struct Rules {
     if !file.isTest, file.target != "SystemClock" {
       found += words(["CLOCK_REALTIME", "time(nil)"], in: file, lines) { word, line, _ in
         contains(word, in: split(line).code) ? "\(word): use WallClock.now" : nil
+      }
+    }
+    if !file.isTest {
+      found += words(versionComparisons, in: file, lines) { word, line, _ in
+        split(line).code.components(after: word).contains { $0.first?.isNumber == true }
+          ? "a comparison with a machine version: name the difference in VersionRule" : nil
       }
     }
     if !file.isTest, !mayReadSentences.contains(where: file.path.hasPrefix) {

@@ -1,0 +1,53 @@
+import Foundation
+import Testing
+
+/// Checks that the directories, the dependencies and the table of versions describe the same design.
+@Suite struct DesignTests {
+  /// The directory of each target in `Sources`, such as `2-Core`. The names sort from the lowest layer up.
+  let layers: [String: String]
+  let table: ImportTable
+
+  init() throws {
+    table = ImportTable(package: try Tree.read("Package.swift"))
+    let folders = Tree.paths(in: "Sources").map { $0.split(separator: "/") }.filter {
+      $0.count == 3
+    }
+    layers = Dictionary(uniqueKeysWithValues: folders.map { (String($0[2]), String($0[1])) })
+  }
+
+  @Test func noTargetDependsOnAHigherLayer() {
+    #expect(layers["Raft"] == "2-Core")
+    for (target, layer) in layers {
+      let higher = table.dependencies[target, default: []].filter { layers[$0] ?? "" > layer }
+      #expect(higher.isEmpty, "\(target) is in \(layer)")
+    }
+  }
+
+  @Test func testsAreInTheLayerOfTheirTarget() {
+    for file in Tree.files where file.isTest && file.target.hasSuffix("Tests") {
+      guard let layer = layers[String(file.target.dropLast("Tests".count))] else { continue }
+      #expect(file.path.hasPrefix("Tests/\(layer)/"))
+    }
+  }
+
+  /// Otherwise every change of the state machine would recompile these large targets.
+  @Test(arguments: ["Console", "Control"])
+  func userInterfaceDoesNotDependOnTheStateMachine(_ target: String) {
+    var (reached, pending) = (Set<String>(), [target])
+    while let name = pending.popLast() {
+      if reached.insert(name).inserted { pending += table.dependencies[name] ?? [] }
+    }
+    #expect(reached.contains("CMessages"), "the search must reach indirect dependencies")
+    #expect(!reached.contains("StateMachine"))
+  }
+
+  @Test func everyVersionRuleIsUsed() throws {
+    func names(after prefix: String, in text: String) -> [String] {
+      text.components(after: prefix).map { String($0.prefix { $0.isLetter || $0.isNumber }) }
+    }
+    let rules = try Tree.read("Sources/2-Core/StateMachine/Versions/VersionRule.swift")
+    let used = Tree.files.filter { !$0.isTest }.flatMap { names(after: "follows(.", in: $0.text) }
+    let unused = Set(names(after: "static let ", in: rules)).subtracting(used)
+    #expect(!used.isEmpty && unused.isEmpty, "\(unused.sorted())")
+  }
+}
