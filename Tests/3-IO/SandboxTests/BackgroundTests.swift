@@ -27,9 +27,7 @@ import Units
   private func canWrite(in directory: String) -> Bool {
     try? FileManager.default.removeItem(atPath: directory + "/written")
     _ = FileManager.default.createFile(atPath: directory + "/write", contents: nil)
-    let end = BootClock.now + .seconds(20)
-    while !HostFiles.isFile(directory + "/written"), BootClock.now < end { usleep(10_000) }
-    return HostFiles.isFile(directory + "/written")
+    return SupervisorFixture.waitUntil { HostFiles.isFile(directory + "/written") }
   }
 
   private func groups(of supervisor: Int32) -> [String] {
@@ -44,7 +42,7 @@ import Units
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     let daemon = try startDaemon(fixture)
     let drain = try #require(SupervisorFixture.parent(of: daemon))
-    #expect(try fixture.run("setsid sleep 50 &").survivorsKilled == 1)
+    #expect(try fixture.run("setsid sleep 600 &").survivorsKilled == 1)
     #expect(canWrite(in: fixture.directory))
 
     if isKilled { kill(fixture.supervisor.pid, SIGKILL) } else { fixture.supervisor.close() }
@@ -92,7 +90,7 @@ import Units
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     let daemon = try startDaemon(fixture)
     // The handler even answers SIGTERM with success.
-    let attempt = try fixture.start("trap 'exit 0' TERM; setsid sleep 50 & echo $$ $!; wait") {
+    let attempt = try fixture.start("trap 'exit 0' TERM; setsid sleep 600 & echo $$ $!; wait") {
       $0.keepsBackground = true
     }
     let pids = SupervisorFixture.pids(try fixture.firstOutput(of: attempt))
@@ -129,7 +127,7 @@ import Units
   func nextRunSeesTheDaemonButNoSecretFile(_ user: TestHost.User, _ isolates: Bool) throws {
     let host = try TestHost(user)
     let first = try host.node(isolates: isolates)
-    let end = try first.run("cat ../secrets/key >&2; setsid sleep 50 & echo $!") {
+    let end = try first.run("cat ../secrets/key >&2; setsid sleep 600 & echo $!") {
       $0.place(1)
       ($0.isCommand, $0.keepsBackground, $0.secretFiles) = (
         true, true, ["key": Bytes("value".utf8)]
@@ -153,7 +151,7 @@ import Units
 
   @Test func attemptThatWaitsNamesItsProcesses() throws {
     let fixture = try SupervisorFixture()
-    let attempt = try fixture.start("setsid sleep 50 & echo $!") { $0.waitsForBackground = true }
+    let attempt = try fixture.start("setsid sleep 600 & echo $!") { $0.waitsForBackground = true }
     let list = try fixture.await { if case .waiting(attempt, let list) = $0 { list } else { nil } }
     let pid = try #require(SupervisorFixture.pids(fixture.text(attempt, .output)).first)
     #expect(list.description == "sleep (pid \(pid))")

@@ -22,7 +22,7 @@ import Units
   private func call(_ fixture: SupervisorFixture, _ command: String) throws {
     let call = HandlerCall(
       process: 1, variables: [], payload: Bytes(command.utf8),
-      deadline: BootClock.now + .seconds(30))
+      deadline: BootClock.now + .minutes(10))
     try fixture.supervisor.send(.call(call))
   }
 
@@ -32,7 +32,7 @@ import Units
 
   @Test(arguments: [false, true]) func limitsAndLeftoversEndTheProcess(controlGroups: Bool) throws {
     let cases: [(String, HandlerEndReason, survivors: UInt32)] = [
-      ("echo 1234567; sleep 60 &", .exited, 1), ("echo 12345678901", .output, 0),
+      ("echo 1234567; sleep 600 &", .exited, 1), ("echo 12345678901", .output, 0),
       ("head -c 3000000 /dev/zero > file", .scratch, 0),
     ]
     for (command, reason, survivors) in cases {

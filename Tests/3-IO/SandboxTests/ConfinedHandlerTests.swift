@@ -29,14 +29,14 @@ struct ConfinedHandlerTests {
     for (trap, grace, code) in [
       ("exit 7", TimeSpan.seconds(9), Int32(7)), ("", .milliseconds(20), -1),
     ] {
-      let attempt = try node.start("trap '\(trap)' TERM; setsid sleep 30 & echo; wait") {
+      let attempt = try node.start("trap '\(trap)' TERM; setsid sleep 600 & echo; wait") {
         $0.place(sandbox: SandboxPolicy())
       }
       _ = try node.firstOutput(of: attempt)
       try node.supervisor.send(.terminate(attempt: attempt, grace: grace))
       #expect(try node.end(of: attempt).exitCode == code)
     }
-    let last = try node.start("sleep 30") { $0.place(sandbox: SandboxPolicy()) }
+    let last = try node.start("sleep 600") { $0.place(sandbox: SandboxPolicy()) }
     let pid = try node.await { if case .started(last, let pid) = $0 { pid } else { nil } }
     #expect(SupervisorFixture.isAlive(pid))
     kill(node.supervisor.pid, SIGKILL)
@@ -75,7 +75,7 @@ struct ConfinedHandlerTests {
     #expect(found == allowed)
     try ScratchSpace.remove("1", in: host.temporary.path + "/nodes/n1/worker/scratch")
     #expect(HostFiles.isFile(host.temporary.path + "/nodes/n2/log"))
-    let end = try node.run("trap '' TERM; sleep 30") {
+    let end = try node.run("trap '' TERM; sleep 600") {
       $0.place(2, sandbox: sandbox)
       ($0.user, $0.deadline) = (TestHost.guest, BootClock.now + .milliseconds(50))
     }

@@ -8,7 +8,7 @@ import Units
 /// What becomes of a handler's other processes after its end.
 @Suite struct FinishingTests {
   /// Longer than any wait of the fixture, so a test fails if the supervisor sits it out.
-  static let long = TimeSpan.seconds(25)
+  static let long = TimeSpan.minutes(10)
 
   @Test(arguments: [true, false])
   func filtersWriteTheirLastLines(_ controlGroups: Bool) throws {
@@ -41,7 +41,7 @@ import Units
   }
 
   @Test(
-    .tags(.timingSensitive), arguments: ["exec sleep 50", "while :; do echo on; sleep 0.01; done"])
+    arguments: ["exec sleep 600", "while :; do echo on; sleep 0.01; done"])
   func killsADaemonThatStays(_ daemon: String) throws {
     let fixture = try SupervisorFixture()
     let end = try fixture.run("setsid sh -c '\(daemon)' & echo $! >&2") {
@@ -55,10 +55,12 @@ import Units
 
   enum Cause: CaseIterable { case lease, cancellation, deadline, workerEnd }
 
-  @Test(.tags(.timingSensitive), arguments: Cause.allCases)
+  @Test(arguments: Cause.allCases)
   func endsEarly(_ cause: Cause) throws {
     let fixture = try SupervisorFixture()
-    let attempt = try fixture.start("setsid sleep 50 & echo $$ $!") {
+    // The supervisor's own start must not count towards the deadline.
+    _ = try fixture.features()
+    let attempt = try fixture.start("setsid sleep 600 & echo $$ $!") {
       $0.limits.finishing = Self.long
       if cause == .deadline { $0.deadline = BootClock.now + .seconds(3) }
     }

@@ -25,7 +25,7 @@ struct IsolationTests {
     let host = try TestHost(user)
     let node = try host.node(isolates: mode != .off)
     _ = try host.node("n2")
-    let other = try node.start("exec sleep 30") { $0.place(2) }
+    let other = try node.start("exec sleep 600") { $0.place(2) }
     let victim = try node.await { if case .started(other, let pid) = $0 { pid } else { nil } }
     let supervisor = node.supervisor.pid
     let links = [
@@ -85,7 +85,7 @@ struct IsolationTests {
       unix = [socket.create_server(name, family=socket.AF_UNIX) for name in ("/srv/socket", "\(abstract)")]
       tcp = socket.create_server(("127.0.0.1", 0))
       print(tcp.getsockname()[1], end="", flush=True)
-      time.sleep(30)
+      time.sleep(600)
       """
     let port = try node.firstOutput(of: node.start("python3 -c '\(server)'") { $0.place(2) })
     func connect(_ family: String, _ address: String) -> String {

@@ -18,7 +18,7 @@ import Units
         $0.limits.scratch = .mebibytes(1)
       }
       #expect(full.reason == .scratch)
-      let attempt = try node.start("echo $PPID; exec sleep 60") { $0.place() }
+      let attempt = try node.start("echo $PPID; exec sleep 600") { $0.place() }
       let keeper = try #require(SupervisorFixture.pids(node.firstOutput(of: attempt)).first)
       let maps = String(decoding: Kernel.contents("/proc/\(keeper)/maps") ?? [], as: UTF8.self)
       #expect(maps.contains("libc.so") && !maps.contains("libstdc++"), "\(maps)")

@@ -10,10 +10,10 @@ import Units
   /// Starts a child, a grandchild, a process in its own session, and a daemon that forked twice,
   /// opened a session and cleared its environment. Prints their PIDs and waits.
   static let processTree = """
-    sleep 50 & echo $!
-    sh -c 'sleep 50 & echo $!; wait' &
-    setsid sh -c 'echo $$; exec sleep 50' &
-    (env -i /usr/bin/setsid /bin/sh -c 'echo $$; exec /bin/sleep 50' &) &
+    sleep 600 & echo $!
+    sh -c 'sleep 600 & echo $!; wait' &
+    setsid sh -c 'echo $$; exec sleep 600' &
+    (env -i /usr/bin/setsid /bin/sh -c 'echo $$; exec /bin/sleep 600' &) &
     echo $$
     """
 
@@ -43,10 +43,12 @@ import Units
     #expect(!pids.contains { SupervisorFixture.isAlive($0) })
   }
 
-  @Test(.tags(.timingSensitive), arguments: [true, false])
+  @Test(arguments: [true, false])
   func killsAllProcessesAtTheDeadline(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
-    let (attempt, pids) = try processTree(fixture, "trap '' TERM; while :; do sleep 1; done")
+    let (attempt, pids) = try processTree(
+      fixture, "trap '' TERM; echo >&2; while :; do sleep 1; done")
+    try fixture.await { _ in fixture.text(attempt, .error).isEmpty ? nil : () }
     try fixture.supervisor.send(.extend(attempt: attempt, deadline: BootClock.now))
     let end = try fixture.end(of: attempt)
     #expect(end.reason == .timedOut)
@@ -57,9 +59,9 @@ import Units
   @Test(arguments: [true, false])
   func endOfAnAttemptKillsNoProcessOfAnother(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
-    let script = "sleep 50 & setsid sleep 50 & echo $!; echo $$; wait"
+    let script = "sleep 600 & setsid sleep 600 & echo $!; echo $$; wait"
     let other = try fixture.start(script)
-    let mine = try fixture.start("(setsid sleep 50 &); sleep 0.2")
+    let mine = try fixture.start("(setsid sleep 600 &); sleep 0.2")
     let pids = try fixture.await { _ -> [Int32]? in
       let pids = SupervisorFixture.pids(fixture.text(other, .output))
       return pids.count == 2 ? pids : nil
@@ -81,22 +83,19 @@ import Units
     #expect(!pids.contains { SupervisorFixture.isAlive($0) })
   }
 
-  @Test(.tags(.timingSensitive))
-  func sendsSIGTERMBeforeSIGKILL() throws {
+  @Test func sendsSIGTERMBeforeSIGKILL() throws {
     let fixture = try SupervisorFixture()
     let attempt = try fixture.start(
       "trap 'echo bye; exit 9' TERM; echo up; while :; do sleep 0.02; done")
     try fixture.await { _ in fixture.text(attempt, .output) == "up\n" ? () : nil }
-    try fixture.supervisor.send(.terminate(attempt: attempt, grace: .seconds(9)))
+    try fixture.supervisor.send(.terminate(attempt: attempt, grace: .minutes(10)))
     let end = try fixture.end(of: attempt)
     #expect(end.reason == .terminated)
     #expect(end.exitCode == 9)
     #expect(fixture.text(attempt, .output) == "up\nbye\n")
-    #expect(end.wall < .seconds(5))
   }
 
-  @Test(.tags(.timingSensitive))
-  func killsAfterTheGraceTimeOfATimeout() throws {
+  @Test func killsAfterTheGraceTimeOfATimeout() throws {
     let fixture = try SupervisorFixture()
     let attempt = try fixture.start("trap '' TERM; echo up; while :; do sleep 0.02; done") {
       $0.grace = .milliseconds(150)
@@ -110,14 +109,16 @@ import Units
     #expect(BootClock.now - deadline >= .milliseconds(150))
   }
 
-  @Test(.tags(.timingSensitive))
-  func killsAStoppedHandler() throws {
+  @Test func killsAStoppedHandler() throws {
     let fixture = try SupervisorFixture()
-    let end = try fixture.run("kill -STOP $$") {
-      $0.deadline = BootClock.now + .milliseconds(100)
-      $0.grace = .milliseconds(50)
+    let attempt = try fixture.start("echo $$; kill -STOP $$") { $0.grace = .milliseconds(50) }
+    let pid = try #require(SupervisorFixture.pids(try fixture.firstOutput(of: attempt)).first)
+    let isStopped = SupervisorFixture.waitUntil {
+      String(decoding: Kernel.contents("/proc/\(pid)/stat") ?? [], as: UTF8.self).contains(") T ")
     }
-    #expect(end.reason == .timedOut)
+    try #require(isStopped)
+    try fixture.supervisor.send(.extend(attempt: attempt, deadline: BootClock.now))
+    #expect(try fixture.end(of: attempt).reason == .timedOut)
   }
 
   @Test func killsAllProcessesWhenTheLeaseExpires() throws {
@@ -133,8 +134,8 @@ import Units
 
   @Test func eachAttemptIsKilledAtItsOwnTimeAfterTheLease() throws {
     let fixture = try SupervisorFixture()
-    let short = try fixture.start("echo up; exec sleep 50")
-    let long = try fixture.start("echo up; exec sleep 50") { $0.beyondLease = .milliseconds(700) }
+    let short = try fixture.start("echo up; exec sleep 600")
+    let long = try fixture.start("echo up; exec sleep 600") { $0.beyondLease = .milliseconds(700) }
     try fixture.await { _ in fixture.text(long, .output).hasPrefix("up") ? () : nil }
     let until = BootClock.now
     try fixture.supervisor.send(.lease(until: until))
@@ -145,14 +146,16 @@ import Units
 
   @Test func handlerRunsWhileTheLeaseIsRenewed() throws {
     let fixture = try SupervisorFixture()
-    let attempt = try fixture.start("echo up; exec sleep 50")
+    let attempt = try fixture.start("echo up; exec sleep 600")
     try fixture.await { _ in fixture.text(attempt, .output).hasPrefix("up") ? () : nil }
-    // Each renewal comes well before the last lease ends. Together they last longer than the first.
+    // The supervisor is stopped meanwhile, so that the renewal cannot come late.
     let first = BootClock.now + .milliseconds(900)
-    while BootClock.now < first + .milliseconds(300) {
-      try fixture.supervisor.send(.lease(until: BootClock.now + .milliseconds(900)))
-      usleep(50_000)
+    do {
+      kill(fixture.supervisor.pid, SIGSTOP)
+      defer { kill(fixture.supervisor.pid, SIGCONT) }
+      for until in [first, first + .hours(1)] { try fixture.supervisor.send(.lease(until: until)) }
     }
+    #expect(SupervisorFixture.waitUntil { BootClock.now > first + .milliseconds(300) })
     try fixture.supervisor.send(.terminate(attempt: attempt, grace: .seconds(5)))
     #expect(try fixture.end(of: attempt).reason == .terminated)
   }
@@ -182,23 +185,30 @@ import Units
   /// shutdown.
   @Test func reportsHandlersEndedByAServiceStopAsTerminated() throws {
     let fixture = try SupervisorFixture()
-    let scripts = ["exec sleep 50", "sleep 50", "trap 'exit 3' TERM; while :; do sleep 0.02; done"]
-    for script in scripts {
+    var scripts = [
+      "exec sleep 600", "sleep 600", "trap 'exit 3' TERM; while :; do sleep 0.02; done",
+    ]
+    while let script = scripts.first {
       let attempt = try fixture.start("echo $$; " + script)
       let pid = try #require(SupervisorFixture.pids(try fixture.firstOutput(of: attempt)).first)
       // A handler that the signal itself ends is recognized in either order. One that exits with
       // its own status is recognized only if the supervisor gets the signal first.
       let order =
         script.hasPrefix("trap") ? [fixture.supervisor.pid, pid] : [pid, fixture.supervisor.pid]
-      for process in order {
-        kill(process, SIGTERM)
-        usleep(30_000)
-      }
-      #expect(try fixture.end(of: attempt).reason == .terminated, "\(script)")
+      let began = BootClock.now
+      kill(order[0], SIGTERM)
+      usleep(30_000)
+      kill(order[1], SIGTERM)
+      let isOneStop = BootClock.now - began < RunningAttempt.terminationWindow
+      let end = try fixture.end(of: attempt)
+      // If this thread was held up between the signals, either verdict is right.
+      guard isOneStop else { continue }
+      #expect(end.reason == .terminated, "\(script)")
+      scripts.removeFirst()
     }
     // A handler that alone gets the signal has failed, and so has one that starts later and exits
     // with an error.
-    let alone = try fixture.start("echo $$; exec sleep 50")
+    let alone = try fixture.start("echo $$; exec sleep 600")
     kill(try #require(SupervisorFixture.pids(try fixture.firstOutput(of: alone)).first), SIGTERM)
     let end = try fixture.end(of: alone)
     #expect(end.reason == .exited)
@@ -212,7 +222,7 @@ import Units
     let handler = try fixture.await { if case .started(_, let pid) = $0 { pid } else { nil } }
     let unrelatedProcess = Process()
     unrelatedProcess.executableURL = URL(fileURLWithPath: "/bin/sleep")
-    unrelatedProcess.arguments = ["50"]
+    unrelatedProcess.arguments = ["600"]
     try unrelatedProcess.run()
     defer { unrelatedProcess.terminate() }
     // Kills the handler's keeper first, since it would clean up.
@@ -243,7 +253,7 @@ import Units
         $0.hasPrefix(ControlGroups.prefix) && $0.contains(".\(fixture.supervisor.pid).")
       }
     }
-    _ = try fixture.run("(setsid sleep 50 &); true")
+    _ = try fixture.run("(setsid sleep 600 &); true")
     #expect(try fixture.enforced().contains("by control group") == !groups().isEmpty)
     fixture.supervisor.close()
     #expect(SupervisorFixture.waitUntilGone([fixture.supervisor.pid]))

@@ -15,10 +15,10 @@ import Units
 
   /// Allocates and touches the given number of MiB, then sleeps.
   static func allocating(_ mebibytes: Int) -> String {
-    "python3 -c 'import time; b = bytearray(\(mebibytes) << 20); time.sleep(9)'"
+    "python3 -c 'import time; b = bytearray(\(mebibytes) << 20); time.sleep(600)'"
   }
 
-  @Test(.tags(.timingSensitive), arguments: [true, false])
+  @Test(arguments: [true, false])
   func memoryLimitAppliesToAllProcessesTogether(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     // Each process stays below the limit, and only their sum exceeds it.
@@ -26,7 +26,6 @@ import Units
       $0.limits.memory = .mebibytes(96)
     }
     #expect(end.reason == .memory)
-    #expect(end.wall < .seconds(8))
   }
 
   /// A script without `set -e` continues after a step was killed. The reported reason must not
@@ -42,13 +41,14 @@ import Units
     #expect(end.reason == .memory)
   }
 
-  @Test(.tags(.timingSensitive)) func endsAHandlerOverItsProcessorTime() throws {
+  @Test func endsAHandlerOverItsProcessorTime() throws {
     let fixture = try SupervisorFixture()
-    let end = try fixture.run("while :; do :; done") { $0.limits.cpuSeconds = 1 }
+    let end = try fixture.run("ulimit -St; while :; do :; done") { $0.limits.cpuSeconds = 1 }
     #expect(end.reason == .cpu)
     #expect(end.signal == SIGXCPU)
-    // The kernel compares with a coarser count than it reports.
-    #expect(end.cpu >= .milliseconds(800))
+    #expect(fixture.text(end.attempt, .output) == "1\n")
+    // The kernel compares with whole ticks, of which a process on a shared core uses only a part.
+    #expect(end.cpu >= .milliseconds(250))
   }
 
   @Test func limitsFileSizeAndOpenFiles() throws {
@@ -63,15 +63,14 @@ import Units
     #expect(fixture.text(open.attempt, .output) == "32\n0\n")
   }
 
-  @Test(.tags(.timingSensitive), arguments: [true, false])
+  @Test(arguments: [true, false])
   func limitsProcesses(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
-    let script = "for i in $(seq 40); do sleep 9 & done; echo all; wait"
+    let script = "for i in $(seq 40); do sleep 600 & done; echo all; wait"
     let end = try fixture.run(script) { $0.limits.processes = 12 }
     // The fork fails (with a control group, or for a user other than root), or the sampling ends
     // the attempt.
     #expect(end.reason == .processes || end.exitCode != 0)
-    #expect(end.wall < .seconds(5))
   }
 }
 

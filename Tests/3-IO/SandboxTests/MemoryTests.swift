@@ -51,9 +51,9 @@ import Units
 
   static let beyond = [
     // It stops at 1 GiB, so that a failure does not harm the machine.
-    "held = [bytearray(b'x') * (8 << 20) for _ in range(128)]",
-    forking("held[::4096] = bytes(8192); time.sleep(9)"),
-    "shared = mmap.mmap(-1, 96 << 20); shared[::4096] = bytes(24576); time.sleep(9)",
+    "held = [bytearray(b'x') * (8 << 20) for _ in range(128)]; time.sleep(600)",
+    forking("held[::4096] = bytes(8192); time.sleep(600)"),
+    "shared = mmap.mmap(-1, 96 << 20); shared[::4096] = bytes(24576); time.sleep(600)",
   ]
 
   @Test(arguments: MemoryTests.beyond, [true, false])
@@ -63,7 +63,7 @@ import Units
     #expect(end.peakMemory > .mebibytes(60) && end.peakMemory < .mebibytes(512))
   }
 
-  @Test(.tags(.timingSensitive), arguments: [true, false])
+  @Test(arguments: [true, false])
   func reportsWhatAllProcessesUsed(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     // Nobody waits for these two. One ends before the handler, and the other one is killed after it.
@@ -78,7 +78,8 @@ import Units
       """
       (python3 -c '\(source)' a & echo $! > pid; python3 -c '\(source)' b &)
       until [ -e a ] && [ -e b ]; do sleep 0.05; done
-      sleep 1; : > end; while [ -e /proc/$(cat pid) ]; do sleep 0.05; done
+      for sample in $(seq 20); do sleep 0.05; done
+      : > end; while [ -e /proc/$(cat pid) ]; do sleep 0.05; done
       """)
     #expect(end.survivorsKilled == 1)
     #expect(end.cpu >= .milliseconds(380) && end.cpu < end.wall * 2)

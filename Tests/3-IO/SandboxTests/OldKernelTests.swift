@@ -30,7 +30,7 @@ import Testing
     let end = try fixture.run(
       """
       ls /proc/self/fd; echo
-      for _ in $(seq 50); do [ "$(ls /proc/$PPID/fd)" = 0 ] && break; sleep 0.1; done
+      for _ in $(seq 300); do [ "$(ls /proc/$PPID/fd)" = 0 ] && break; sleep 0.1; done
       ls /proc/$PPID/fd
       """)
     // `ls` opens one more. The keeper closes all but its report.

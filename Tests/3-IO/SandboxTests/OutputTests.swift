@@ -27,6 +27,7 @@ import Units
     let attempt = try fixture.start("seq 200000; seq 1000 >&2; echo TOTAL") {
       $0.limits.unconsumedOutput = .kibibytes(64)
     }
+    try fixture.await { _ in fixture.size(attempt) >= 64 << 10 ? () : nil }
     let quiet = try fixture.start("sleep 0.5; echo here")
     // The other attempt is read meanwhile, and the first one waits.
     _ = try fixture.end(of: quiet)
@@ -40,17 +41,18 @@ import Units
   }
 
   /// The handler waits in a write that nobody reads, and must end all the same.
-  @Test(.tags(.timingSensitive))
-  func endsAHandlerThatIsBlockedInAWrite() throws {
-    let fixture = try SupervisorFixture()
-    for script in ["exec yes", "trap '' TERM; exec yes"] {
-      let attempt = try fixture.start(script) {
+  @Test func endsAHandlerThatIsBlockedInAWrite() throws {
+    for trap in ["", "trap '' TERM;"] {
+      let fixture = try SupervisorFixture()
+      let attempt = try fixture.start("\(trap) head -c 70000 /dev/zero; : > full; exec yes") {
         $0.limits.unconsumedOutput = .kibibytes(64)
-        $0.deadline = BootClock.now + .seconds(2)
       }
+      try fixture.await { _ in fixture.size(attempt) >= 64 << 10 ? () : nil }
+      try #require(SupervisorFixture.waitUntil { HostFiles.isFile(fixture.directory + "/full") })
+      try fixture.supervisor.send(
+        .extend(attempt: attempt, deadline: BootClock.now + .milliseconds(200)))
       let end = try fixture.end(of: attempt)
       #expect(end.reason == .timedOut)
-      #expect(end.wall < .seconds(5))
       // What its pipe held belongs to its log.
       #expect(fixture.size(attempt) > 64 << 10)
     }

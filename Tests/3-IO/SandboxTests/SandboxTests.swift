@@ -70,12 +70,15 @@ import Units
   @Test func reportsOutputWhileTheHandlerRuns() throws {
     let fixture = try SupervisorFixture()
     let before = Int64(Date().timeIntervalSince1970 * 1e6)
-    let attempt = try fixture.start("echo one; sleep 0.1; echo two; sleep 20")
+    let attempt = try fixture.start(
+      "echo one; until [ -e go ]; do sleep 0.02; done; sleep 0.1; echo two; sleep 600")
+    _ = try fixture.firstOutput(of: attempt)
+    try HostFiles.write([], to: fixture.directory + "/go", mode: 0o644)
     try fixture.await { _ in fixture.text(attempt, .output) == "one\ntwo\n" ? () : nil }
     let times = fixture.reports.compactMap { report -> Int64? in
       if case .output(attempt, .output, _, let at, _) = report { at.microseconds } else { nil }
     }
-    #expect(times.count == 2)
+    try #require(times.count == 2)
     #expect(times[0] >= before)
     #expect(times[1] - times[0] >= 50_000)
     try fixture.supervisor.send(.terminate(attempt: attempt, grace: .seconds(5)))
@@ -138,7 +141,7 @@ import Units
     #expect(try fixture.refusal(of: relative).contains("absolute"))
     let nowhere = try fixture.start("true") { $0.directory = "/no/such/place" }
     #expect(try fixture.refusal(of: nowhere).contains("/no/such/place"))
-    let first = try fixture.start("sleep 20")
+    let first = try fixture.start("sleep 600")
     let second = try fixture.start("true") { $0.attempt = first }
     #expect(try fixture.refusal(of: second).contains("is already running"))
   }

@@ -5,13 +5,15 @@ import Units
 
 /// CPU share, scratch space, and waiting for background processes.
 @Suite struct ShareTests {
-  @Test(.tags(.timingSensitive), arguments: [true, false])
+  @Test(arguments: [true, false])
   func attemptKeepsToItsShare(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
-    let end = try fixture.run("trap 'exit 7' TERM; echo; while :; do :; done") {
-      $0.limits.cpuPermille = 100
-      ($0.deadline, $0.grace) = (BootClock.now + .seconds(3), .seconds(5))
+    let attempt = try fixture.start("trap 'exit 7' TERM; echo; while :; do :; done") {
+      ($0.limits.cpuPermille, $0.grace) = (100, .minutes(10))
     }
+    _ = try fixture.firstOutput(of: attempt)
+    try fixture.supervisor.send(.extend(attempt: attempt, deadline: BootClock.now + .seconds(3)))
+    let end = try fixture.end(of: attempt)
     #expect(end.exitCode == 7 && end.cpu * 4 < end.wall)
     if !controlGroups { #expect(try !fixture.features().contains(.cpu)) }
   }
@@ -19,8 +21,8 @@ import Units
   @Test(arguments: [
     ("head -c 600K /dev/urandom > a; ln a b; ln -s /usr c", HandlerEndReason.exited),
     ("head -c 600K /dev/urandom | tee a > b", .scratch),
-    ("mkdir -p a/b; head -c 2M /dev/urandom > a/b/c; chmod 0 a; sleep 30", .scratch),
-    ("exec > a; rm a; head -c 2M /dev/urandom; sleep 30", .scratch),
+    ("mkdir -p a/b; head -c 2M /dev/urandom > a/b/c; chmod 0 a; sleep 600", .scratch),
+    ("exec > a; rm a; head -c 2M /dev/urandom; sleep 600", .scratch),
   ])
   func scratchSpaceIsLimited(_ script: String, _ reason: HandlerEndReason) throws {
     let fixture = try SupervisorFixture()
@@ -38,7 +40,7 @@ import Units
     #expect(fixture.text(end.attempt, .output) == "late\n")
     #expect(end.exitCode == 3 && end.survivorsKilled == 0)
     let attempt = try fixture.start(
-      "setsid sh -c 'trap \"echo asked\" TERM; sleep 30 & echo; wait' &"
+      "setsid sh -c 'trap \"echo asked\" TERM; sleep 600 & echo; wait' &"
     ) {
       ($0.waitsForBackground, $0.sandbox) = (true, sandbox)
     }

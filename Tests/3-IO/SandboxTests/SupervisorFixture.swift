@@ -7,6 +7,9 @@ import Units
 /// A real supervisor in a directory of its own, with the reports that it sent. Every wait has a
 /// time limit.
 final class SupervisorFixture {
+  /// The limit of every wait. Whatever must not be waited for takes ten minutes in these tests.
+  static let patience = TimeSpan.seconds(40)
+
   let temporary: TemporaryDirectory
   /// The worker's directory.
   let directory: String
@@ -14,12 +17,12 @@ final class SupervisorFixture {
   private(set) var reports: [SupervisorReport] = []
   private var next: UInt64 = 1
 
-  /// The lease lasts a minute, unless the test is about leases. `directory` is that of `temporary`,
+  /// The lease lasts an hour, unless the test is about leases. `directory` is that of `temporary`,
   /// if none is given.
   init(
     program: String = Products.sandboxHost, controlGroups: Bool = true,
     in temporary: TemporaryDirectory? = nil, directory: String? = nil, hiding: [String] = [],
-    isolates: Bool = true, lease: TimeSpan = .seconds(60)
+    isolates: Bool = true, lease: TimeSpan = .hours(1)
   ) throws {
     let temporary = try temporary ?? TemporaryDirectory()
     self.temporary = temporary
@@ -49,7 +52,7 @@ final class SupervisorFixture {
   ) throws -> UInt64 {
     var start = HandlerStart(
       attempt: next, arguments: arguments, environment: ["PATH=/usr/bin:/bin"],
-      directory: directory, deadline: BootClock.now + .seconds(30), grace: .milliseconds(200))
+      directory: directory, deadline: BootClock.now + .minutes(10), grace: .milliseconds(200))
     start.limits.finishing = .milliseconds(20)
     next += 1
     change(&start)
@@ -57,10 +60,10 @@ final class SupervisorFixture {
     return start.attempt
   }
 
-  /// Waits at most ten seconds for a report that `match` accepts.
+  /// Waits for a report that `match` accepts.
   func await<Value>(_ match: (SupervisorReport) -> Value?) throws -> Value {
     for report in reports { if let value = match(report) { return value } }
-    let end = BootClock.now + .seconds(10)
+    let end = BootClock.now + Self.patience
     while BootClock.now < end {
       guard let report = try supervisor.receive(within: end - BootClock.now) else { break }
       reports.append(report)
@@ -143,10 +146,15 @@ final class SupervisorFixture {
     String(decoding: bytes(attempt, stream), as: UTF8.self)
   }
 
-  /// Waits at most five seconds until none of the processes lives.
+  /// Waits until none of the processes lives.
   static func waitUntilGone(_ pids: [Int32]) -> Bool {
-    let end = BootClock.now + .seconds(5)
-    while pids.contains(where: isAlive) {
+    waitUntil { !pids.contains(where: isAlive) }
+  }
+
+  /// Returns whether the condition came to hold.
+  static func waitUntil(_ holds: () -> Bool) -> Bool {
+    let end = BootClock.now + patience
+    while !holds() {
       if BootClock.now > end { return false }
       usleep(5_000)
     }
