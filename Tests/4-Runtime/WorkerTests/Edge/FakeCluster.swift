@@ -152,10 +152,13 @@ final class FakeCluster: Sendable {
   /// Runs `body` with a connected worker. `scripts` are its handlers that belong to no module, and
   /// `hidden` the names of directories that they must not see. `folder` is appended to the path of
   /// the test's directory.
+  ///
+  /// The `ttl` is long because beats wait for the worker's loop, and the supervisor kills all
+  /// handlers if a confirmation is late by two thirds of it.
   static func run(
     _ scripts: [String: String] = [:], hiding hidden: [String] = [],
     in folder: String = "", bundleLimits: BundleLedger.Limits = BundleLedger.Limits(),
-    ttl: TimeSpan = .milliseconds(1_500),
+    ttl: TimeSpan = .seconds(60),
     prepare: (String) throws -> Void = { _ in }, _ body: (FakeCluster) async throws -> Void
   ) async throws {
     let temporary = try TemporaryDirectory()
@@ -305,8 +308,15 @@ final class FakeCluster: Sendable {
 
   struct TimedOut: Error {}
 
+  struct AttemptFailed: Error { let report: Fail }
+
   func completion(_ token: UInt64) async throws -> Complete {
-    try await self.await { $0.completed.first { $0.token == token } }
+    try await self.await { state -> Result<Complete, AttemptFailed>? in
+      if let report = state.failed.first(where: { $0.token == token }) {
+        return .failure(AttemptFailed(report: report))
+      }
+      return state.completed.first { $0.token == token }.map { .success($0) }
+    }.get()
   }
 
   func failure(_ token: UInt64) async throws -> Fail {

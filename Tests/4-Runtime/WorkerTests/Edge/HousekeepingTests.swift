@@ -64,6 +64,7 @@ import Units
       }
       try await awaitBundles([slow], in: cluster)
       try HostFiles.write([], to: go, mode: 0o644)
+      _ = try await cluster.completion(tokens[0])
       try await awaitBundles([], in: cluster)
       #expect(try await cluster.on { $0.completed.map(\.token).sorted() } == tokens)
     }

@@ -11,6 +11,17 @@ import Units
 @Suite struct LoopTests {
   static let example = Repository.path("cluster/examples/datacenter")
 
+  /// A script that prints a line, and then waits for `openGate`.
+  private static let gate = #"echo up; read -r go; until [ -e "$go" ]; do sleep 0.02; done"#
+
+  private func leaseGated(_ cluster: FakeCluster) async throws -> UInt64 {
+    try await cluster.lease("gated") { $0.payload = Bytes("\(cluster.directory)/go".utf8) }
+  }
+
+  private func openGate(_ cluster: FakeCluster) throws {
+    try Data().write(to: URL(fileURLWithPath: cluster.directory + "/go"))
+  }
+
   /// A ustar archive of a directory, as any tar makes it.
   static func tar(_ directory: String) throws -> Bytes {
     let process = Foundation.Process()
@@ -113,28 +124,28 @@ import Units
   }
 
   @Test func handlerSurvivesALostConnection() async throws {
-    // This is below the TTL of 1.5 s, and far above what a reconnect takes, also on a busy machine.
-    let script = "echo begun; sleep 1.3; echo '{\"ok\":true}' >&3"
-    try await FakeCluster.run(["slow": script]) { cluster in
-      let token = try await cluster.lease("slow")
+    let script = Self.gate + "; echo '{\"ok\":true}' >&3"
+    try await FakeCluster.run(["gated": script]) { cluster in
+      let token = try await leaseGated(cluster)
       _ = try await cluster.await { $0.lines.isEmpty ? nil : true }
-      try await cluster.on { $0.call?.fail(Status(.unavailable, "the node goes down")) }
-      _ = try await cluster.await { $0.hellos.count == 2 ? true : nil }
+      try await cluster.on {
+        $0.hellos = []
+        $0.call?.fail(Status(.unavailable, "the node goes down"))
+      }
+      let hello = try await cluster.await { $0.hellos.first }
+      try openGate(cluster)
       let completion = try await cluster.completion(token)
       #expect(String(decoding: completion.result, as: UTF8.self) == "{\"ok\":true}")
-      let hellos = try await cluster.on { $0.hellos }
-      try #require(hellos.count == 2)
-      #expect(hellos[1].session == "S1")
-      #expect(hellos[1].held.map(\.token) == [token])
-      #expect(hellos[1].lastGrant == token)
+      #expect(hello.session == "S1")
+      #expect(hello.held.map(\.token) == [token])
+      #expect(hello.lastGrant == token)
     }
   }
 
   @Test func sendsAllOutputOfAHandler() async throws {
     let chatty = "seq 40000; echo 'TOTAL: 3 rejected'"
-    let python = "exec python3 -c \"import time; print('copying volume 7'); time.sleep(60)\""
-    // On a busy machine, this much output can delay the beats for longer than the usual TTL.
-    try await FakeCluster.run(["chatty": chatty, "python": python], ttl: .seconds(60)) { cluster in
+    let python = "exec python3 -c \"import time; print('copying volume 7'); time.sleep(600)\""
+    try await FakeCluster.run(["chatty": chatty, "python": python]) { cluster in
       let first = try await cluster.lease("chatty")
       let end = try await cluster.completion(first)
       let lines = try await cluster.on { $0.lines.map(\.text) }
@@ -148,10 +159,12 @@ import Units
   }
 
   @Test func beatsRenewTheLease() async throws {
-    // Longer than the TTL of 1.5 s: without confirmed beats the supervisor would end the handler.
-    try await FakeCluster.run(["long": "sleep 2.2"]) { cluster in
-      _ = try await cluster.completion(try await cluster.lease("long"))
-      #expect(try await cluster.on { $0.beats } >= 3)
+    try await FakeCluster.run(["gated": Self.gate], ttl: .seconds(4)) { cluster in
+      let token = try await leaseGated(cluster)
+      // The fourth beat comes after the first lease has run out.
+      _ = try await cluster.await { $0.beats >= 4 ? true : nil }
+      try openGate(cluster)
+      _ = try await cluster.completion(token)
     }
   }
 
@@ -169,7 +182,7 @@ import Units
   }
 
   @Test func reportsACancellation() async throws {
-    try await FakeCluster.run(["waits": "echo up; exec sleep 20"]) { cluster in
+    try await FakeCluster.run(["waits": "echo up; exec sleep 600"]) { cluster in
       let token = try await cluster.lease("waits")
       _ = try await cluster.await { $0.lines.isEmpty ? nil : true }
       try await cluster.on {
@@ -229,22 +242,24 @@ import Units
     }
   }
 
-  @Test(.tags(.timingSensitive))
-  func drainWaitsThenInterrupts() async throws {
-    let handlers = ["short": "echo up; sleep 0.3", "endless": "echo up; exec sleep 20"]
+  @Test func drainWaitsThenInterrupts() async throws {
+    let handlers = ["gated": Self.gate, "endless": "echo up; exec sleep 600"]
     try await FakeCluster.run(handlers) { cluster in
-      let short = try await cluster.lease("short")
+      let short = try await leaseGated(cluster)
       let endless = try await cluster.lease("endless")
       _ = try await cluster.await { $0.lines.count == 2 ? true : nil }
-      try await cluster.on { $0.worker?.drain(within: .milliseconds(800)) }
+      try await cluster.on { $0.worker?.drain(within: .hours(1)) }
+      try openGate(cluster)
       _ = try await cluster.completion(short)
+      #expect(try await cluster.on { $0.failed.isEmpty })
+      try await cluster.on { $0.worker?.drain(within: .milliseconds(50)) }
       #expect(try await cluster.failure(endless).outcome == .interrupted)
       _ = try await cluster.await { $0.isFinished ? true : nil }
     }
   }
 
   @Test func replacesAKilledSupervisor() async throws {
-    try await FakeCluster.run(["waits": "echo up; exec sleep 20", "quick": "true"]) { cluster in
+    try await FakeCluster.run(["waits": "echo up; exec sleep 600", "quick": "true"]) { cluster in
       let token = try await cluster.lease("waits")
       _ = try await cluster.await { $0.lines.isEmpty ? nil : true }
       // Finds the supervisor of this worker by the directory in its arguments.
