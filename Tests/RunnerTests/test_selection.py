@@ -70,9 +70,7 @@ class Selection(Clone):
         self.assertCountEqual(together, self.steps("--full"))
 
     def test_ci_is_the_first_level_and_the_slow_steps(self):
-        self.assertCountEqual(
-            self.steps(), ["check", "unit", "unit-io", "latency", "smoke", "seeds"]
-        )
+        self.assertCountEqual(self.steps(), ["check", "unit", "unit-io", "smoke", "seeds"])
         self.assertCountEqual(self.steps() + self.steps("--slow"), self.steps("--ci"))
         self.assertLessEqual(
             {"simulator", "kit-one", "kit-two", "kit-three"}, set(self.steps("--ci"))

@@ -19,7 +19,7 @@ run_schedule() {
   alone target filter
   # The first lane is CPU-bound and has a low priority, while the second lane mostly waits.
   side_by_side 'unit seeds' 'unit-io smoke'
-  alone latency swift-library
+  alone swift-library
 
   start_in_idle_time simulator
   # At most two of these steps run at a time. The order keeps the expensive ones apart: fault injection, the browser

@@ -98,9 +98,6 @@ step_unit() {
 describe unit-io first unit "unit tests that wait for timers, sockets and processes"
 step_unit_io() { swift_tests unit-io; }
 
-describe latency first unit "unit tests that measure short delays"
-step_latency() { swift_tests latency; }
-
 describe smoke first unit "real nodes: the tutorial, a killed leader, a REST call and a handler in each language"
 step_smoke() {
   swift_tests smoke

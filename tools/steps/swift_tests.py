@@ -38,7 +38,7 @@ PROCESS_GROUPS = {
     "failpoints": "failpoints",
     "powerCuts": "power-cuts",
 }
-GROUPS = ["unit", "unit-io", "latency", "processes", *PROCESS_GROUPS.values()]
+GROUPS = ["unit", "unit-io", "processes", *PROCESS_GROUPS.values()]
 
 # With more failures than this, a busy machine is an unlikely cause.
 MAX_RETRIES = 3
@@ -68,8 +68,6 @@ class Test:
             return next(
                 (group for tag, group in PROCESS_GROUPS.items() if tag in self.tags), "processes"
             )
-        if "latency" in self.tags:
-            return "latency"
         return "unit-io" if "waits" in self.tags or self.target in WAITING_TARGETS else "unit"
 
 

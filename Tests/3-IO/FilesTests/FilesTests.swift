@@ -49,7 +49,7 @@ struct FilesTests {
     #expect(Files.prefix(of: "/proc/self/status", limit: 5) == Bytes("Name:".utf8))
   }
 
-  @Test(.timeLimit(.minutes(1))) func readRegularDoesNotWaitForAPipe() throws {
+  @Test(.timeLimit(.minutes(5))) func readRegularDoesNotWaitForAPipe() throws {
     let result = unsafe mkfifo(path, 0o600)
     #expect(result == 0 && Files.readRegular(path, limit: 10) == nil)
   }

@@ -41,8 +41,7 @@ import Units
     }
   }
 
-  @Test(.tags(.timingSensitive))
-  func programThatHangsIsKilled() {
+  @Test func programThatHangsIsKilled() {
     #expect(
       HostProgram.run(["/bin/sleep", "600"], environment: [], within: .milliseconds(50)) == nil)
   }

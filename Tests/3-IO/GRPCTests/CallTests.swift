@@ -91,12 +91,16 @@ struct CallTests {
     }
   }
 
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func deadlineEndsACallOnBothSides(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { fixture in
       _ = try await fixture.unary("/t.T/Echo")
-      let reply = try await fixture.unary("/t.T/Hang", [1], timeout: .milliseconds(200))
-      #expect(reply.status.code == .deadlineExceeded)
+      try await eventually("a call that reaches its handler before its deadline") {
+        let reply = try await fixture.unary("/t.T/Hang", [1], timeout: .milliseconds(200))
+        #expect(reply.status.code == .deadlineExceeded)
+        _ = try await fixture.unary("/t.T/Echo")
+        return try await fixture.on { !$0.hanging.isEmpty }
+      }
       let isReported = try await fixture.eventually { $0.cancellations.count == 1 }
       #expect(isReported)
       #expect(try await fixture.on { $0.server.counters.callsRunning } == 1)

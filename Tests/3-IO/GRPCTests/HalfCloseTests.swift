@@ -42,7 +42,7 @@ struct HalfCloseTests {
 
   /// The client has sent GOAWAY but keeps its socket open. The server closes its own once the
   /// client has the last byte, and then answers whatever the client writes with a reset.
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func serverClosesAConnectionThatTheClientKeepsOpen(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { fixture in
       let channel = try await connect(fixture)

@@ -1,8 +1,5 @@
 import NIOCore
 import NIOEmbedded
-import NIOPosix
-import Synchronization
-import TestKit
 import Testing
 import Units
 
@@ -52,22 +49,22 @@ struct HandshakeQueueTests {
     #expect(perTurn.filter { $0 > 0 } == [8, 8, 8, 4])
   }
 
-  /// Other tests may take the processor at the same time, so one good round of several is enough.
-  /// The queue lets the timer run after each eighth handshake. Without it the server answers all
-  /// clients before it comes to the timer.
-  @Test(.tags(.latency, .timingSensitive))
-  func manyHandshakesDelayATimerByLittle() async throws {
-    let (server, _) = try TLSTests.options(client: .nobody)
+  @Test func handshakeBehindAFullTurnWaitsForThePoll() throws {
     let hello = try HandshakeQueueTests.clientHello()
-    try await LoopbackFixture.run(server) { fixture in
-      var delays: [TimeAmount] = []
-      while delays.count < 5 {
-        let (late, all) = try await HandshakeQueueTests.delay(of: 300, hello, fixture)
-        if late < .milliseconds(50) || late * 4 < all { return }
-        delays.append(late)
-      }
-      Issue.record("the timer was late by \(delays.map { $0.nanoseconds / 1_000_000 }) ms")
+    let accepted = try TransportDetectorTests.Accepted()
+    let loop = accepted.channel.embeddedEventLoop
+    for number in 0..<HandshakeQueue.maxInATurn {
+      accepted.server.handshakes.add(Client(number, isPreferred: false) { _ in })
     }
+    try accepted.send(hello.readableBytesView)
+    loop.advanceTime(by: .zero)
+    #expect(try accepted.answer().isEmpty)
+    loop.advanceTime(by: .milliseconds(10))
+    #expect(try !accepted.answer().isEmpty)
+    // Closing TLS may wait for a timer.
+    accepted.channel.close(promise: nil)
+    loop.advanceTime(by: .seconds(10))
+    accepted.close()
   }
 
   /// The first message of a client. A server answers it whoever sends it.
@@ -75,61 +72,5 @@ struct HandshakeQueueTests {
     let pair = try TLSPair(client: .nobody, server: .n1, expects: .host)
     defer { pair.close() }
     return try #require(try pair.client.channel.readOutbound(as: ByteBuffer.self))
-  }
-
-  /// Sends `count` messages at once. Returns how late a timer of the server's loop was until all
-  /// were answered, and how long that took.
-  private static func delay(
-    of count: Int, _ hello: ByteBuffer, _ fixture: LoopbackFixture
-  ) async throws -> (late: TimeAmount, all: TimeAmount) {
-    let address = try await fixture.on { $0.address }
-    let answers = Answers()
-    var clients: [any Channel] = []
-    for _ in 0..<count {
-      clients.append(
-        try await ClientBootstrap(group: LoopbackFixture.group)
-          .channelInitializer { $0.pipeline.addHandler(answers) }
-          .connect(host: address.host, port: address.port).get())
-    }
-    let lateness = Lateness()
-    let interval = TimeAmount.milliseconds(1)
-    let timer = fixture.loop.scheduleRepeatedTask(initialDelay: .zero, delay: interval) { _ in
-      lateness.fired(after: interval)
-    }
-    let start = NIODeadline.now()
-    for client in clients { client.writeAndFlush(hello, promise: nil) }
-    try await eventually("every client is answered") { answers.count == count }
-    let all = NIODeadline.now() - start
-    timer.cancel()
-    for client in clients { try? await client.close() }
-    return (lateness.maximum, all)
-  }
-
-  /// Counts the clients that have received something.
-  private final class Answers: ChannelInboundHandler, Sendable {
-    typealias InboundIn = ByteBuffer
-    private let answered = Mutex<Set<ObjectIdentifier>>([])
-
-    var count: Int { answered.withLock { $0.count } }
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-      let client = ObjectIdentifier(context.channel)
-      answered.withLock { _ = $0.insert(client) }
-    }
-  }
-
-  /// The longest time that a timer was late.
-  private final class Lateness: Sendable {
-    private let state = Mutex((last: NIODeadline?.none, maximum: TimeAmount.zero))
-
-    var maximum: TimeAmount { state.withLock { $0.maximum } }
-
-    func fired(after interval: TimeAmount) {
-      let now = NIODeadline.now()
-      state.withLock { state in
-        if let last = state.last { state.maximum = max(state.maximum, now - last - interval) }
-        state.last = now
-      }
-    }
   }
 }

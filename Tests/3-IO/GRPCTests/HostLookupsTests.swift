@@ -10,13 +10,12 @@ import Testing
 struct HostLookupsTests {
   private let loop = MultiThreadedEventLoopGroup.singleton.any()
 
-  @Test(.tags(.timingSensitive))
-  func aNameThatHangsDelaysNoOtherAndIsAskedOnce() async throws {
+  @Test func aNameThatHangsDelaysNoOtherAndIsAskedOnce() async throws {
     let answers = DispatchSemaphore(value: 0)
     let asked = Mutex<[String]>([])
     let lookups = HostLookups { address in
       asked.withLock { $0.append(address.host) }
-      if address.host == "silent" { _ = answers.wait(timeout: .now() + 20) }
+      if address.host == "silent" { _ = answers.wait(timeout: .now() + 120) }
       asked.withLock { $0.append("answered \(address.host)") }
       return [try SocketAddress(ipAddress: "127.0.0.1", port: address.port)]
     }

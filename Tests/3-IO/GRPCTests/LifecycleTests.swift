@@ -125,13 +125,13 @@ struct LifecycleTests {
 
   /// An idle connection that the server ends is not replaced at once. The next call must still
   /// connect without waiting for the back-off.
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func callAfterAnIdleConnectionEndedConnectsAtOnce(_ security: TestSecurity) async throws {
     var options = ServerOptions()
     options.maxAge = .milliseconds(1)
     var client = ClientOptions()
-    client.minBackoff = .seconds(60)
-    client.maxBackoff = .seconds(60)
+    client.minBackoff = .hours(1)
+    client.maxBackoff = .hours(1)
     try await LoopbackFixture.run(options, client: client, security: security) {
       (fixture) async throws -> Void in
       for _ in 0..<3 {
@@ -162,7 +162,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func drainEndsCallsAfterItsGraceTime(_ security: TestSecurity) async throws {
     var options = ServerOptions()
     options.drainGrace = .milliseconds(50)
@@ -179,7 +179,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func callsWithWaitForReadyWaitForTheServer(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { (fixture) async throws -> Void in
       // A port that was free a moment ago.
@@ -206,7 +206,7 @@ struct LifecycleTests {
         "/t.T/Echo", timeout: .milliseconds(50), waitForReady: true)
       #expect(late.status.code == .deadlineExceeded)
       #expect(late.wasNotProcessed)
-      async let patient = fixture.unary("/t.T/Echo", [5], timeout: .seconds(5), waitForReady: true)
+      async let patient = fixture.unary("/t.T/Echo", [5], timeout: .minutes(2), waitForReady: true)
       try await fixture.pause(.milliseconds(60))
       _ = try await fixture.loop.flatSubmit {
         fixture.state.value?.server.listen(Address(host: "127.0.0.1", port: port))
@@ -218,7 +218,7 @@ struct LifecycleTests {
 
   /// The first message of `Flood` fills the window of a client that does not read. The second one
   /// fills the call's queue, and no other may follow.
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func serverWaitsForASlowReader(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { (fixture) async throws -> Void in
       let count = NIOLoopBoundBox.makeBoxSendingValue(0, eventLoop: fixture.loop)
@@ -291,7 +291,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func unreadResponsesEndTheConnection(_ security: TestSecurity) async throws {
     var options = ServerOptions()
     options.maxUnread = .milliseconds(100)
@@ -315,7 +315,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
+  @Test(arguments: TestSecurity.allCases)
   func tooManyPingsDoubleTheKeepaliveInterval(_ security: TestSecurity) async throws {
     var options = ClientOptions()
     options.keepalive = .milliseconds(100)

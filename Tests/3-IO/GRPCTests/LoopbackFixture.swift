@@ -2,6 +2,7 @@ import Certificates
 import GRPC
 import NIOCore
 import NIOPosix
+import TestKit
 import Units
 
 /// A server with a few test methods and one client of this package, on one event loop.
@@ -153,9 +154,13 @@ final class LoopbackFixture: Sendable {
   /// Calls `Echo` and returns its status. If the connection ended before the server processed the
   /// call, it is sent again.
   func echoed() async throws -> Status {
-    var reply = try await unary("/t.T/Echo")
-    for _ in 0..<10 where reply.wasNotProcessed { reply = try await unary("/t.T/Echo") }
-    return reply.status
+    var status = Status.ok
+    try await TestKit.eventually("a call that is processed") {
+      let reply = try await unary("/t.T/Echo")
+      status = reply.status
+      return !reply.wasNotProcessed
+    }
+    return status
   }
 
   /// Waits on real sockets, in tests that show that nothing happens.

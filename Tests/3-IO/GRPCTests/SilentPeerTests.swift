@@ -30,7 +30,7 @@ struct SilentPeerTests {
   }
 
   /// The stall timeout is longer than `eventually` waits.
-  @Test(.tags(.timingSensitive), arguments: [true, false])
+  @Test(arguments: [true, false])
   func serverStopsBeforeTheStallTimeout(drains: Bool) async throws {
     var options = ServerOptions()
     options.drainGrace = .milliseconds(50)

@@ -120,6 +120,7 @@ struct TLSTests {
     let (server, _) = try TLSTests.options(client: .alice)
     var client = ClientOptions()
     client.minBackoff = .milliseconds(100)
+    let began = ContinuousClock.now
     try await LoopbackFixture.run(server, client: client) { fixture in
       let reply = try await fixture.unary("/t.T/Echo")
       #expect(reply.status.code == .unavailable && reply.wasNotProcessed)
@@ -129,8 +130,8 @@ struct TLSTests {
           $0.events.contains(.disconnected(.unreachable(PlaintextRefusal.sentence)))
         })
       // The pauses between attempts grow, as after other failures to connect: 100, 160, 256 ms.
-      try await fixture.pause(.milliseconds(1_500))
-      #expect(try await fixture.on { (2...9).contains($0.refusals.count) })
+      #expect(try await fixture.eventually { $0.refusals.count >= 6 })
+      #expect(ContinuousClock.now - began > .milliseconds(700))
     }
   }
 

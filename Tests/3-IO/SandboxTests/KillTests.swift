@@ -224,7 +224,7 @@ import Units
     unrelatedProcess.executableURL = URL(fileURLWithPath: "/bin/sleep")
     unrelatedProcess.arguments = ["600"]
     try unrelatedProcess.run()
-    defer { unrelatedProcess.terminate() }
+    defer { kill(unrelatedProcess.processIdentifier, SIGKILL) }
     // Kills the handler's keeper first, since it would clean up.
     let keeper = try #require(SupervisorFixture.parent(of: handler))
     kill(fixture.supervisor.pid, SIGSTOP)

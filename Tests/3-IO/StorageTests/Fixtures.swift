@@ -141,11 +141,11 @@ final class Awaited<Value: Sendable>: Sendable {
 
   var isSet: Bool { value.withLock { $0 != nil } }
 
-  /// The value, or nil after ten seconds.
+  /// The value, or nil after a minute.
   func get() -> Value? {
     condition.lock()
     defer { condition.unlock() }
-    for _ in 0..<1_000 {
+    for _ in 0..<6_000 {
       if let value = value.withLock({ $0 }) { return value }
       _ = condition.wait(milliseconds: 10)
     }

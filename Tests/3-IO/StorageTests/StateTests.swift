@@ -269,7 +269,8 @@ func key(_ number: Int) -> Bytes {
     try threads.setAutomaticCompaction(true)
     write()
     var left = Int.max
-    for _ in 0..<1_000_000 where left > 4 {
+    let last = ContinuousClock.now + .seconds(120)
+    while ContinuousClock.now < last, left > 4 {
       left = try tables(in: directory).count
       sched_yield()
     }
@@ -314,7 +315,8 @@ func key(_ number: Int) -> Bytes {
     #expect(new.taken < new.size + (4 << 20), "\(new)")
     // The files are removed in the background, a moment later.
     var left = Int.max
-    for _ in 0..<100_000 where left != Int(threads.tableBytes.rawValue) {
+    let last = ContinuousClock.now + .seconds(120)
+    while ContinuousClock.now < last, left != Int(threads.tableBytes.rawValue) {
       left = try tables(in: directory).values.reduce(0) { $0 + $1.size }
       sched_yield()
     }

@@ -7,13 +7,13 @@ import Units
 
 /// A store that stops writes what is queued, and begins no more slow work.
 @Suite struct StopTests {
-  /// Occupies both threads for slow work until the gate opens, or for five seconds.
+  /// Occupies both threads for slow work until the gate opens, or for two minutes.
   private func occupy(_ threads: StateThreads) -> DispatchSemaphore {
     let (gate, begun) = (DispatchSemaphore(value: 0), DispatchSemaphore(value: 0))
     for _ in 0..<2 {
       threads.runSlowWork({ (_: Result<Void, StorageError>) in }) { () throws(StorageError) in
         begun.signal()
-        _ = gate.wait(timeout: .now() + .seconds(5))
+        _ = gate.wait(timeout: .now() + .seconds(120))
         gate.signal()
       }
     }

@@ -88,7 +88,7 @@ import Units
 
     /// All that came until the server closed the connection.
     func answer() async throws -> String {
-      try await eventually("a closed connection", within: .seconds(5)) { !channel.isActive }
+      try await eventually("a closed connection") { !channel.isActive }
       return gatherer.text.withLock { $0 }
     }
   }
@@ -128,8 +128,7 @@ import Units
     await server.stop()
   }
 
-  @Test(.tags(.timingSensitive))
-  func blockedSourceIsAskedOnceAndAllGet503() async throws {
+  @Test func blockedSourceIsAskedOnceAndAllGet503() async throws {
     let watched = Watched()
     watched.state.withLock { $0.isBlocked = true }
     let server = try await watched.start { $0.sourceTime = .milliseconds(20) }
@@ -157,8 +156,7 @@ import Units
     await server.stop()
   }
 
-  @Test(.tags(.timingSensitive))
-  func readingsAreAPauseApart() async throws {
+  @Test func readingsAreAPauseApart() async throws {
     let server = try await Watched().start { $0.pause = .milliseconds(100) }
     let start = ContinuousClock.now
     for _ in 0..<3 { _ = try await Client(server, get: "/metrics").answer() }
@@ -181,8 +179,7 @@ import Units
     await server.stop()
   }
 
-  @Test(.tags(.timingSensitive))
-  func slowClientIsClosed() async throws {
+  @Test func slowClientIsClosed() async throws {
     let server = try await Watched().start { $0.connectionTime = .milliseconds(20) }
     _ = try await Client(server, sending: "GET /metrics HTTP/1.1\r\n").answer()
     await server.stop()

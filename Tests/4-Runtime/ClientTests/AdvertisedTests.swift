@@ -1,6 +1,7 @@
 import GRPC
 import NIOCore
 import NIOPosix
+import TestKit
 import Testing
 import Units
 
@@ -55,15 +56,12 @@ import Units
     let first = try await loop.submit { NIOLoopBound(box.value.server, eventLoop: loop) }.get()
     let other = try await listen(leader: "127.0.0.1:1")
     try await loop.submit { box.value.channel?.prefer(other) }.get()
-    var isFollowed = false
-    for _ in 0..<200 where !isFollowed {
-      isFollowed = try await loop.submit {
+    try await eventually("the reachable leader is preferred") {
+      try await loop.submit {
         box.value.channel?.prefer(other)
         return box.value.channel.map { $0.addresses[$0.preferred] == other } ?? false
       }.get()
-      try await loop.scheduleTask(in: .milliseconds(10)) {}.futureResult.get()
     }
-    #expect(isFollowed)
     try await loop.flatSubmit {
       box.value.channel?.close()
       return EventLoopFuture.andAllComplete(

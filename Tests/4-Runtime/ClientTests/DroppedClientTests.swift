@@ -1,6 +1,7 @@
 import GRPC
 import NIOCore
 import NIOPosix
+import TestKit
 import Testing
 import Units
 
@@ -25,12 +26,7 @@ import Units
       #expect(try await loop.submit(connections).get() == 1)
     }
     try await callOnce()
-    var open = 1
-    for _ in 0..<200 where open > 0 {
-      try await loop.scheduleTask(in: .milliseconds(10)) {}.futureResult.get()
-      open = try await loop.submit(connections).get()
-    }
-    #expect(open == 0)
+    try await eventually("no connection") { try await loop.submit(connections).get() == 0 }
     try await loop.flatSubmit { server.value.close() }.get()
     try await group.shutdownGracefully()
   }

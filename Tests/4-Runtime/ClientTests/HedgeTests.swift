@@ -35,7 +35,6 @@ import Units
   }
 
   @Test(
-    .tags(.timingSensitive),
     arguments: [
       ([], 0), ([49], 0), ([400], 800), ([400, 90], 180), ([400, 2], 0), ([60_000], 5_000),
     ]
@@ -57,7 +56,9 @@ import Units
       var router = Router()
       router.unary("/t.T/Do") { _, call in
         nodes.contacted.append(index)
-        let delay = TimeAmount.milliseconds(nodes.contacted.count <= 2 ? 600 : 100)
+        // The first call ends only after its copy has arrived.
+        if nodes.contacted.count == 1 { return nodes.waiting.append(call) }
+        let delay = TimeAmount.milliseconds(nodes.contacted.count == 2 ? 600 : 100)
         loop.assumeIsolated().scheduleTask(in: delay) { call.respond([UInt8(index)]) }
       }
       return router
@@ -68,7 +69,7 @@ import Units
     try await group.shutdownGracefully()
   }
 
-  /// The first node answers OK after a second, and the second one refuses at once.
+  /// The second node refuses at once. The first answers OK later, unless the call must not wait.
   @Test(
     arguments: [
       (.notFound, true), (.invalidArgument, true), (.unavailable, false), (.unauthenticated, false),
@@ -78,10 +79,11 @@ import Units
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()
-    try await HedgeTests.listen(2, box) { place, _ in
+    try await HedgeTests.listen(2, box) { place, nodes in
       var router = Router()
       router.unary("/t.T/Do") { _, call in
         guard place == 0 else { return call.finish(Status(code, "refused")) }
+        if ends { return nodes.waiting.append(call) }
         loop.assumeIsolated().scheduleTask(in: .seconds(1)) { call.respond([0]) }
       }
       return router
@@ -95,15 +97,15 @@ import Units
     try await group.shutdownGracefully()
   }
 
-  @Test(.tags(.timingSensitive))
-  func asksFurtherAddressesWhileNodesAreSilent() async throws {
+  @Test func asksFurtherAddressesWhileNodesAreSilent() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()
     try await HedgeTests.listen(4, box) { HedgeTests.router($0, isSilent: $0 < 3, $1) }
-    for round in 0..<2 { #expect(try await HedgeTests.call(box) == [3], "round \(round)") }
+    #expect(try await HedgeTests.call(box) == [3])
+    #expect(try await HedgeTests.call(box, hedge: nil) == [3])
     let contacted = try await loop.submit { box.value.contacted }.get()
-    #expect(contacted == [0, 1, 2, 3, 3])
+    #expect(contacted.sorted() == [0, 1, 2, 3, 3])
     try await HedgeTests.close(box)
     try await group.shutdownGracefully()
   }
@@ -124,8 +126,10 @@ import Units
     }
   }
 
-  /// A read that is hedged after 20 ms. All calls share a channel.
-  private static func call(_ box: NIOLoopBound<Nodes>) async throws -> [UInt8] {
+  /// A hedged read. All calls share a channel.
+  private static func call(_ box: NIOLoopBound<Nodes>, hedge: TimeSpan? = .milliseconds(20))
+    async throws -> [UInt8]
+  {
     let loop = box.eventLoop
     return try await loop.flatSubmit { () -> EventLoopFuture<[UInt8]> in
       let nodes = box.value
@@ -137,7 +141,7 @@ import Units
       nodes.channel = channel
       var options = CallOptions()
       options.isRead = true
-      options.retry.hedge = .milliseconds(20)
+      (options.retry.hedge, options.timeout) = (hedge, .minutes(2))
       let promise = loop.makePromise(of: [UInt8].self)
       channel.unary("/t.T/Do", [], options) { result in
         switch result {

@@ -143,11 +143,10 @@ import Units
     }
   }
 
-  @Test(.tags(.timingSensitive))
-  func silentStreamGetsCommentsAndOutlastsTheIdleTime() async throws {
+  @Test func silentStreamGetsCommentsAndOutlastsTheIdleTime() async throws {
     try await ServerTests.run {
       $0.heartbeat = .milliseconds(100)
-      $0.idleTime = .seconds(1)
+      $0.idleTime = .seconds(2)
     } _: { gateway, _ in
       let stream = try await Socket(
         gateway.address, "GET /events:subscribe", headers: ["Accept: text/event-stream"])
@@ -160,7 +159,7 @@ import Units
 
   @Test func clientThatReadsNothingStopsTheNodeAndIsDropped() async throws {
     try await ServerTests.run {
-      $0.idleTime = .seconds(1)
+      $0.idleTime = .seconds(2)
     } _: { gateway, seen in
       let stream = try await Socket(gateway.address, "GET /events:subscribe?offset=1", reads: false)
       try await eventually("the end of the call") { seen.cancelled.load(ordering: .relaxed) == 1 }

@@ -45,11 +45,11 @@ final class Socket: Sendable {
 
   @discardableResult
   func wait(for part: String) async throws -> String {
-    try await eventually(part, within: .seconds(5), else: { print(text) }) { text.contains(part) }
+    try await eventually(part, else: { print(text) }) { text.contains(part) }
     return text
   }
 
   func waitForClose() async throws {
-    try await eventually("a closed connection", within: .seconds(5)) { !channel.isActive }
+    try await eventually("a closed connection") { !channel.isActive }
   }
 }

@@ -68,7 +68,7 @@ struct CallPipelineTests {
 
   @Test("a call is permitted or refused by role, at every node")
   func unary() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     try await enableAccessControl(cluster)
     for index in 0..<3 {
       #expect(try await cluster.code(index, ["authorization": "Bearer ada"]) == .ok)
@@ -82,7 +82,7 @@ struct CallPipelineTests {
   /// The others are gone, so the node cannot learn how much of its log is committed.
   @Test("a node that restarts without a quorum still has access control on")
   func restart() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     try await enableAccessControl(cluster)
     let applied = await cluster.onLoop(1) { $0.appliedPosition.index } ?? .zero
     try await eventually("a flush long before its time", within: .seconds(10)) {
@@ -99,7 +99,7 @@ struct CallPipelineTests {
   /// less, and a follower adds some 100 when it forwards the call.
   @Test("as much metadata as one node accepts works at every node")
   func largeMetadata() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     let value = String(repeating: "v", count: 7_900)
     for index in 0..<3 {
       #expect(try await cluster.code(index, ["a": value, "b": value]) == .ok)
@@ -134,7 +134,7 @@ struct CallPipelineTests {
   /// only nodes should see.
   @Test("without access control, a client that claims to be a node is served as a client")
   func claimedNode() async throws {
-    let cluster = try await NodeCluster.start(2)
+    let cluster = try await NodeCluster.start(2, NodeCluster.steady)
     let leader = try await cluster.leader()
     #expect(try await cluster.code(1 - leader, ["carillon-forwarded": "1"]) == .ok)
     await cluster.stopAll()
@@ -159,7 +159,7 @@ struct CallPipelineTests {
 
   @Test("a quota counts what a client calls, and not again what a node has forwarded")
   func quota() async throws {
-    let cluster = try await NodeCluster.start(2)
+    let cluster = try await NodeCluster.start(2, NodeCluster.steady)
     try await enableAccessControl(cluster, quota: .init(callsPerSecond: 100))
     let leader = try await cluster.leader()
     _ = await cluster.onLoop(leader) { node in
@@ -176,7 +176,7 @@ struct CallPipelineTests {
 
   @Test("a stream is checked at the leader and through a follower")
   func stream() async throws {
-    let cluster = try await NodeCluster.start(2)
+    let cluster = try await NodeCluster.start(2, NodeCluster.steady)
     try await enableAccessControl(cluster)
     for index in 0..<2 {
       let refused = try await cluster.client.echo(cluster.options[index].listen, as: "vic")

@@ -66,7 +66,7 @@ struct ClusterTests {
     try await eventually("three voters") { try await client.voters(nodes[0]) == 3 }
 
     // On a busy machine the first node may have lost its leadership, so the test asks who leads.
-    let named = try await client.write(nodes[0].address).leader
+    let named = try await client.writeWithRetry(nodes[0].address).leader
     let leader = try #require(nodes.first { $0.address.description == named })
     await leader.drain()
     let others = nodes.filter { $0.address != leader.address }
@@ -108,7 +108,7 @@ struct ClusterTests {
         && third.allSatisfy { $0.role == .voter }
     }
     #expect(try await client.status(nodes[2]).firstIndex.rawValue > 3, "by a snapshot")
-    #expect(try await client.write(nodes[2].address).code == .ok)
+    #expect(try await client.writeWithRetry(nodes[2].address).code == .ok)
     for node in nodes { await node.stop() }
     try await host.shutDown()
   }
@@ -154,31 +154,32 @@ struct ClusterTests {
     try await eventually("two voters") { try await client.voters(first) == 2 }
     let caughtUp = try await client.status(second)
     #expect(caughtUp.firstIndex.rawValue > 3)
-    #expect(try await client.write(second.address).code == .ok)
+    #expect(try await client.writeWithRetry(second.address).code == .ok)
 
     // The node starts from its own disk. The entry with the configuration is not in its log any
     // more.
     options.listen = second.address
     await second.stop()
     second = try await host.start(options)
-    #expect(try await client.write(second.address).code == .ok)
+    #expect(try await client.writeWithRetry(second.address).code == .ok)
     #expect(try await client.voters(second) == 2)
     await second.stop()
     await first.stop()
     try await host.shutDown()
   }
 
-  @Test(.tags(.timingSensitive))
-  func nodeWithoutAClusterRefusesCallsAtOnce() async throws {
-    let host = try NodeHost(threads: 2, services: ClusterTests.serve)
+  @Test func nodeWithoutAClusterRefusesCallsAtOnce() async throws {
+    let host = try NodeHost(threads: 2, services: ClusterTests.serve) {
+      $0.limits.leaderWait = .hours(1)
+    }
     // Nothing listens there.
     let nowhere = Address(host: "127.0.0.1", port: 1)
     let node = try await host.start(host.options("n1", join: [nowhere]))
     let client = TestClient(host.group.next())
-    let reply = try await client.write(node.address, timeout: .seconds(20))
+    let reply = try await client.write(node.address, timeout: .minutes(2))
     #expect(reply.code == .unavailable, "\(reply.message)")
     #expect(reply.message.contains("has not joined a cluster yet"))
-    #expect(reply.took < .seconds(10))
+    #expect(reply.took < .minutes(1))
     await node.stop()
     try await host.shutDown()
   }

@@ -43,7 +43,7 @@ struct CrowdedTurnTests {
     }
   }
 
-  @Test(.tags(.timingSensitive), arguments: Crowd.allCases)
+  @Test(arguments: Crowd.allCases)
   func leaderKeepsItsFollowers(_ crowd: Crowd) async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)

@@ -71,7 +71,7 @@ import Units
   /// then are missing. The leader stays in office, stops counting them as stored there, and sends
   /// them again.
   @Test func leaderRefillsADirectoryRestoredFromAnOlderCopy() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     try await cluster.makeLeader(0)
     for _ in 0..<5 { #expect(try await cluster.write(0).code == .ok) }
     let data = cluster.options[2].dataDirectory
@@ -96,7 +96,7 @@ import Units
   }
 
   @Test func copiedDirectoryIsRefusedWhileItsOriginalRuns() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     try await cluster.makeLeader(0)
     #expect(try await cluster.write(0).code == .ok)
     let data = cluster.options[1].dataDirectory

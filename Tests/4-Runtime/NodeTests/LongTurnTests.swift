@@ -11,8 +11,7 @@ import Units
 
 /// An event loop that is busy for longer than the timeouts of others.
 struct LongTurnTests {
-  @Test(.tags(.timingSensitive))
-  func leaderKeepsItsFollowersDuringALongTurn() async throws {
+  @Test func leaderKeepsItsFollowersDuringALongTurn() async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }
@@ -40,8 +39,7 @@ struct LongTurnTests {
   }
 
   /// As when a virtual machine with all nodes is paused, or their common disk blocks their page faults.
-  @Test(.tags(.timingSensitive))
-  func leaderStaysIfAllLoopsAreBlockedBetweenTurns() async throws {
+  @Test func leaderStaysIfAllLoopsAreBlockedBetweenTurns() async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }

@@ -55,6 +55,11 @@ final class NodeCluster {
     return cluster
   }
 
+  /// For tests that need the leader to stay, and that wait for no election timeout.
+  static func steady(_ options: inout NodeOptions) {
+    options.replica.raft.electionTimeout = .seconds(2)
+  }
+
   func add(_ more: (inout NodeOptions) -> Void = { _ in }) {
     let name = "n\(options.count + 1)"
     var made = host.options(name, join: options.map(\.listen))
@@ -114,11 +119,11 @@ final class NodeCluster {
   func shutDown() async throws { try await host.shutDown() }
   func wipe(_ index: Int) { Directory.remove(options[index].dataDirectory) }
 
-  /// Waits at most ten seconds for a node to end by itself, and returns why it ended.
+  /// Waits at most two minutes for a node to end by itself, and returns why it ended.
   func waitForEnd(of node: RunningNode) async throws -> NodeEnd {
     let promise = host.group.next().makePromise(of: NodeEnd.self)
     let wait = Task { promise.succeed(await node.whenEnded()) }
-    let limit = promise.futureResult.eventLoop.scheduleTask(in: .seconds(10)) {
+    let limit = promise.futureResult.eventLoop.scheduleTask(in: .minutes(2)) {
       promise.fail(StillRuns())
     }
     defer {

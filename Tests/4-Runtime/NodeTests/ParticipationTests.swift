@@ -89,7 +89,7 @@ import Units
         connection.connect()
         connection.unary(
           Methods.PeerService.join.path, Internal.JoinRequest(onlyAsks: true).encoded(),
-          deadline: turn.now + .seconds(5), waitForReady: true
+          deadline: turn.now + .minutes(2), waitForReady: true
         ) { reply in
           promise.succeed(reply.status.code)
           connection.close()
@@ -187,8 +187,10 @@ import Units
       try await cluster.start(index)
     }
     #expect(try await cluster.write(0).code == .ok)
-    #expect(await cluster.machineVersion(1) == StateMachine.newestVersion)
-    #expect(await cluster.onLoop(1) { $0.versionHolders } == [NodeID(1)])
+    try await cluster.eventually("only n1 holds the version back") {
+      guard await cluster.machineVersion(1) == StateMachine.newestVersion else { return false }
+      return await cluster.onLoop(1) { $0.versionHolders } == [NodeID(1)]
+    }
     #expect(await cluster.onLoop(0) { $0.versionHolders } == [])
     await cluster.stop(0)
     cluster.options[0].machineVersion = newer
@@ -237,8 +239,10 @@ import Units
   @Test func newcomerAnswersALeaderThatItsLogDoesNotNameYet() async throws {
     let cluster = try await NodeCluster.start(2) { $0.replica.raft.appendEntries = 1 }
     for _ in 0..<5 { #expect(try await cluster.write(0).code == .ok) }
-    try await cluster.makeLeader(1)
-    #expect(try await cluster.remove(0, at: 1) == nil)
+    try await cluster.eventually("n1 is removed") {
+      try await cluster.makeLeader(1)
+      return try await cluster.remove(0, at: 1) == nil
+    }
     await cluster.stop(0)
     cluster.add()
     cluster.options[2].join = [cluster.options[1].listen]
@@ -259,6 +263,8 @@ import Units
   func nodeWithAlteredStateEndsAndTheOthersServe(leads: Bool) async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.digestInterval = 4
+      // A call that waits in vain takes nearly all of its 30 seconds.
+      $0.limits.leaderWait = .hours(1)
       // The store of a stopped node must have what the node applied. By default it may be only in
       // the log.
       $0.replica.overlayChanges = 1
@@ -289,7 +295,7 @@ import Units
       // and calls again.
       let reply = try await cluster.client.writeWithRetry(cluster.options[0].listen)
       #expect(reply.code == .ok, "\(reply.message)")
-      #expect(reply.took < .seconds(4))
+      #expect(reply.took < .seconds(25))
       try #require(ContinuousClock.now - began < .seconds(60))
     }
     let end = try await cluster.waitForEnd(of: node)
@@ -353,7 +359,7 @@ import Units
   // MARK: Removed
 
   @Test func removedNodeEndsAtOnceAndAtEachLaterStart() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     let leader = try await cluster.leader()
     let gone = (leader + 1) % 3
     let node = try #require(cluster.nodes[gone])

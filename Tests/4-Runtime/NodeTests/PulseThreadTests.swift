@@ -31,7 +31,7 @@ struct PulseThreadTests {
     #expect(hasRecovered)
   }
 
-  @Test(.tags(.timingSensitive)) func leaderOutlastsLongTurnsButIsReplacedIfItHangs() async throws {
+  @Test func leaderOutlastsLongTurnsButIsReplacedIfItHangs() async throws {
     let cluster = try await NodeCluster.start(3) { $0.electionTimeout = .seconds(1) }
     try await cluster.waitForPulseStreams([2, 2, 2])
     let leader = try await cluster.leader()
@@ -60,7 +60,7 @@ struct PulseThreadTests {
 
   private final class Gate: Sendable { let isOpen = Atomic(false) }
 
-  @Test(.tags(.timingSensitive)) func leaderIsSuspectedOnlyIfItsPulsesBreakToo() async throws {
+  @Test func leaderIsSuspectedOnlyIfItsPulsesBreakToo() async throws {
     let cluster = try await NodeCluster.start(2) { $0.electionTimeout = .seconds(5) }
     try await cluster.waitForPulseStreams([1, 1])
     let leader = await cluster.onLoop(1) { node -> NodeID? in

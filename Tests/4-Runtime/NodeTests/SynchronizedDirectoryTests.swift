@@ -22,7 +22,7 @@ struct SynchronizedDirectoryTests {
       .identityWritten, prefix: path,
       .call { _ in
         syncs.signal()
-        if isRead.wait(timeout: .now() + .seconds(5)) == .timedOut {
+        if isRead.wait(timeout: .now() + .seconds(120)) == .timedOut {
           hasWaited.store(true, ordering: .relaxed)
         }
       })
@@ -31,7 +31,7 @@ struct SynchronizedDirectoryTests {
       dataDirectory.markRemoved(NodeEnd(.ok, "left"))
       ended.signal()
     }
-    try #require(syncs.wait(timeout: .now() + .seconds(10)) == .success)
+    try #require(syncs.wait(timeout: .now() + .seconds(120)) == .success)
     let position = LogPosition(term: Term(2), index: LogIndex(7))
     #expect(dataDirectory.outgoingDirectory(at: position) == path + "/snapshots/outgoing-7-2")
     #expect(dataDirectory.incomingDirectory(at: position) == path + "/snapshots/incoming-7-2")

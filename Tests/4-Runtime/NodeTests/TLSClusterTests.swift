@@ -279,7 +279,10 @@ extension NodeCluster {
   static func start(
     _ count: Int, with certificates: TestCertificates
   ) async throws -> NodeCluster {
-    try await start(count) { $0.tls = NodeTLS(files: certificates.files($0.name)) }
+    try await start(count) {
+      steady(&$0)
+      $0.tls = NodeTLS(files: certificates.files($0.name))
+    }
   }
 
   fileprivate func waitUntilAllAreConnected() async throws {
@@ -305,7 +308,7 @@ extension NodeCluster {
   /// The certificate that a node shows on a new connection.
   fileprivate func shownCertificate(_ index: Int) async throws -> ParsedCertificate? {
     try await TLSProbe.certificates(
-      of: options[index].listen, on: client.loop, within: .seconds(10)
+      of: options[index].listen, on: client.loop, within: .minutes(2)
     ).get().first
   }
 }

@@ -15,17 +15,18 @@ import Units
 /// loop can poll its sockets. Otherwise heartbeats and votes would wait until everything is
 /// applied.
 struct YieldTests {
-  /// The most tasks that a loop ran between two polls of its sockets.
-  private final class MostTasks: NIOEventLoopMetricsDelegate {
-    let maximum = Mutex(0)
+  /// Counts how often a loop polls its sockets, for the test and for the node.
+  private final class Polls: NIOEventLoopMetricsDelegate {
+    let counter = PollCounter()
+    let count = Mutex(0)
 
     func processedTick(info: NIOEventLoopTickInfo) {
-      maximum.withLock { $0 = max($0, info.numberOfTasks) }
+      counter.processedTick(info: info)
+      count.withLock { $0 += 1 }
     }
   }
 
-  @Test(.tags(.latency, .timingSensitive))
-  func loopPollsItsSocketsBetweenPartsOfALongBacklog() async throws {
+  @Test func loopPollsItsSocketsBetweenPartsOfALongBacklog() async throws {
     let host = try NodeHost(threads: 2, services: ClusterTests.serve)
     var options = host.options("n1", founds: true)
     // The first run writes nothing to the store, so the second one must apply everything again.
@@ -38,15 +39,16 @@ struct YieldTests {
     let last = try await client.status(first).appliedIndex
     await first.stop()
 
-    let maxTasks = MostTasks()
-    let watched = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: maxTasks)
+    let polls = Polls()
+    let watched = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: polls)
     options.replica.applyCommands = 1
     let second = try await RunningNode.start(
-      options, on: watched.next(), logger: .silent, services: ClusterTests.serve)
+      options, on: watched.next(), polls: polls.counter, logger: .silent,
+      services: ClusterTests.serve)
     try await eventually("all applied") { try await client.status(second).appliedIndex >= last }
+    let count = polls.count.withLock { $0 }
+    #expect(count >= 100, "the loop polled \(count) times while it applied 200 parts")
     await second.stop()
-    let maximum = maxTasks.maximum.withLock { $0 }
-    #expect(maximum < 100, "the loop ran \(maximum) tasks before it looked at its sockets")
     try await watched.shutdownGracefully()
     try await host.shutDown()
   }

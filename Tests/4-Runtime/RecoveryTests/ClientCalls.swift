@@ -58,10 +58,10 @@ extension Client {
       CompleteExecutionRequest(session: session, complete: complete))
   }
 
-  /// Lets sessions expire soon if nobody keeps them alive.
-  func shortenSessions() async throws {
+  /// Sets how long a session lasts if nobody keeps it alive.
+  func setSessionTTL(_ ttl: TimeSpan) async throws {
     var settings = Settings()
-    settings.sessionTtl = .seconds(2)
+    settings.sessionTtl = ttl
     settings.killGrace = .milliseconds(1)
     let _: Settings = try await write(
       Methods.SettingsService.updateSettings,

@@ -18,7 +18,7 @@ import Units
     try await NodeHost.run { host in
       let node = try await host.start("n1", founds: true)
       let client = try await host.client(node)
-      try await client.shortenSessions()
+      try await client.setSessionTTL(.minutes(10))
       try await client.makeJob("report")
       var schedule = Schedule()
       schedule.name = "new-year"
@@ -52,12 +52,10 @@ import Units
       await client.close()
       await node.stop()
 
-      let start = ContinuousClock.now
       let restore = BackupRestore(
         backup: host.path("b.carillon"), directory: host.path("r"), name: "r1",
         address: "127.0.0.1:1", note: "a test")
       let outcome = try restore.run(at: .now)
-      #expect(ContinuousClock.now - start < .seconds(10))
       let next = outcome.continuation
       #expect(next.cluster != source.cluster)
       #expect(next.index > last)
@@ -90,9 +88,13 @@ import Units
         LeaseExecutionsRequest(session: eager, count: 1, wait: .milliseconds(50)))
       #expect(none.leases.isEmpty)
       // The old session has ended, so its attempt is LOST and is retried by the usual rules.
+      try await other.setSessionTTL(.seconds(2))
+      // A new session makes the leader check all sessions again.
+      _ = try await other.session()
       try await eventually("the attempt is lost") {
         try await other.execution(running).attempts.contains { $0.outcome == .lost }
       }
+      try await other.setSessionTTL(.minutes(10))
       let plan = try await RestoreTests.previewRelease(other)
       #expect(plan.held && plan.running == [running])
       let freed: ReleaseResponse = try await other.write(

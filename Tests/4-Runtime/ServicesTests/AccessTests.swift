@@ -84,10 +84,10 @@ import Units
   }
 
   @Test(
-    "revoking a token ends its idle streams on every node, and no other streams",
-    .tags(.timingSensitive))
+    "revoking a token ends its idle streams on every node, and no other streams")
   func revocation() async throws {
     let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
     let stranger = try await cluster.subscribe(1, by: nil)
     let token = try await cluster.grant("ada", .admin).token
     let _: WhoAmIResponse = try await cluster.ask(2, Method.whoAmI, Empty())
@@ -103,9 +103,12 @@ import Units
     #expect(try await survivor.received().end == nil)
     let _: Empty = try await cluster.ask(
       0, Method.revokeToken, RevokeTokenRequest(token: token?.id ?? ""), by: "admin")
-    let revoked = ContinuousClock.now
-    for stream in streams { #expect(try await stream.waitForEnd()?.code == .unauthenticated) }
-    #expect(.now - revoked < .seconds(1))
+    // A node ends the streams when it applies the revocation, so before it answers a later read.
+    // The second round comes after whatever was written in the same turn as an answer.
+    for node in [0, 1, 2, 0, 1, 2] {
+      _ = try await cluster.call(node, Methods.JobService.listJobs, Empty(), as: "admin")
+    }
+    for stream in streams { #expect(try await stream.received().end?.code == .unauthenticated) }
     #expect(try await other.received().end == nil)
     try await cluster.stop()
   }
@@ -140,7 +143,9 @@ import Units
       0, Method.deleteBinding, DeleteBindingRequest(binding: "vic-viewer"), by: "admin")
     #expect(try await demoted.waitForEnd()?.code == .permissionDenied)
     try await cluster.grant("brief", .viewer, lifetime: .seconds(3))
-    let end = try await cluster.subscribe(0, by: "brief").waitForEnd()
+    let end = try await cluster.open(
+      0, Methods.EventService.subscribe, [], closes: true, by: "brief"
+    ).waitForEnd()
     #expect(end?.code == .unauthenticated && end?.message.contains("of brief expired") == true)
     try await cluster.stop()
   }
@@ -171,6 +176,7 @@ import Units
   @Test("a session opened before access control keeps its lease, and then belongs to one worker")
   func sessions() async throws {
     let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     let (first, welcome) = try await WorkStreamTests.open(cluster, 1, by: "wanda")
     try await first.send(WorkStreamTests.credit(1))
@@ -277,6 +283,7 @@ import Units
   @Test("the access report lists the callers on all nodes that would be rejected")
   func report() async throws {
     let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
     _ = try await WorkStreamTests.open(cluster, 1)
     for node in 0..<3 {
       for who in ["vic", "ci"] {

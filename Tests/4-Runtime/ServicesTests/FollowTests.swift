@@ -13,6 +13,7 @@ import Units
   @Test("a follower continues after the tail, regardless of when and how the tail was read")
   func tailThenFollow() async throws {
     let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
     var job = Job(name: "a", handler: "run")
     job.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .milliseconds(10))
     let _: Job = try await cluster.ask(0, Methods.JobService.createJob, CreateJobRequest(job: job))

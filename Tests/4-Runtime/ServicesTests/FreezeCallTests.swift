@@ -32,8 +32,10 @@ import Units
         "will not run: schedules are frozen", "will wait: the queues are frozen", "",
       ])
 
-    let soon = try #require(try await cluster.status(0).time) + .seconds(2)
-    try await cluster.accepts(Queues.freeze, FreezeRequest(untilTime: soon))
+    try await cluster.eventually("a freeze whose end has not passed") {
+      let soon = try #require(try await cluster.status(0).time) + .seconds(2)
+      return try await cluster.call(0, Queues.freeze, FreezeRequest(untilTime: soon)).code == .ok
+    }
     try await cluster.eventually("the short freeze has ended") {
       try await cluster.status(0).freezes.map(\.id) == ids.reversed()
     }

@@ -152,8 +152,9 @@ extension ServicesTests {
         1, Cluster.checkConsistency, CheckConsistencyRequest(full: true))
       #expect(report.consistent && report.digests.count == 4, "\(report.json)")
       #expect(Set(report.digests.map(\.contents)).count == 1)
-      let agreed = try await cluster.status(0).members.map(\.agreedIndex)
-      #expect(agreed.allSatisfy { $0 >= report.index }, "\(agreed) at \(report.index)")
+      try await cluster.eventually("every member has agreed") {
+        try await cluster.status(0).members.allSatisfy { $0.agreedIndex >= report.index }
+      }
       await node.stop()
       try await cluster.stop()
     }

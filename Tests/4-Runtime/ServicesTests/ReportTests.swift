@@ -121,6 +121,7 @@ import Units
   @Test("every node reports a worker that has free slots but requests no work")
   func idle() async throws {
     let cluster = try await ServiceCluster.start(3)
+    try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     let (_, welcome) = try await WorkStreamTests.open(cluster, 0)
     // A worker whose stream was cancelled does not count.

@@ -5,7 +5,10 @@ import Units
 extension ServiceCluster {
   func enableAccess() async throws {
     let request = EnableAccessRequest(secretHash: ContentHash(of: Bytes("admin".utf8)).bytes)
-    let _: AccessStatus = try await ask(0, Methods.AccessService.enableAccess, request)
+    // It is refused if the other nodes are slow to report their status.
+    try await eventually("access control is enabled") {
+      try await call(0, Methods.AccessService.enableAccess, request).code == .ok
+    }
     // After a linearizable read, the node is sure to have applied the change.
     for node in nodes.indices {
       let _: WhoAmIResponse = try await ask(

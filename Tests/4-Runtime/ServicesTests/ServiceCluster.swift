@@ -106,7 +106,7 @@ final class ServiceCluster: Sendable {
   /// - Parameter trace: a W3C `traceparent`.
   func call(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage, key: String? = nil,
-    as token: String? = nil, trace: String? = nil, timeout: TimeSpan = .seconds(30)
+    as token: String? = nil, trace: String? = nil, timeout: TimeSpan = .minutes(2)
   ) async throws -> Answer {
     var metadata = Metadata()
     if let key { metadata.add("idempotency-key", key) }
@@ -175,9 +175,18 @@ final class ServiceCluster: Sendable {
     try await ask(node, Methods.ClusterService.getStatus, GetStatusRequest())
   }
 
+  /// Keeps the sessions of a test's workers, which send no beats, for the longest time possible.
+  func keepSilentSessions() async throws {
+    var settings = Settings()
+    settings.sessionTtl = .minutes(10)
+    let _: Settings = try await ask(
+      0, Methods.SettingsService.updateSettings,
+      UpdateSettingsRequest(settings: settings, updateMask: ["session_ttl"]))
+  }
+
   /// Returns the index of the leader.
   func leader() async throws -> Int {
-    for _ in 0..<500 {
+    for _ in 0..<6_000 {
       for node in nodes.indices {
         let status = try await status(node)
         if let number = Int(status.leader.dropFirst()), status.leader.hasPrefix("n") {

@@ -72,10 +72,11 @@ import Units
     let made: EnqueueResponse = try await cluster.ask(
       0, Executions.enqueue, EnqueueRequest(job: "a"))
     let request = AwaitExecutionRequest(execution: made.execution)
-    let answer = try await cluster.call(
-      0, Executions.awaitExecution, request, timeout: .milliseconds(600))
-    #expect(answer.code == .ok, "\(answer.text)")
-    #expect(try Execution(decoding: answer.body).state == .pending)
+    try await cluster.eventually("an answer before the deadline") {
+      let answer = try await cluster.call(
+        0, Executions.awaitExecution, request, timeout: .milliseconds(600))
+      return try answer.code == .ok && Execution(decoding: answer.body).state == .pending
+    }
     async let ended = cluster.call(0, Executions.awaitExecution, request, timeout: .seconds(30))
     let _: Execution = try await cluster.ask(
       0, Executions.cancelExecution, CancelExecutionRequest(execution: made.execution))

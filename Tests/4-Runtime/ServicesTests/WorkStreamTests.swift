@@ -56,6 +56,7 @@ import Units
   @Test("a second stream takes over the session, and keeps it when the first stream ends")
   func replaced() async throws {
     let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     let (first, welcome) = try await WorkStreamTests.open(cluster, 0)
     try await first.send(WorkStreamTests.credit(4))
@@ -73,6 +74,7 @@ import Units
   @Test("a lease continues at the new leader with the same token and attempt, and completes there")
   func leaderChange() async throws {
     let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     let (first, welcome) = try await WorkStreamTests.open(cluster, 0)
     try await first.send(WorkStreamTests.credit(4))

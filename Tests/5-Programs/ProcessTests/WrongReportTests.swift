@@ -9,8 +9,8 @@ extension ProcessTests {
   @Suite(.tags(.underLoad)) struct WrongReportTests {
     static let manifest = """
       {"name": "reports", "version": "1.0.0", "capabilities": {"jobs": {"handlers": [
-        {"name": "wrong", "handler": "jobs/wrong.sh", "timeout": 20000, "retries": 0},
-        {"name": "right", "handler": "jobs/right.sh", "timeout": 20000, "retries": 0}]}}}
+        {"name": "wrong", "handler": "jobs/wrong.sh", "timeout": 3600000, "retries": 0},
+        {"name": "right", "handler": "jobs/right.sh", "timeout": 3600000, "retries": 0}]}}}
       """
     /// The payload selects what the handler reports.
     static let wrong = #"""
@@ -31,8 +31,8 @@ extension ProcessTests {
       esac
       """#
 
-    @Test(.tags(.timingSensitive))
-    func invalidReportsFailOnlyTheirAttempt() async throws {
+    /// An attempt that kept its slot until its timeout would hold up the others for an hour.
+    @Test func invalidReportsFailOnlyTheirAttempt() async throws {
       try await LiveCluster.run(workers: 2) { cluster in
         let folder = cluster.directory.path + "/reports"
         try FileManager.default.createDirectory(
@@ -61,9 +61,9 @@ extension ProcessTests {
           executions.allSatisfy { $0.endTime != nil }
         }
         var wrong: [Execution] = []
-        try await eventually("a hundred ends", within: .seconds(60)) {
+        try await eventually("all executions end", within: .seconds(60)) {
           wrong = try await cluster.executions(of: "wrong")
-          return areOver(wrong)
+          return areOver(wrong + (try await cluster.executions(of: "right")))
         }
         #expect(wrong.count == 100)
         for execution in wrong {
@@ -73,10 +73,6 @@ extension ProcessTests {
         }
         let right = try await cluster.executions(of: "right")
         #expect(right.count == 20 && right.allSatisfy { $0.state == .completed })
-        for execution in right {
-          let waited = try #require(execution.startTime) - #require(execution.createTime)
-          #expect(waited < .seconds(5), "\(execution.id) waited \(waited)")
-        }
         let after: ListWorkersResponse = try await cluster.read(
           Methods.WorkerService.listWorkers, ListWorkersRequest())
         #expect(after.workers.map(\.id) == workers.workers.map(\.id))

@@ -70,7 +70,7 @@ import Units
 
   @Test func zombieCountsAsEnded() throws {
     let pid = try System.spawn(["/bin/true"])
-    for _ in 0..<2_000 where System.startTime(of: pid) != nil { System.pause(.milliseconds(1)) }
+    for _ in 0..<60_000 where System.startTime(of: pid) != nil { System.pause(.milliseconds(1)) }
     #expect(System.startTime(of: pid) == nil)
     // It still exists as a zombie.
     #expect(System.exists("/proc/\(pid)/stat"))
@@ -92,7 +92,7 @@ import Units
   }
 
   private func waitFor(_ pid: Int32) -> Int32? {
-    for _ in 0..<2_000 {
+    for _ in 0..<60_000 {
       if let status = System.reap(pid) { return status }
       System.pause(.milliseconds(1))
     }

@@ -77,8 +77,7 @@ import Units
   private static let toServer = [LabNetwork.Link(from: 0, to: 1)]
   private static let toClient = [LabNetwork.Link(from: 1, to: 0)]
 
-  @Test(.tags(.timingSensitive))
-  func delaysOnlyTheChosenDirection() async throws {
+  @Test func delaysOnlyTheChosenDirection() async throws {
     try await withEchoServer { server in
       let (channel, stream) = try await server.dial()
       var answers = stream.makeAsyncIterator()
@@ -106,6 +105,9 @@ import Units
       try await send([2], channel)
       let began = System.now
       let healing = Task {
+        try await eventually("held bytes") {
+          try await server.proxies.appliedCount(.stall, Self.toServer) == 1
+        }
         try await server.loop.scheduleTask(in: .milliseconds(50)) {}.futureResult.get()
         try await server.proxies.heal()
       }
@@ -117,22 +119,22 @@ import Units
     }
   }
 
-  @Test(.tags(.timingSensitive))
-  func forwardsThrottledBytesAtOnceWhenHealed() async throws {
+  @Test func forwardsThrottledBytesAtOnceWhenHealed() async throws {
     try await withEchoServer { server in
       let (channel, stream) = try await server.dial()
       var answers = stream.makeAsyncIterator()
-      try await server.proxies.set(.throttle(bytesPerSecond: 10), on: Self.toServer)
-      // These bytes are due after ten seconds, and the next ones ten seconds later.
-      try await send(Bytes(repeating: 1, count: 100), channel)
-      try await server.loop.scheduleTask(in: .milliseconds(30)) {}.futureResult.get()
-      #expect(try await server.proxies.appliedCount(.throttle, Self.toServer) == 1)
+      try await server.proxies.set(.throttle(bytesPerSecond: 1), on: Self.toServer)
+      // These bytes are due after five minutes.
+      try await send(Bytes(repeating: 1, count: 300), channel)
+      try await eventually("throttled bytes") {
+        try await server.proxies.appliedCount(.throttle, Self.toServer) == 1
+      }
       let began = System.now
       try await server.proxies.heal()
-      #expect(await answers.next()?.count == 100)
+      #expect(await answers.next()?.count == 300)
       try await send([2], channel)
       #expect(await answers.next() == [2])
-      #expect(System.now - began < .seconds(5))
+      #expect(System.now - began < .minutes(2))
       try await channel.close()
     }
   }

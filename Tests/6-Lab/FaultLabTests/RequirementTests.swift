@@ -57,7 +57,7 @@ import Units
 
   private func run(_ node: LabNode, _ how: String) throws {
     try node.start([], [how], environment: [:], network: -1, ledger: nil)
-    for _ in 0..<2_000 where node.pid != nil && node.reap() == nil {
+    for _ in 0..<60_000 where node.pid != nil && node.reap() == nil {
       System.pause(.milliseconds(1))
     }
   }

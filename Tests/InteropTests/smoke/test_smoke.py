@@ -29,7 +29,10 @@ HANDLERS = {
 class Smoke(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = cls.enterClassContext(RestCluster()).start()
+        cls.cluster = cls.enterClassContext(RestCluster())
+        # A stall must not change the leader. A killed one is noticed by its closed connections.
+        cls.cluster.environment["CARILLON_ELECTION_TIMEOUT"] = "2s"
+        cls.cluster.start()
         # A version manager's python3 needs variables that handlers do not get.
         path = f"{Path(sys.executable).resolve().parent}:{os.environ['PATH']}"
         cls.cluster.add_worker("w1", "--slots", SLOTS, "--worker-path", path)
@@ -39,7 +42,11 @@ class Smoke(unittest.TestCase):
         self.api = self.cluster.apis[self.cluster.roles()[1]]
 
     def ended(self, execution):
-        answer = self.api.ask_patiently("GET", f"/executions/{execution}:await")
+        def final_answer():
+            answer = self.api.ask_patiently("GET", f"/executions/{execution}:await")
+            return answer.json.get("state") not in ("PENDING", "RUNNING") and answer
+
+        answer = eventually(f"the end of {execution}", final_answer, 120)
         self.assertEqual(answer.json.get("state"), "COMPLETED", answer.body)
         return answer.json
 
@@ -90,7 +97,7 @@ class Smoke(unittest.TestCase):
 
         # The leader dies while executions are running, waiting, and being enqueued.
         acknowledged = [enqueue(number) for number in range(SLOTS)]
-        eventually("all slots are busy", lambda: len(journal.read_text().split()) == SLOTS)
+        eventually("all slots are busy", lambda: len(journal.read_text().split()) == SLOTS, 120)
         with ThreadPoolExecutor(6) as pool:
             acknowledged += pool.map(enqueue, range(SLOTS, count))
         self.assertNotEqual(self.cluster.leader(), leader)

@@ -6,9 +6,6 @@ extension Tag {
   /// guards against lost or doubled work must not have this tag, because a retry would hide a race.
   @Tag package static var timingSensitive: Self
 
-  /// The test measures a short delay, so nothing else runs at the same time.
-  @Tag package static var latency: Self
-
   /// The test has a deadline or blocks its thread, so it does not share a process with the tests
   /// that only compute. Among those, a single `await` can take minutes.
   @Tag package static var waits: Self

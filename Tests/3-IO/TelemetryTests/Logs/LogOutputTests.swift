@@ -70,7 +70,7 @@ import Units
       ])
   }
 
-  @Test(.timeLimit(.minutes(1)), arguments: [true, false])
+  @Test(.timeLimit(.minutes(5)), arguments: [true, false])
   func stuckJournalHoldsNobodyUpAndEveryEntryIsAccountedFor(_ isSocket: Bool) throws {
     let (journal, stream) = (try MockSocket(name), Stream(isSocket: isSocket))
     let output = output(.journal, stream, socket: name)

@@ -47,8 +47,7 @@ import Units
       ])
   }
 
-  @Test(.tags(.timingSensitive))
-  func watchdogStarvesWhileTheLoopHangs() async throws {
+  @Test func watchdogStarvesWhileTheLoopHangs() async throws {
     let socket = try MockSocket(name)
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()

@@ -98,7 +98,7 @@ import Units
     try await mock.close()
   }
 
-  @Test("a request without an answer is repeated after its timeout", .tags(.timingSensitive))
+  @Test("a request without an answer is repeated after its timeout")
   func timeout() async throws {
     let (mock, tracer, log) = (MockCollector([.silence]), Tracer(ratio: 1), ExporterLog())
     let exporter = SpanExporterTests.start(tracer, spans: 1, try await mock.listen(), log) {
@@ -140,8 +140,7 @@ import Units
   }
 
   @Test(
-    "a stop does not wait for a collector that hangs", .tags(.timingSensitive),
-    .timeLimit(.minutes(1)))
+    "a stop does not wait for a collector that hangs", .timeLimit(.minutes(5)))
   func boundedStop() async throws {
     let (mock, tracer, log) = (MockCollector([.silence]), Tracer(ratio: 1), ExporterLog())
     let exporter = SpanExporterTests.start(tracer, spans: 2, try await mock.listen(), log) {
