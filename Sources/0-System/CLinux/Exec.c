@@ -1,4 +1,4 @@
-// Starts a process, and prepares it for its program.
+// Prepares a new process for its program, and runs the program.
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
@@ -24,16 +24,6 @@ static _Noreturn void fail_with_text(int channel, int32_t stage, const char *tex
 }
 
 void carillon_fail(int channel, int32_t stage) { fail_with_text(channel, stage, ""); }
-
-int carillon_write_text(const char *path, const char *text) {
-  int descriptor = open(path, O_WRONLY | O_CLOEXEC);
-  if (descriptor < 0) return -1;
-  ssize_t written = write(descriptor, text, strlen(text));
-  int saved = errno;
-  close(descriptor);
-  errno = saved;
-  return written < 0 ? -1 : 0;
-}
 
 // Makes this process die when its parent does.
 static void die_with(pid_t parent) {
@@ -209,12 +199,4 @@ void carillon_exec(const carillon_spawn_t *request, pid_t parent) {
   execve(spawn->path, spawn->arguments, spawn->environment);
   bool lacks_interpreter = errno == ENOENT && access(spawn->path, F_OK) == 0;
   carillon_fail(channel, lacks_interpreter ? CARILLON_STAGE_INTERPRETER : CARILLON_STAGE_EXEC);
-}
-
-pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress) {
-  if (spawn->report >= 0) return carillon_start_keeper(spawn, progress);
-  pid_t parent = getpid(), child = fork();
-  if (child != 0) return child;
-  carillon_arrange_descriptors(spawn, progress);
-  carillon_exec(spawn, parent);
 }

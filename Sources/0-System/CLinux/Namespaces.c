@@ -23,12 +23,6 @@
 enum { READ_ONLY = 1, NO_SETUID = 2, NO_DEVICES = 4 };
 enum { COPY_TREE = 1, FROM_DESCRIPTOR = 0x4, TO_DESCRIPTOR = 0x40, SET_GROUP = 0x100 };
 
-char *carillon_append_number(char *end, uint32_t number) {
-  if (number >= 10) end = carillon_append_number(end, number / 10);
-  *end = (char)('0' + number % 10);
-  return end + 1;
-}
-
 static int map_id(const char *path, uint32_t id) {
   char text[32];
   char *end = carillon_append_number(text, id);

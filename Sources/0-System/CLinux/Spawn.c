@@ -1,0 +1,13 @@
+// Starts a process, with or without a keeper.
+#define _GNU_SOURCE
+#include "AfterFork.h"
+
+#include <unistd.h>
+
+pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress) {
+  if (spawn->report >= 0) return carillon_start_keeper(spawn, progress);
+  pid_t parent = getpid(), child = fork();
+  if (child != 0) return child;
+  carillon_arrange_descriptors(spawn, progress);
+  carillon_exec(spawn, parent);
+}
