@@ -69,7 +69,7 @@ extension RetryPolicy {
 }
 
 extension Backoff {
-  fileprivate init(_ retry: RetryPolicy) {
+  init(_ retry: RetryPolicy) {
     self.init()
     if retry.backoff == .fixed { kind = .fixed }
     if let delay = retry.delay { initial = delay }
