@@ -52,6 +52,28 @@ public struct Hash128: Hashable, Comparable, Sendable, CustomStringConvertible {
     self.init(high: hash.high, low: hash.low)
   }
 
+  /// Hashes three texts, each after its length in four little-endian bytes. Short texts need no allocation.
+  public init(ofTexts first: String, _ second: String, _ third: String) {
+    let size = 12 + first.utf8.count + second.utf8.count + third.utf8.count
+    // The buffer has exactly the size of what is appended to it.
+    self = unsafe withUnsafeTemporaryAllocation(byteCount: size, alignment: 1) { buffer in
+      var end = 0
+      func append(_ text: consuming String) {
+        text.withUTF8 { bytes in
+          unsafe buffer.storeBytes(
+            of: UInt32(bytes.count).littleEndian, toByteOffset: end, as: UInt32.self)
+          unsafe UnsafeMutableRawBufferPointer(rebasing: buffer[(end + 4)...])
+            .copyMemory(from: UnsafeRawBufferPointer(bytes))
+          end += 4 + bytes.count
+        }
+      }
+      append(first)
+      append(second)
+      append(third)
+      return unsafe Hash128(of: UnsafeRawBufferPointer(buffer))
+    }
+  }
+
   public static func < (left: Hash128, right: Hash128) -> Bool {
     (left.high, left.low) < (right.high, right.low)
   }

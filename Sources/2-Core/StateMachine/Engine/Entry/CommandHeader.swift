@@ -41,15 +41,7 @@ public struct CommandHeader: Hashable, Sendable {
 
     /// - Parameter hash: The hash of the request's bytes.
     public init(principal: String, method: String, key: String, hash: Hash128) {
-      var named = ByteArena(
-        capacity: 12 + principal.utf8.count + method.utf8.count + key.utf8.count)
-      for part in [principal, method, key] {
-        for index in 0..<4 {
-          named.append(UInt8(truncatingIfNeeded: part.utf8.count >> (8 * index)))
-        }
-        named.append(utf8: part)
-      }
-      self.init(scope: named.hash(of: 0..<named.count), body: hash)
+      self.init(scope: Hash128(ofTexts: principal, method, key), body: hash)
     }
 
     /// Encodes the body of `QueryKind.keyedAnswer`.

@@ -35,6 +35,8 @@ struct FingerprintQueue: Sendable {
 
   subscript(index: Int) -> UInt64 { elements[index].fingerprint }
 
+  func contains(_ fingerprint: UInt64) -> Bool { !indexes(of: fingerprint).isEmpty }
+
   /// Returns the indexes of all elements that equal `fingerprint`, newest first.
   func indexes(of fingerprint: UInt64) -> [Int] {
     guard count > 0 else { return [] }

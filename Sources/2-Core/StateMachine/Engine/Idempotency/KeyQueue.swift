@@ -11,7 +11,7 @@ struct KeyQueue: Sendable {
     var lastArrival: Instant
   }
 
-  private var fingerprints = FingerprintQueue()
+  private(set) var fingerprints = FingerprintQueue()
   private var records = RecordIDQueue()
   private var groups = ChunkedDeque<Group>()
 
@@ -21,12 +21,8 @@ struct KeyQueue: Sendable {
   var oldestTime: Instant? { groups.first?.lastArrival }
 
   /// Returns the records of all keys that have the same fingerprint as `scope`.
-  @inline(__always)
   func candidates(for scope: Hash128) -> [RecordID] {
-    // A closure would copy the queue (decision 0014).
-    var found: [RecordID] = []
-    for index in fingerprints.indexes(of: scope.low) { found.append(records[index]) }
-    return found
+    fingerprints.indexes(of: scope.low).map { records[$0] }
   }
 
   /// - Parameter isLoading: If true, the queue cannot be searched until `finishLoading` is called.
