@@ -3,7 +3,7 @@
 Three real nodes receive rounds of 128 calls with 256-byte payloads. Their clock advances with the
 rounds, so the counts barely depend on the machine's load. In the output, `cluster` is the sum of
 the leader and two followers, `loop` is the event loop's thread, and `other` is all other threads.
-Work in the kernel, and RocksDB's flushes and compactions, are not counted.
+Work in the kernel, and RocksDB's flushes, compactions and skip list, are not counted.
 
 Exit status: 0 success, 1 a budget was exceeded or a call failed, 64 usage error, 69 a dependency
 is missing.
