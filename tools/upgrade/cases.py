@@ -3,7 +3,9 @@
     (method, expected result, request[, {name: path in the response}])
 
 The expected result is the error's reason, or "" if the call succeeds. `A|B` allows either result, for
-calls whose result depends on timing. `A?` also allows success, because a later build may implement the call.
+calls whose result depends on timing. In `A|UNIMPLEMENTED|B`, UNIMPLEMENTED and the results after it are
+those of earlier releases, and are failures once the upgrade has finished. UNIMPLEMENTED by itself is for a
+field that the API declares, but that no release supports.
 
 In strings, `~` is replaced by the round's tag, and "$name" by a value that an earlier case in the block
 has saved. The fields `last_grant` and `held` of WorkerService requests are filled in automatically. Use
@@ -79,7 +81,7 @@ JOBS: list[Case] = [
     ("JobService.CreateJob", "CRON_SYNTAX", {"job": {"name": "x-~", "handler": "h", "schedule": "daily"}}),
     ("JobService.CreateJob", "ZONE_UNKNOWN", {"job": {
         "name": "x-~", "handler": "h", "schedule": "@daily", "zone": "Europe/Berlim"}}),
-    ("JobService.CreateJob", "UNIMPLEMENTED?", {"job": {
+    ("JobService.CreateJob", "|UNIMPLEMENTED", {"job": {
         "name": "y-~", "handler": "h", "rate": {"permits": 1}, "secrets": [{"name": "s"}]}}),
     ("JobService.UpdateJob", "", {
         "job": {"name": "bare-~", "description": "new", "schedule": "@hourly"},
@@ -109,7 +111,7 @@ JOBS: list[Case] = [
     ("JobService.ExecuteJob", "", {"job": "bare-~", "validate_only": True}),
     ("JobService.ExecuteJob", "NOT_FOUND", {"job": "none-~"}),
     ("JobService.ExecuteJob", "JSON_SYNTAX", {"job": "bare-~", "payload": Text("{")}),
-    ("JobService.ExecuteJob", "UNIMPLEMENTED?", {"job": "bare-~", "target": {"mode": "ALL"}}),
+    ("JobService.ExecuteJob", "|UNIMPLEMENTED", {"job": "bare-~", "target": {"mode": "ALL"}}),
     ("JobService.ExecuteJob", "", {"job": "full-~"}),
     ("JobService.ApplyJobs", "", {"owner": "live-~", "jobs": [{"name": "live-~", "handler": "a", "queue": "idle"}]}),
     ("JobService.ExecuteJob", "", {"job": "live-~"}),
@@ -239,7 +241,7 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.RequeueExecutions", "FIELD_INVALID", {}),
     ("ExecutionService.DiscardExecutions", "|UNIMPLEMENTED", {"selection": {"ids": ["$waits"]}}),
     ("ExecutionService.DiscardExecutions", "FIELD_INVALID|UNIMPLEMENTED", {}),
-    ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"filter": "job = none"}}),
+    ("ExecutionService.DiscardExecutions", "|UNIMPLEMENTED", {"selection": {"filter": "job = none"}}),
     ("JobService.DeleteJob", "", {"job": "run-~", "live_executions": "CANCEL"}),
 ]
 
@@ -254,7 +256,7 @@ QUEUES: list[Case] = [
     ("QueueService.UpdateQueue", "FIELD_INVALID", {"queue": {"name": "q-~", "description": LONG}}),
     ("QueueService.UpdateQueue", "NAME_INVALID", {"queue": {"name": "Q ~"}}),
     ("QueueService.UpdateQueue", "FIELD_INVALID", {}),
-    ("QueueService.UpdateQueue", "UNIMPLEMENTED?", {"queue": {"name": "y-~", "aging": "5s"}}),
+    ("QueueService.UpdateQueue", "UNIMPLEMENTED", {"queue": {"name": "y-~", "aging": "5s"}}),
     ("JobService.CreateJob", "", {"job": {"name": "deep-~", "handler": "h", "queue": "q-~"}}),
     ("ExecutionService.Enqueue", "", {"job": "deep-~"}),
     ("ExecutionService.Enqueue", "QUEUE_FULL", {"job": "deep-~"}),
@@ -348,7 +350,7 @@ WORK: list[Case] = [
     of_lease("ReportProgress", "FIELD_INVALID", "progress", message=LONG),
     of_lease("AppendLogs", "", "chunk", attempt=1, data=LOG_LINE, uncompressed_bytes=3),
     of_lease("AppendLogs", "", "chunk", attempt=1, data=LOG_LINE, uncompressed_bytes=3, offset=3, dropped_bytes=7),
-    of_lease("AppendLogs", "UNIMPLEMENTED?", "chunk", attempt=1, data=LOG_LINE, compression="ZLIB", offset=6),
+    of_lease("AppendLogs", "UNIMPLEMENTED", "chunk", attempt=1, data=LOG_LINE, compression="ZLIB", offset=6),
     of_lease("ExtendLease", "", "extend", by="60s"),
     of_lease("ExtendLease", "FIELD_INVALID", "extend"),
     complete("FIELD_INVALID", token=0),
@@ -356,7 +358,7 @@ WORK: list[Case] = [
     complete("JSON_SYNTAX", result=Text("{")),
     complete("NAME_INVALID", events=[{"name": "no spaces ~"}]),
     complete("NOT_FOUND", enqueues=[{"job": "none-~"}]),
-    complete("UNIMPLEMENTED?", enqueues=[{"job": "work-~", "priority": 3}]),
+    complete("|UNIMPLEMENTED", enqueues=[{"job": "work-~", "priority": 3}]),
     complete(
         result=Json(pages=12), events=[{"name": "report.made", "key": "~", "payload": Json(n=1)}],
         enqueues=[{"job": "work-~", "payload": Json(next=True), "dedup_key": "next"}],
@@ -379,8 +381,8 @@ WORK: list[Case] = [
     fail("FIELD_INVALID", outcome="COMPLETED"),
     fail("FIELD_INVALID|UNIMPLEMENTED", hold={"scope": "JOB", "span": "90000s"}),
     fail(final=True, error="never", signal=9),
-    ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"ids": ["$l.execution"]}, "validate_only": True}),
-    ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"ids": ["$l.execution"]}}),
+    ("ExecutionService.DiscardExecutions", "|UNIMPLEMENTED", {"selection": {"ids": ["$l.execution"]}, "validate_only": True}),
+    ("ExecutionService.DiscardExecutions", "|UNIMPLEMENTED", {"selection": {"ids": ["$l.execution"]}}),
     enqueue("work-~"),
     lease(),
     fail("NAME_INVALID|UNIMPLEMENTED", result=Json(n=1), events=[{"name": "!"}]),
@@ -467,7 +469,7 @@ MODULES: list[Case] = [
     ("ModuleService.ApplyModule", "NAME_INVALID", {"manifest": Json(version="2")}),
     ("ModuleService.ApplyModule", "JSON_SYNTAX", {"manifest": Text("{")}),
     # A module cannot be rolled back to a version that was applied before machine version 3.
-    ("ModuleService.RollbackModule", "|NOT_FOUND|UNIMPLEMENTED", {"module": "module-~"}),
+    ("ModuleService.RollbackModule", "|UNIMPLEMENTED|NOT_FOUND", {"module": "module-~"}),
     ("ModuleService.RollbackModule", "NOT_FOUND|UNIMPLEMENTED", {"module": "module-~", "module_version": "9"}),
     ("ModuleService.RollbackModule", "NOT_FOUND|UNIMPLEMENTED", {"module": "none-~"}),
     ("ModuleService.RollbackModule", "VERSION_MISMATCH|UNIMPLEMENTED", {"module": "module-~", "expected_version": 99}),
@@ -514,7 +516,7 @@ MEMBERS: list[Case] = [
     ("ClusterService.TransferLeadership", "MEMBER_UNKNOWN", {"member": "n9"}),
     ("ClusterService.UpdateZones", "", {"validate_only": True}),
     ("ClusterService.Release", "", {"rerun_running": True}),
-    ("ClusterService.Release", "UNIMPLEMENTED?", {"validate_only": True}),
+    ("ClusterService.Release", "|UNIMPLEMENTED", {"validate_only": True}),
 ]
 
 # Requires machine version 5. Access control stays off, because the other blocks have no token.
@@ -525,8 +527,8 @@ ACCESS: list[Case] = [
     ("AccessService.CreateBinding", "NOT_FOUND|UNIMPLEMENTED", {"binding": {
         "principal": "ci-~", "role": "OPERATOR", "modules": ["none-~"]}}),
     ("AccessService.RotateToken", "NOT_FOUND|UNIMPLEMENTED", {"token": "none-~", "secret_hash": Text("x" * 32)}),
-    ("AccessService.DeleteBinding", "|NOT_FOUND|UNIMPLEMENTED", {"binding": "ci-~-viewer"}),
-    ("AccessService.RevokeToken", "|NOT_FOUND|UNIMPLEMENTED", {"principal": "ci-~"}),
+    ("AccessService.DeleteBinding", "|UNIMPLEMENTED|NOT_FOUND", {"binding": "ci-~-viewer"}),
+    ("AccessService.RevokeToken", "|UNIMPLEMENTED|NOT_FOUND", {"principal": "ci-~"}),
     ("AccessService.EnableAccess", "FIELD_INVALID|QUORUM_AT_RISK|UNIMPLEMENTED", {}),
     ("AccessService.DisableAccess", "|UNIMPLEMENTED", {}),
 ]
@@ -545,7 +547,7 @@ OPERATIONS: list[Case] = [
         "indexed_labels": [{"key": "n", "pointer": "/n"}]}}),
     ("ExecutionService.Enqueue", "|SCHEMA_MISMATCH", {"job": "many-~", "payload": Json(n="one")}),
     ("ExecutionService.Enqueue", "", {"job": "many-~", "payload": Json(n=7)}),
-    ("JobService.CreateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"validate_only": True, "job": {
+    ("JobService.CreateJob", "FIELD_INVALID|UNIMPLEMENTED|", {"validate_only": True, "job": {
         "name": "clash-~", "handler": "h", "environment": {"n": "1"},
         "payload_schema": Json(properties={"n": {"x-variable": True}})}}),
     ("QueueService.ReprioritizeQueue", "|UNIMPLEMENTED", {"queue": "many-~", "priority": 1}),
@@ -579,7 +581,7 @@ CONSOLE: list[Case] = [
     ("QueueService.Unfreeze", "ID_INVALID|UNIMPLEMENTED", {"freeze": "!"}),
     ("AccessService.SignIn", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32)}),
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
-    ("AccessService.CreateBinding", "|FIELD_INVALID|UNIMPLEMENTED", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
+    ("AccessService.CreateBinding", "|UNIMPLEMENTED|FIELD_INVALID", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
     ("AccessService.CreateBinding", "FIELD_INVALID|UNIMPLEMENTED", {"binding": {
         "principal": "desk-~", "role": "BACKUP", "names": ["a"]}}),
     # Release 0.1.0 knows no commands, and reports a missing handler.
@@ -593,12 +595,12 @@ CONSOLE: list[Case] = [
         "name": "i-~", "url": "https://id.invalid", "client_id": "carillon"}}),
     ("AccessService.CreateIssuer", "FIELD_INVALID|UNIMPLEMENTED", {"issuer": {
         "name": "ci-~", "url": "https://id.invalid", "audience": "carillon"}}),
-    ("AccessService.UpdateIssuer", "|NOT_FOUND|UNIMPLEMENTED", {"issuer": {
+    ("AccessService.UpdateIssuer", "|UNIMPLEMENTED|NOT_FOUND", {"issuer": {
         "name": "i-~", "url": "https://id.invalid", "client_id": "other"}}),
-    ("AccessService.CreateBinding", "|NOT_FOUND|NAME_INVALID|UNIMPLEMENTED", {"binding": {
+    ("AccessService.CreateBinding", "|UNIMPLEMENTED|NOT_FOUND|NAME_INVALID", {"binding": {
         "principal": "group:i-~/dba", "role": "VIEWER"}}),
     ("AccessService.ExchangeToken", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32), "jwt": "a.b.c"}),
-    ("AccessService.DeleteIssuer", "|NOT_FOUND|UNIMPLEMENTED", {"issuer": "i-~"}),
+    ("AccessService.DeleteIssuer", "|UNIMPLEMENTED|NOT_FOUND", {"issuer": "i-~"}),
 ]
 
 def of_consumer(method: str, expected: str = "", **fields: Any) -> Case:

@@ -133,6 +133,12 @@ class Player:
         self.pause = 1 / rate
         self.nodes = {f"n{number}": address for number, address in enumerate(nodes, 1)}
         self.sessions: dict[str, Session] = {}
+        # Whether the upgrade had finished when the current block began.
+        self.is_upgraded = False
+
+    def allowed(self, expected: str) -> str:
+        """Removes the results of earlier releases from `expected` if the upgrade has finished."""
+        return expected.partition("|UNIMPLEMENTED")[0] if self.is_upgraded else expected
 
     def send(self, method: str, expected: str, body: bytes | list[bytes]) -> Answer:
         key = "" if method in UNKEYED else uuid.UUID(int=self.random.getrandbits(128)).hex
@@ -187,6 +193,7 @@ class Player:
                 answer = self.lease(method, filled)
             else:
                 answer = self.send(method, expected, self.request(method, filled))
+            expected = self.allowed(expected)
             if not fits(answer, expected):
                 self.journal.trouble(
                     f"{block}, case {number} ({tag}): {method} returned {answer}; expected {expected or 'OK'}"
@@ -218,15 +225,13 @@ class Player:
         for method in methods:
             if self.stopped.wait(self.pause):
                 return
-            expected = "MESSAGE_MALFORMED|UNIMPLEMENTED"
+            expected = self.allowed("MESSAGE_MALFORMED|UNIMPLEMENTED")
             answer = self.send(method, expected, MALFORMED)
             if not fits(answer, expected):
                 self.journal.trouble(f"{method} with a malformed request returned {answer}")
 
 
 def fits(answer: Answer, expected: str) -> bool:
-    if expected.endswith("?"):
-        return answer.code == "OK" or answer.reason == expected[:-1]
     return ("" if answer.code == "OK" else answer.reason or answer.code) in expected.split("|")
 
 

@@ -6,6 +6,7 @@ that were sent for each method.
 """
 
 import argparse
+import os
 import signal
 import threading
 from random import Random
@@ -46,6 +47,7 @@ def main() -> None:
     parser.add_argument("--calls", required=True)
     parser.add_argument("--troubles", required=True)
     parser.add_argument("--rounds", required=True)
+    parser.add_argument("--upgraded", default="", help="a file that exists after the upgrade")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--rate", type=float, default=100, help="cases per second for each client")
     parser.add_argument("--clients", type=int, default=2)
@@ -77,16 +79,8 @@ def main() -> None:
 
         first = client(0)
         first.play("start", START, "s")
-        # Every implemented write method needs a case, so all others must return UNIMPLEMENTED.
         known = {case[0] for block in [START, *BLOCKS.values()] for case in block}
         served = [one for one in schema.writes() if one in known and one not in STREAMS]
-        for method in schema.writes():
-            if method not in known and method not in STREAMS:
-                answer = first.send(method, "UNIMPLEMENTED?", b"")
-                if answer.code != "UNIMPLEMENTED":
-                    journal.trouble(
-                        f"{method} is implemented, but has no case in cases.py; it returned {answer}"
-                    )
 
         rounds = Rounds(Random(arguments.seed), arguments.rounds)
 
@@ -94,6 +88,7 @@ def main() -> None:
             player = client(number)
             while not stopped.is_set():
                 name, tag = rounds.next()
+                player.is_upgraded = os.path.exists(arguments.upgraded)
                 if name == MALFORMED:
                     player.malformed(served)
                 else:
@@ -108,6 +103,14 @@ def main() -> None:
             thread.start()
         for thread in threads:
             thread.join()
+        # Every write method of the new build needs a case, so all others must return UNIMPLEMENTED.
+        for method in schema.writes():
+            if method not in known and method not in STREAMS:
+                answer = first.send(method, "UNIMPLEMENTED", b"")
+                if answer.code != "UNIMPLEMENTED":
+                    journal.trouble(
+                        f"{method} is implemented, but has no case in cases.py; it returned {answer}"
+                    )
         print(f"sent {sum(journal.sent.values())} cases for {len(journal.sent)} methods:")
         services: dict[str, list[str]] = {}
         for sent, count in sorted(journal.sent.items()):
