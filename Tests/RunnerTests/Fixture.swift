@@ -22,6 +22,14 @@ func hasRun(_ name: String = #function) -> Bool { mkdir(name, 0o700) != 0 }
   @Test(.tags(.timingSensitive)) func crashesOnce() { if !hasRun() { _exit(1) } }
 }
 
+@Suite(.enabled(if: false, "needs root")) struct Privileged {
+  @Test func needsRoot() {}
+}
+
+@Suite(.serialized, .enabled(if: false, "on request")) struct Benchmark {
+  @Test(arguments: [1, 2]) func measures(_: Int) {}
+}
+
 @Suite(.tags(.waits)) struct Outer {
   @Suite struct Inner {
     @Test func inheritsTheTag() {}

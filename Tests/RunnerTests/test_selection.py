@@ -24,8 +24,8 @@ class Clone(unittest.TestCase):
         self.commit("Sources/2-Core/Raft/Election.swift")
         self.git("clone", ".", folder / "clone")
         self.root = folder / "clone"
-        for kit in ("one", "two", "three"):
-            self.write(f"../shared/released/{kit}/check").chmod(0o755)
+        for number, kit in enumerate(("one", "two", "three"), 9):
+            self.write(f"Tests/ReleaseTests/{kit}/release", f"version 0.{number}.0\ncommit {kit}\n")
 
     def run_command(self, *command, **variables):
         inherited = {k: v for k, v in os.environ.items() if not k.startswith(("CARILLON_", "GIT_"))}
@@ -73,7 +73,7 @@ class Selection(Clone):
         self.assertCountEqual(self.steps(), ["check", "unit", "unit-io", "smoke", "seeds"])
         self.assertCountEqual(self.steps() + self.steps("--slow"), self.steps("--ci"))
         self.assertLessEqual(
-            {"simulator", "kit-one", "kit-two", "kit-three"}, set(self.steps("--ci"))
+            {"simulator", "cost", "kit-one", "kit-two", "kit-three"}, set(self.steps("--ci"))
         )
 
     def test_changes_add_their_steps(self):
@@ -83,10 +83,14 @@ class Selection(Clone):
         self.assertEqual(set(self.steps()) - first, {"console"})
         self.write("Sources/2-Core/Raft/Election.swift")
         self.write("Sources/3-IO/Storage/Untracked.swift")
-        added = {"console", "simulator", "failpoints", "power-cuts"}
+        added = {"console", "simulator", "cost", "failpoints", "power-cuts"}
         self.assertEqual(set(self.steps()) - first, added)
         self.git("remote", "remove", "origin")
         self.assertEqual(set(self.steps()), first)
+
+    def test_a_plain_run_does_not_wait_for_idle_time(self):
+        self.write("Sources/2-Core/Raft/Election.swift")
+        self.assertIn("simulator", self.output("tools/test", "--dry-run").splitlines())
 
     def test_watched_paths_and_their_steps_exist(self):
         script = '. tools/steps/changes.sh; printf "%s\\n" "${watched_paths[@]}"'
@@ -111,7 +115,7 @@ class Selection(Clone):
 
 
 class Continuation(Clone):
-    def run_ci(self, **bodies):
+    def run_ci(self, command=".ci/run", **bodies):
         """Runs .ci/run with steps that each count one passed test, except for those in `bodies`."""
         (self.root / "tools/setup").write_text("#!/bin/sh\n")
         bodies = (
@@ -122,7 +126,7 @@ class Continuation(Clone):
         self.write(
             "tools/steps/steps.sh", "".join(f"step_{k}() {{ {v}; }}\n" for k, v in bodies.items())
         )
-        result = self.run_command(".ci/run")
+        result = self.run_command(*command.split())
         ran = [
             step
             for step in re.findall(r"^-- (\S+) took", result.stdout, re.M)
@@ -144,6 +148,16 @@ class Continuation(Clone):
     def test_a_failure_in_idle_time_counts(self):
         status, ran, last = self.run_ci(simulator="sleep 1; tests false")
         self.assertEqual((status, last), (1, f"{len(ran) - 1} passed, 1 failed"))
+
+    def test_a_skip_fails_only_in_ci(self):
+        for command, failed in (
+            (".ci/run", 2),
+            ("tools/test --ci", 2),
+            ("tools/test --full --part unit", 0),
+        ):
+            status, ran, last = self.run_ci(command, unit="skip why", fuzz="skip why")
+            self.assertEqual(last, f"{len(ran) - 2} passed, {failed} failed, 2 skipped")
+            self.assertEqual(status, min(failed, 1))
 
     def test_no_test_runs_after_a_failed_build(self):
         self.assertEqual(self.run_ci(build="false"), (1, ["check"], "1 passed, 1 failed"))

@@ -34,7 +34,9 @@ class SwiftTests(unittest.TestCase):
             contextlib.chdir(folder),
             contextlib.redirect_stdout(output),
         ):
+            self.runner.disabled.clear()
             failed = self.runner.run_group("unit", tests)
+            self.runner.print_summary(len(tests), failed)
         return failed, output.buffer.getvalue().decode()
 
     def test_a_test_inherits_the_tags_of_its_suites(self):
@@ -47,6 +49,14 @@ class SwiftTests(unittest.TestCase):
         self.assertCountEqual(
             re.findall(r"Test (\w+)\(\) started", output), ["passes", "inheritsTheTag"]
         )
+
+    def test_disabled_tests_are_skipped_unless_they_run_on_request(self):
+        _, output = self.run_tests("passes", "isDisabled", "needsRoot", "measures")
+        self.assertEqual(
+            re.findall(r"^tools/test: skipped: Fixture\.(.*)", output, re.M),
+            ["Plain.isDisabled(): its condition is not met", "Privileged.needsRoot(): needs root"],
+        )
+        self.assertEqual(output.splitlines()[-1], "1 passed, 0 failed")
 
     def test_only_timing_sensitive_tests_are_retried(self):
         failed, output = self.run_tests("failsOnce", "isSlowOnce", "isAlwaysSlow")

@@ -5,6 +5,8 @@
 watched_paths=(
   'simulator: 'Sources/2-Core/{Raft,StateMachine,Replica,Scheduler,Journal,Cron}
   'simulator: 'Sources/6-Lab/{Simulator,Checkers,Workload,simulate}
+  'cost: 'Sources/{1-Values/{Units,Messages},2-Core/{Raft,Journal,StateMachine,Scheduler,Replica}}
+  'cost: '{Sources/{3-IO/{Storage,HTTP2,GRPC},4-Runtime/{Node,Services}},tools/cost,tools/costs}
   'failpoints power-cuts: '{Sources/3-IO/Storage,Sources/2-Core/Journal,Tests/5-Programs/ProcessTests/Failpoints}
   'fuzz: '{Sources/3-IO/{HTTP2,YAML},Sources/2-Core/{JSONSchema,JobImport,Cron},Tests/6-Lab/Fuzz}
   'load processes: '{Sources/4-Runtime/Node,Tests/5-Programs/ProcessTests}

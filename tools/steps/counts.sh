@@ -4,16 +4,31 @@
 # count PASSED FAILED
 count() { echo "$1 $2" >>"${counts:?}"; }
 
+# skip REASON: reports that a step, or a part of it, cannot run on this machine.
+skip() { echo "tools/test: skipped: $1"; }
+
+# skipped_in LOG: prints a line for each test that could not run, according to a script in tools/ or to unittest.
+# The package tests that run only with --all were not requested, so they do not count.
+skipped_in() {
+  awk '
+    sub(/^tools\/[a-z-]+: skipped: /, "") { print; next }
+    /^(test|setUp)[A-Za-z0-9_]* \(/ { name = $2; gsub(/[()]/, "", name) }
+    sub(/^(.* \.\.\. )?skipped ["\047]/, "") && sub(/.$/, "") && !/--all$/ { print name ": " $0 }
+  ' "$1"
+}
+
 # total FILE...: prints the total numbers of passed and failed tests in the given count files.
 total() { awk '{ passed += $1; failed += $2 } END { print passed + 0, failed + 0 }' "$@" /dev/null; }
 
 # count_output STATUS: counts the results that Swift Testing, Python's unittest or a release kit wrote to $output.
 count_output() {
-  local all bad
+  local all bad skipped
   if [[ $(tail -n 1 "${output:?}") =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
     bad=${BASH_REMATCH[2]} all=$((BASH_REMATCH[1] + BASH_REMATCH[2]))
   else
     all=$(sed -nE 's/.*(Test run with|^Ran) ([0-9]+) tests?.*/\2/p' "$output" | total - | cut -d ' ' -f 1)
+    skipped=$(sed -nE 's/^(OK|FAILED) \(.*skipped=([0-9]+).*/\2/p' "$output" | total - | cut -d ' ' -f 1)
+    all=$((all - skipped))
     bad=$(grep -av ' Test run with ' "$output" | grep -acE '(✘|✗) Test .* failed after|^(FAIL|ERROR): ' || true)
   fi
   # A command that fails without naming a test counts as one failed test.

@@ -16,7 +16,7 @@ is_selected() { is_among "$1" "${selected[@]:?}"; }
 begin_run() {
   logs=$1 record=${2:-} work=${2:-$(mktemp -d)}
   mkdir -p "$logs" "$work"
-  touch "$work/times" "$work/retried"
+  touch "$work/times" "$work/retried" "$work/skipped"
   [ -e "$work/started" ] || echo "$EPOCHSECONDS" >"$work/started"
   started=$(<"$work/started")
   trap end_run EXIT
@@ -49,7 +49,7 @@ in_background() {
 
 # run_step NAME [held]: runs the function step_NAME. With `held`, the output is printed only after the step ends.
 run_step() {
-  local name=$1 began=$EPOCHSECONDS status passed failed
+  local name=$1 began=$EPOCHSECONDS status passed failed skipped
   local counts=$work/$1.counts output=$work/$1.output durations=$work/$1.durations log=$logs/$1.log
   local command=("step_${name//-/_}")
   [[ $name != kit-* ]] || command=(step_kit "${name#kit-}")
@@ -62,13 +62,18 @@ run_step() {
   set -e
   [ "$status" -eq 0 ] || { count 0 1; echo "$status" >"$work/$name.status"; }
   grep -a '^passed only when retried: ' "$log" >>"$work/retried" || true
+  skipped=$(skipped_in "$log" | sed "s/^/skipped in $name: /" | tee -a "$work/skipped" | wc -l)
+  if [ "$skipped" -gt 0 ] && [ "${may_skip:?}" = no ]; then
+    count 0 1
+    echo "FAILED this run must not skip tests, but the step skipped $skipped" >>"$log"
+  fi
   read -r passed failed < <(total "$counts")
   {
     flock 9
     [ $# -eq 1 ] || { printf '\n== %s\n' "$name"; cat "$log"; }
     print_slowest | tee -a "$log"
     printf -- '-- %s took %d s\n' "$name" $((EPOCHSECONDS - began))
-    echo "$name $((began - started)) $((EPOCHSECONDS - began)) $passed $failed" >&9
+    echo "$name $((began - started)) $((EPOCHSECONDS - began)) $passed $failed $skipped" >&9
   } 9>>"$work/times"
 }
 
@@ -126,7 +131,7 @@ run_idle_step() {
   run_step "$1" held
 }
 
-wait_for_idle_time() { [ -z "$idle_group" ] || wait_for_lane "$idle_group" " $idle_step"; }
+wait_for_idle_time() { [ -z "${idle_group:-}" ] || wait_for_lane "$idle_group" " $idle_step"; }
 
 # Ends the run if the setup, the check or the build has failed, because the tests depend on those steps.
 stop_on_failure() {
@@ -165,7 +170,7 @@ failure_lines() {
 # Repeats all failures, including tests that passed when retried, because CI shows only the end of a long output.
 print_failures() {
   local name failed
-  while read -r name _ _ _ failed; do
+  while read -r name _ _ _ failed _; do
     [ "$failed" -gt 0 ] || grep -qa '^retrying: ' "$logs/$name.log" || continue
     printf '\n== failures of %s (%s)\n' "$name" "$logs/$name.log"
     failure_lines "$logs/$name.log" |
@@ -177,14 +182,15 @@ print_failures() {
 # finish [STATUS]: prints the failures, the table of steps and the totals. If a test failed, exits with STATUS
 # (default: 1).
 finish() {
-  local passed failed
+  local passed failed skipped=''
   print_failures
   echo
-  { echo 'step start seconds passed failed'; sort -s -n -k 2,2 "$work/times"; } |
-    awk '{ printf "%-14s %6s %8s %7s %7s\n", $1, $2, $3, $4, $5 }' | tee "$logs/times.txt"
-  cat "$work/retried"
+  { echo 'step start seconds passed failed skipped'; sort -s -n -k 2,2 "$work/times"; } |
+    awk '{ printf "%-14s %6s %8s %7s %7s %8s\n", $1, $2, $3, $4, $5, $6 }' | tee "$logs/times.txt"
+  cat "$work/skipped" "$work/retried"
+  [ ! -s "$work/skipped" ] || skipped=", $(wc -l <"$work/skipped") skipped"
   read -r passed failed < <(total "$work"/*.counts)
-  printf '\nthe run took %d s\n%d passed, %d failed\n' $((EPOCHSECONDS - started)) "$passed" "$failed"
+  printf '\nthe run took %d s\n%d passed, %d failed%s\n' $((EPOCHSECONDS - started)) "$passed" "$failed" "$skipped"
   [ "$failed" -eq 0 ] || exit "${1:-1}"
   exit 0
 }

@@ -1,8 +1,8 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # tools/test sets the options
 # Defines the order of the steps, and which of them run in parallel.
 
 run_schedule() {
-  local first='' others='' kit
+  local first='' others='' tolerant='' demanding='' kit
 
   # Without root, sudo may ask for a password, which it can only do in the foreground.
   if ! is_root && is_selected setup; then
@@ -17,15 +17,19 @@ run_schedule() {
   stop_on_failure
 
   alone target filter
-  # The first lane is CPU-bound and has a low priority, while the second lane mostly waits.
+  # The first lane is CPU-bound, while the second lane mostly waits.
   side_by_side 'unit seeds' 'unit-io smoke'
   alone swift-library
 
-  start_in_idle_time simulator
+  # A plain tools/test must also finish on a machine that is never idle.
+  if [ -n "$level" ]; then start_in_idle_time simulator; else alone simulator; fi
+  # The short forms of these steps do not depend on time. Their full forms watch real nodes or make a release build.
+  if [ "$full" = no ]; then tolerant='alarms cost'; else demanding='alarms cost'; fi
   # At most two of these steps run at a time. The order keeps the expensive ones apart: fault injection, the browser
   # and the emulator.
-  side_by_side 'failpoints power-cuts processes console' 'commands notices handlers python package'
-  side_by_side hosts 'rest launchers fuzz'
+  side_by_side "failpoints power-cuts processes console hosts $tolerant" \
+    'commands notices handlers python package rest launchers fuzz'
+  # The nodes of the kits and of `upgrade` have a low priority, so other steps would starve them.
   for kit in "${kits[@]}"; do
     if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi
   done
@@ -34,5 +38,5 @@ run_schedule() {
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
-  alone "$first" load failover py-library languages alarms neighbours cost
+  alone "$first" load failover py-library languages neighbours "$demanding"
 }

@@ -44,9 +44,6 @@ swift_tests() {
 
 python_tests() { tests Tests/InteropTests/run --bin $bin "$@"; }
 
-# Gives CPU priority to the other lane, whose tests have deadlines.
-lower_priority() { renice --priority 10 --pid $BASHPID >/dev/null || true; }
-
 # Preparation
 
 # Installs the libraries that the build needs. The step `setup` installs everything else during the build.
@@ -90,7 +87,6 @@ step_check() { tools/check --no-build; }
 describe unit first unit "unit tests without I/O, and the tests of tools/test itself" \
   "every seed and case of the long tests"
 step_unit() {
-  lower_priority
   swift_tests unit
   tests python3 -B -m unittest discover -v -s Tests/RunnerTests
 }
@@ -109,7 +105,6 @@ describe seeds first simulator "simulated clusters: 20 seeds chosen by the commi
 step_seeds() {
   # These seeds come from the block that follows the block of the step `simulator`.
   local first=$((($(sample_below 100) * 20 + 200) % 2000))
-  lower_priority
   # Overwrite freed memory, so that a use after free crashes reliably.
   tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 \
     tools/simulate --debug --no-build --seeds $first..$((first + 19))
@@ -181,7 +176,7 @@ step_handlers() { python_tests handlers; }
 
 describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running"
 step_launchers() {
-  is_root || { echo "skipping the launcher tests, which require root"; return; }
+  is_root || { skip "the launcher tests need root"; return; }
   python_tests launchers
 }
 
@@ -210,7 +205,7 @@ describe package slow package "as root: the package's contents, the tar, and one
   "upgrades, three machines, Debian 13, the container, tools/build"
 step_package() {
   local cases=(test_contents test_tar test_service.OneMachine)
-  is_root || { echo "skipping the package tests, which require root"; return; }
+  is_root || { skip "the package tests need root"; return; }
   [ "$full" = no ] || cases=()
   tests Tests/PackageTests/run --bin $bin "${cases[@]}"
 }
@@ -218,7 +213,7 @@ step_package() {
 describe hosts slow hosts "as root: jobs and their limits on Debian's kernel with cgroup v2, under QEMU" \
   "the same with systemd and the package"
 step_hosts() {
-  is_root || { echo "skipping the emulated host tests, which require root"; return; }
+  is_root || { skip "the emulated host needs root"; return; }
   tests Tests/HostTests/run --bin $bin
   [ "$full" = no ] || tests Tests/HostTests/run --bin $bin --systemd
 }
@@ -230,27 +225,46 @@ own_network() {
   if has_namespaces; then unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$@"; else "$@"; fi
 }
 
+# find_programs KIT WHAT: sets $old to the directory of the kit's programs. If they are missing, skips WHAT and
+# returns 1.
+find_programs() {
+  local status=0
+  old=$(tools/kits --programs "$1") || status=$?
+  case $status in
+    0) return 0 ;;
+    69) skip "$2 needs old programs; run: tools/kits --build ${1##*/}" ;;
+    *) count 0 1 ;;
+  esac
+  return 1
+}
+
 for kit in "${kits[@]}"; do
   describe "kit-${kit##*/}" slow releases "an earlier release: its data, clients and commands, and its kit's upgrade"
 done
 step_kit() {
-  local kit=../shared/released/$1
+  local kit=Tests/ReleaseTests/$1 old
   tests own_network env CORRECTED=Tests/ReleaseTests/corrected PYTHON="$PWD/Tests/ReleaseTests/python" \
     "$kit/check" $bin
-  tests own_network "$kit/rolling" $bin
+  find_programs "$1" "the rolling upgrade" || return 0
+  tests own_network env OLD="$old" "$kit/rolling" $bin
 }
 
-describe upgrade slow releases "rolling upgrades from the newest release: while clients call every write method, and while flows run" \
-  "from every release"
+describe upgrade slow releases "rolling upgrades while flows run, and from the newest release under every write method" \
+  "every write method from every release"
 step_upgrade() {
-  local kit from=("${kits[@]}")
-  [ ${#kits[@]} -gt 0 ] || { echo "skipping the upgrade tests: no release kit found in ../shared/released"; return; }
+  local kit old from=("${kits[@]}")
   [ "$full" = yes ] || from=("${kits[-1]}")
   for kit in "${from[@]}"; do
     echo "from ${kit##*/}"
-    tests own_network tools/rolling "$kit/bin" $bin
+    find_programs "$kit" "the upgrade under every write method" || continue
+    tests own_network tools/rolling "$old" $bin
   done
-  tests tools/upgrade/flows.py "${kits[-1]}/bin" $bin
+  # The first two releases have no flows.
+  for kit in "${kits[@]:2}"; do
+    echo "flows from ${kit##*/}"
+    find_programs "$kit" "the upgrade of flows" || continue
+    tests tools/upgrade/flows.py "$old" $bin
+  done
 }
 
 describe failover slow failover "what clients see when the leader or all nodes are killed" \
@@ -262,6 +276,12 @@ step_failover() {
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 
+describe cost slow performance "instruction and allocation budgets of the unoptimized build" "those of a release build"
+step_cost() {
+  tests tools/cost --check --fast
+  [ "$full" = no ] || tests tools/cost --check
+}
+
 # The steps that only --full and --step run
 
 describe languages full clients "the examples in Go and Java, while the leader is killed"
@@ -269,9 +289,6 @@ step_languages() { python_tests library test_languages; }
 
 describe swift-library full library "a package outside the checkout that depends on the library by a git URL"
 step_swift_library() { tests Tests/PackageTests/swift-library $bin; }
-
-describe cost full performance "instruction and allocation budgets, on a release build"
-step_cost() { tests tools/cost --check; }
 
 describe neighbours full performance "one client's latency while others send large requests, on a release build"
 step_neighbours() { tests tools/soak neighbours --short; }

@@ -45,6 +45,8 @@ MAX_RETRIES = 3
 # The lanes of tools/test use the port ranges below this one (Tests/Support/NetworkTestKit/Ports.swift).
 FIRST_PORT_RANGE = 5
 WAITING_PROCESSES = 4
+# A test that is disabled with this comment, such as a benchmark, is not reported as skipped.
+ON_REQUEST = "on request"
 
 
 @dataclass(frozen=True)
@@ -133,6 +135,8 @@ class Runner:
     def __init__(self, command: list[str]) -> None:
         self.command = command
         self.tests = self.list_tests()
+        # The reason for each test that was disabled.
+        self.disabled: dict[str, str] = {}
 
     def list_tests(self) -> list[Test]:
         # Swift 6.3 reports tags if this variable is set, and Swift 6.2 in its experimental version 1.
@@ -185,6 +189,9 @@ class Runner:
             for case in cases
             if case.find("failure") is not None
         }
+        for case in cases:
+            if (reason := case.findtext("skipped")) is not None:
+                self.disabled[f"{case.get('classname')}.{case.get('name')}"] = reason
         failed = [test for test in tests if test.name.replace("/", ".") in failures]
         if status != 0 and (not failed or status != 1):
             print(
@@ -226,6 +233,12 @@ class Runner:
             print(f"FAILED {test.name}; {repeat(re.escape(test.name))}")
         return len(failed) + sum(len(missing) for _, missing in results)
 
+    def print_summary(self, total: int, failed: int) -> None:
+        for name, reason in sorted(self.disabled.items()):
+            if reason != ON_REQUEST:
+                print(f"tools/test: skipped: {name}: {reason or 'its condition is not met'}")
+        print(f"{total - failed - len(self.disabled)} passed, {failed} failed")
+
 
 def repeat(regex: str) -> str:
     names = ("CARILLON_SAMPLE", "CARILLON_SEED", "CARILLON_FAILPOINTS")
@@ -262,7 +275,7 @@ def main() -> int:
         if tests:
             total += len(tests)
             failed += runner.run_group(group, tests)
-    print(f"{total - failed} passed, {failed} failed")
+    runner.print_summary(total, failed)
     return 0 if total and not failed else 1
 
 

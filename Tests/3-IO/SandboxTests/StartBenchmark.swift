@@ -3,7 +3,7 @@ import Testing
 import Units
 
 /// `CARILLON_BENCHMARK=1 tools/test --only SandboxTests --filter StartBenchmark`
-@Suite(.serialized, .enabled(if: HostFiles.variable("CARILLON_BENCHMARK") != nil))
+@Suite(.serialized, .enabled(if: HostFiles.variable("CARILLON_BENCHMARK") != nil, "on request"))
 struct StartBenchmark {
   /// From the command to start `/bin/true` to the report of its end. The modes take turns, so that a
   /// busy moment hits all of them.

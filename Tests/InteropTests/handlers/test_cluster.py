@@ -1,13 +1,10 @@
 """Functions on workers: who gets them, and what is compiled."""
 
-import lzma
 import shutil
-import unittest
 
 from modules import NodeCase, manifest, runtimes, write
 from nodes import ROOT, eventually
-
-OLD_RELEASE = ROOT.parent / "shared/released/d53a98b/bin/clusterd.xz"
+from releases import old_clusterd
 
 
 class WorkerTests(NodeCase):
@@ -58,11 +55,8 @@ class WorkerTests(NodeCase):
         ended = self.ended(waiting)
         self.assertEqual((ended["result"], ended["attempt"]), (1, 1))
 
-    @unittest.skipUnless(OLD_RELEASE.exists(), "the programs of release 0.2.0 are not here")
     def test_a_worker_of_the_last_release_gets_scripts_and_no_functions(self):
-        old = self.folder / "clusterd-0.2.0"
-        old.write_bytes(lzma.decompress(OLD_RELEASE.read_bytes()))
-        old.chmod(0o755)
+        old = old_clusterd("d53a98b")  # Release 0.2.0.
         self.worker("old", program=old)
         files = {
             "a.py": "def f(c): return 1",

@@ -1,16 +1,15 @@
 """Jobs that keep their process between attempts, and the launchers that all functions share."""
 
 import json
-import lzma
 import os
 import signal
 import subprocess
 import sys
-import unittest
 from pathlib import Path
 
 from modules import PATH, Case, NodeCase, ctl, manifest, write
-from nodes import ROOT, Cluster, eventually
+from nodes import Cluster, eventually
+from releases import old_clusterd
 from rest_api import API
 
 # Each function evaluates its payload. `loaded` identifies the process that imported the file.
@@ -43,7 +42,6 @@ FILES = {
     "script.ts": "#!/bin/sh\n",
 }
 PYTHON, NODE = "a.py#run", "a.mjs"
-OLD_RELEASE = ROOT.parent / "shared/released/ccfc9cf/bin/clusterd.xz"
 
 
 def state(pid):
@@ -266,11 +264,8 @@ class Reuse(NodeCase):
         done = self.ctl("module", "validate", write(self.folder / "bad", files), status=65)
         self.assertIn("runs as a script", done.stdout)
 
-    @unittest.skipUnless(OLD_RELEASE.exists(), "the programs of release 0.3.0 are not here")
     def test_the_job_waits_for_a_worker_that_can_reuse(self):
-        old = self.folder / "clusterd-0.3.0"
-        old.write_bytes(lzma.decompress(OLD_RELEASE.read_bytes()))
-        old.chmod(0o755)
+        old = old_clusterd("ccfc9cf")  # Release 0.3.0.
         self.addCleanup(self.worker("old", "--worker-labels", "own=old", program=old).stop)
         path = f"/executions/{self.execute(self.job(NODE, on='old'))}"
         eventually("the reason", lambda: "cannot reuse" in str(self.api.ok("GET", path)["waiting"]))
