@@ -278,7 +278,7 @@ step_failover() {
 
 describe cost slow performance "instruction and allocation budgets of the unoptimized build" "those of a release build"
 step_cost() {
-  tests tools/cost --check --fast
+  tests tools/cost --check --fast --bin $bin
   [ "$full" = no ] || tests tools/cost --check
 }
 
