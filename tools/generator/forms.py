@@ -37,14 +37,7 @@ def cases(message, messages, path="", key_path="\\"):
             yield from cases(inner, messages, f"{path}{field.name}.", f"{member}.orEmpty")
 
 
-def job_rows(files):
-    messages = {
-        message.full_name: message
-        for file in files
-        if file.package == "carillon.v1"
-        for outer in file.messages
-        for message in outer.everything()
-    }
+def job_rows(messages):
     lines = [
         "// Made by tools/generate from proto/; do not edit.",
         "// swift-format-ignore-file",

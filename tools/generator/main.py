@@ -9,6 +9,7 @@ import assets
 import carriers
 import comments
 import forms
+import job_fields
 import methods
 import model
 import python
@@ -23,6 +24,7 @@ OWNED = (
     "Sources/4-Runtime/Console/Generated",
     "Sources/3-IO/Functions/Generated",
     "Sources/1-Values/Messages/Generated",
+    "Sources/2-Core/StateMachine/Oversight/Access/Generated",
     "proto/python/carillon/api",
 )
 BY_HAND = {
@@ -55,7 +57,9 @@ def make():
         )  # fmt: skip
         with open(image, "rb") as source:
             files = model.files(source.read())
-        outputs = carriers.make_carriers(files, folder)
+        messages = model.public_messages(files)
+        outputs = job_fields.outputs(messages)
+        outputs.update(carriers.make_carriers(files, folder))
     outputs.update(carriers.make_descriptors(files))
     members = carriers.members_of(outputs)
     descriptors = carriers.descriptor_of(outputs)
@@ -64,7 +68,7 @@ def make():
     outputs.update(swift.Generator(files, members, descriptors, table).outputs())
     outputs.update(methods.methods(files, table))
     outputs.update(comments.comments(files))
-    outputs.update(forms.job_rows(files))
+    outputs.update(forms.job_rows(messages))
     outputs.update(assets.assets())
     outputs.update(python.outputs(files))
     return outputs
@@ -87,7 +91,11 @@ def main(arguments):
     if arguments not in ([], ["--check"]):
         print("usage: tools/generate [--check]", file=sys.stderr)
         return 64
-    outputs, here = make(), present()
+    try:
+        outputs, here = make(), present()
+    except job_fields.DeclarationError as error:
+        print(f"{error}\nsee 'To add a field to a job' in proto/README.md", file=sys.stderr)
+        return 65
     stale = sorted(
         path for path in outputs.keys() | here.keys() if outputs.get(path) != here.get(path)
     )

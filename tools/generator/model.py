@@ -9,6 +9,7 @@ JSON_OPTION, SEALED_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50001, 50003, 7229
 SINCE_OPTION, WORDING_OPTION, OUTPUT_ONLY_OPTION = 50004, 50005, 50008
 VALUE_SINCE_OPTION, METHOD_SINCE_OPTION, FIRST_RELEASE_OPTION = 50006, 50007, 50009
 SIZE_OPTION, NO_FLAG_OPTION = 50010, 50016
+CHANGES_CODE_OPTION, PASSWORDS_OPTION = 50018, 50019
 
 
 class Docs:
@@ -45,6 +46,9 @@ class Field:
         self.is_in_first_release = bool(one(options, FIRST_RELEASE_OPTION, 0))
         self.is_size = bool(one(options, SIZE_OPTION, 0))
         self.has_no_flag = bool(one(options, NO_FLAG_OPTION, 0))
+        self.changes_code = text(options, CHANGES_CODE_OPTION)
+        # None if the option is absent.
+        self.passwords = one(options, PASSWORDS_OPTION)
         self.docs = docs
         self.is_repeated = self.label == REPEATED
 
@@ -182,3 +186,14 @@ class File:
 
 def files(descriptor_set):
     return [File(raw) for raw in every(parse(descriptor_set), 1)]
+
+
+def public_messages(files: list[File]) -> dict[str, Message]:
+    """Returns the messages of the public API, by their full names."""
+    return {
+        message.full_name: message
+        for file in files
+        if file.package == "carillon.v1"
+        for outer in file.messages
+        for message in outer.everything()
+    }

@@ -84,11 +84,12 @@ step_target() { if [ -n "$filter" ]; then step_filter; else swift_tests all; fi;
 describe check first unit "formatting, generated code, shell scripts and Python types"
 step_check() { tools/check --no-build; }
 
-describe unit first unit "unit tests without I/O, and the tests of tools/test itself" \
+describe unit first unit "unit tests without I/O, and the tests of tools/test and tools/generate" \
   "every seed and case of the long tests"
 step_unit() {
   swift_tests unit
   tests python3 -B -m unittest discover -v -s Tests/RunnerTests
+  tests python3 -B -m unittest discover -v -s Tests/GeneratorTests
 }
 
 describe unit-io first unit "unit tests that wait for timers, sockets and processes"

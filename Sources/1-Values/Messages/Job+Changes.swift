@@ -18,8 +18,9 @@ extension Job {
   private var settings: [Label] {
     // Documents and maps are listed separately, because their keys are not the names of fields.
     var plain = self
-    (plain.config, plain.payloadSchema, plain.steps) = ([], [], [])
-    (plain.environment, plain.labels, plain.launcherOptions, plain.command) = ([], [], [], "")
+    (plain.config, plain.payloadSchema, plain.steps, plain.command) = ([], [], [], "")
+    let maps = Job.passwordMaps + [(path: "labels", member: \Job.labels)]
+    for (_, map) in maps { plain[keyPath: map] = [] }
     var found = [Label("command", command)]
     found.append(Label("steps", steps.map(\.name).joined(separator: ", ")))
     for var step in steps {
@@ -28,10 +29,8 @@ extension Job {
       found += Job.values(of: step, under: path + ".") + [Job.document(path + ".payload", payload)]
     }
     found += Job.values(of: plain, under: "")
-    let maps = [
-      ("environment", environment), ("launcher_options", launcherOptions), ("labels", labels),
-    ]
-    for (path, pairs) in maps {
+    for (path, map) in maps {
+      let pairs = self[keyPath: map]
       found += pairs.map { Label("\(path).\($0.key)", $0.value.isEmpty ? "\"\"" : $0.value) }
     }
     found += [Job.document("config", config), Job.document("payload_schema", payloadSchema)]

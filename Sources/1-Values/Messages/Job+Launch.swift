@@ -6,13 +6,8 @@ extension Job {
 
   /// The settings for starting the job's process, or nil if the job has none.
   public var launch: Launch? {
-    var launch = Launch(
-      command: command, shell: isCommand ? shell : "", input: isCommand ? input : "",
-      environment: environment, directory: directory, user: user,
-      waitForBackground: waitForBackground, isolation: isolation, writablePaths: writablePaths,
-      keepBackground: keepBackground, successExitCodes: successExitCodes)
-    (launch.launcher, launch.launcherOptions) = (launcher, launcherOptions)
-    launch.reuse = reuse
+    var launch = Launch(copying: self)
+    if !isCommand { (launch.shell, launch.input) = ("", "") }
     return launch == Launch() ? nil : launch
   }
 }

@@ -23,7 +23,7 @@ extension Masker {
   /// The values are equal afterwards if only a password has changed.
   public func mask(_ change: FieldChange, maxBytes: Int = 4_096) -> FieldChange {
     func shown(_ value: String) -> String {
-      for map in ["environment.", "launcher_options."] where change.field.hasPrefix(map) {
+      for map in Job.passwordMaps.map({ $0.path + "." }) where change.field.hasPrefix(map) {
         return mask(value, named: String(change.field.dropFirst(map.count)))
       }
       guard let json = try? JSON(parsing: value) else { return mask(value) }

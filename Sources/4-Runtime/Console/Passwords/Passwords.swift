@@ -17,6 +17,10 @@ struct Passwords: Sendable {
     Masker().mask(value, named: name)
   }
 
+  static func hiding(inVariables variables: [Label]) -> [Label] {
+    variables.map { Label($0.key, hiding($0.value, named: $0.key)) }
+  }
+
   /// Hides passwords in text with one `NAME=VALUE` per line.
   static func hiding(inVariables text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in

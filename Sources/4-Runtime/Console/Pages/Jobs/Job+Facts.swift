@@ -3,8 +3,7 @@ import Units
 
 extension Job {
   /// The fields that `definition` describes by hand, or that other parts of the job's page show.
-  /// Every other field is described by its form row. A field that may contain passwords must be
-  /// listed here.
+  /// Every other field is described by its form row.
   private static let handWrittenFacts: Set = [
     "handler", "module", "queue", "priority", "description", "enabled", "schedule", "zone",
     "config",
@@ -59,7 +58,7 @@ extension Job {
   }
 
   /// The fields that are set and have no hand-written fact.
-  var derivedFacts: [(String, HTML?)] { JobRow.facts(of: self, Job.derivedRows) }
+  var derivedFacts: [(String, HTML?)] { JobRow.facts(of: withoutPasswords, Job.derivedRows) }
 
   private var waits: HTML? {
     guard let retry, setsWaits || retry.retries ?? 0 > 0 else { return nil }
@@ -71,19 +70,21 @@ extension Job {
     return "\(retry.delay?.exact ?? "1s")\(growth)\(if: jitter > 0, ", with \(jitter)% jitter")"
   }
 
-  /// The fields that may contain passwords, with the passwords hidden, and the names of the
-  /// secrets.
+  /// What the job's process receives, with the passwords hidden.
   var launchFacts: [(String, HTML?)] {
-    let options = launcherOptions.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
-    let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
-    return [
+    [
       ("Parameter definitions", parameterList),
       ("Launcher", .code(launcher)),
-      ("Launcher options", Job.block(options.joined(separator: "\n"))),
+      ("Launcher options", Job.block(launcherOptions)),
       ("Standard input", Job.block(Passwords.hiding(inText: input))),
-      ("Environment variables", Job.block(variables.joined(separator: "\n"))),
+      ("Environment variables", Job.block(environment)),
       ("Secrets", HTML(secrets.map { .code($0.text) }, separator: ", ")),
     ]
+  }
+
+  private static func block(_ variables: [Label]) -> HTML {
+    let lines = Passwords.hiding(inVariables: variables).map { "\($0.key)=\($0.value)" }
+    return block(lines.joined(separator: "\n"))
   }
 
   private static func block(_ text: String) -> HTML {

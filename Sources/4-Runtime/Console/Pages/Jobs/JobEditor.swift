@@ -111,24 +111,15 @@ enum JobEditor {
     if !job.setsWaits { shown.retry.orEmpty.jitterPercent = defaultJitter }
     // Some values do not survive a round trip through a form. Saving such a field would change
     // lines that the user did not touch.
-    let isEditable = [
-      "labels": FormValues.canEdit(job.labels), "environment": FormValues.canEdit(job.environment),
-      "launcher_options": FormValues.canEdit(job.launcherOptions),
+    var isEditable = [
+      "labels": FormValues.canEdit(job.labels),
       "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
     ]
+    for (path, map) in Job.passwordMaps { isEditable[path] = FormValues.canEdit(job[keyPath: map]) }
     var fields = JobRow.all.filter { isEditable[$0.path] ?? true }
       .map { hidingPasswords($0.field(shown)) }
     fields.insert(ParametersField.field(job), at: fields.prefix(while: \.group.isEmpty).count)
     return fields
-  }
-
-  private static func hidingPasswords(_ field: Field) -> Field {
-    switch field.name {
-    case "config": field.hiding(Passwords().hiding(in:))
-    case "environment", "launcher_options": field.hiding(Passwords.hiding(inVariables:))
-    case "command", "input": field.hiding(Passwords.hiding(inText:))
-    default: field
-    }
   }
 
   /// Returns `base` with the user's changes applied.

@@ -97,7 +97,7 @@ extension FieldChange {
     // In these fields, the rest of the path is a name that the user chose.
     let parts = field.split(separator: ".", maxSplits: 1).map(String.init)
     guard parts.count == 2,
-      ["environment", "launcher_options", "labels", "steps"].contains(parts[0])
+      (Job.passwordMaps.map(\.path) + ["labels", "steps"]).contains(parts[0])
     else {
       return (field == "bundle" ? "Module files" : DisplayName.field(field), values)
     }

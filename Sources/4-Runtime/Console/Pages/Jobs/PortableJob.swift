@@ -70,21 +70,12 @@ struct PortableJob: Sendable {
   }
 
   private var withoutPasswords: PortableJob {
-    var (job, schedules) = (job, schedules)
-    job.config = Passwords().hiding(in: job.config)
-    job.steps = job.steps.map(\.withoutPasswords)
-    job.command = Passwords.hiding(inText: job.command)
-    job.input = Passwords.hiding(inText: job.input)
-    for map in [\Job.environment, \Job.launcherOptions] {
-      job[keyPath: map] = job[keyPath: map].map {
-        Label($0.key, Passwords.hiding($0.value, named: $0.key))
-      }
-    }
+    var schedules = schedules
     let passwords = Passwords(schemas: [job.payloadSchema])
     for index in schedules.indices {
       schedules[index].payload = passwords.hiding(in: schedules[index].payload)
     }
-    return PortableJob(job, schedules)
+    return PortableJob(job.withoutPasswords, schedules)
   }
 
   private func json() throws -> JSON {

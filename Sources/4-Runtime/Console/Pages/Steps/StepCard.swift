@@ -166,13 +166,3 @@ extension [StepCard] {
     return steps.map(\.text)
   }
 }
-
-extension FlowStep {
-  var withoutPasswords: FlowStep {
-    var step = self
-    (step.command, step.payload) = (
-      Passwords.hiding(inText: command), Passwords().hiding(in: payload)
-    )
-    return step
-  }
-}
