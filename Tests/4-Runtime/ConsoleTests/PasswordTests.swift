@@ -24,6 +24,23 @@ import Units
     #expect(String(decoding: passwords.hiding(in: Bytes(stored.utf8)), as: UTF8.self) == shown)
   }
 
+  @Test func defaultsOfPasswordParametersAreHiddenAndSurviveAnEdit() throws {
+    let schema = """
+      {"properties":{"DB_PASSWORD":{"type":"string","default":"hunter1","x-variable":true},\
+      "PIN":{"type":"string","writeOnly":true,"default":"hunter2","x-variable":true}}}
+      """
+    let job = Job(name: "j", payloadSchema: Bytes(schema.utf8))
+    let fields = JobEditor.fields(job)
+    let shown = try fields.map(\.initial) + job.shownParameters + [PortableJob(job, []).file()]
+    #expect(shown.filter { $0.contains("hunter") } == [])
+
+    var values = FormValues(fields: fields, input: Parameters(), isPosted: true)
+    values.input.set("parameters", (job.shownParameters + ["DAY=monday"]).joined(separator: "\n"))
+    let saved = try JobEditor.read(values.restoringPasswords(), into: job)
+    #expect(
+      saved.parameters?.all.map(\.text) == ["DB_PASSWORD=hunter1", "PIN=hunter2", "DAY=monday"])
+  }
+
   @Test(
     arguments: [
       (#"{"pin":"***","n":2}"#, #"{"pin":"1","n":2}"#), (#"{"pin":"new"}"#, #"{"pin":"new"}"#),

@@ -8,6 +8,7 @@ extension Job {
   var withoutPasswords: Job {
     var shown = self
     shown.config = Passwords().hiding(in: config)
+    shown.payloadSchema = Passwords().hiding(in: payloadSchema)
     shown.command = Passwords.hiding(inText: command)
     shown.input = Passwords.hiding(inText: input)
     shown.environment = Passwords.hiding(inVariables: environment)
@@ -30,6 +31,7 @@ extension JobEditor {
   static func hidingPasswords(_ field: Field) -> Field {
     switch field.name {
     case "config": field.hiding(Passwords().hiding(in:))
+    case "payload_schema": field.hiding(Passwords().hiding(in:))
     case "command": field.hiding(Passwords.hiding(inText:))
     case "input": field.hiding(Passwords.hiding(inText:))
     case "environment": field.hiding(Passwords.hiding(inVariables:))

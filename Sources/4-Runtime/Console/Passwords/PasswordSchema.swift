@@ -31,17 +31,13 @@ struct PasswordSchema: Sendable {
   /// Returns whether the schema marks this property as a password.
   func marks(_ key: String) -> Bool { hiding(in: .object([JSON.Member(key, .null)]))[key] != .null }
 
-  private static func marks(_ schema: JSON) -> Bool {
-    schema["format"] == .string("password") || schema["writeOnly"] == .bool(true)
-  }
-
   private static func marksAny(_ schema: JSON) -> Bool {
-    marks(schema) || schema.children.contains(where: marksAny)
+    schema.marksPassword || schema.children.contains(where: marksAny)
   }
 
   private func hiding(in json: JSON, by schemas: [JSON], _ work: inout Int) -> JSON {
     guard !schemas.isEmpty else { return json }
-    guard let all = applying(schemas, &work), !all.contains(where: Self.marks) else {
+    guard let all = applying(schemas, &work), !all.contains(where: \.marksPassword) else {
       return .string(Masker.marker)
     }
     let cost = all.reduce(0) { $0 + $1.children.count + ($1["properties"]?.children.count ?? 0) }

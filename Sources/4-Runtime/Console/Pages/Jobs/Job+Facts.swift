@@ -53,8 +53,9 @@ extension Job {
   /// The job's command with its passwords hidden, or nothing if the job has no command.
   var commandBlock: HTML { Job.block(Passwords.hiding(inText: command)) }
 
-  private var parameterList: HTML? {
-    parameters.map { HTML($0.all.map { HTML.code($0.text) }, separator: ", ") }
+  /// The short forms of the parameters, with the passwords in their defaults hidden.
+  var shownParameters: [String] {
+    JobParameters(schema: Passwords().hiding(in: payloadSchema))?.all.map(\.text) ?? []
   }
 
   /// The fields that are set and have no hand-written fact.
@@ -73,7 +74,7 @@ extension Job {
   /// What the job's process receives, with the passwords hidden.
   var launchFacts: [(String, HTML?)] {
     [
-      ("Parameter definitions", parameterList),
+      ("Parameter definitions", HTML(shownParameters.map { .code($0) }, separator: ", ")),
       ("Launcher", .code(launcher)),
       ("Launcher options", Job.block(launcherOptions)),
       ("Standard input", Job.block(Passwords.hiding(inText: input))),

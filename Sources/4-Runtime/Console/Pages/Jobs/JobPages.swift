@@ -61,7 +61,7 @@ enum JobPages {
           ? "" : try await OutcomeChart.section(days, scope: scope, minutesOf: job.name, visit),
         .section("Definition", job.definition(visit)),
         .fold("Configuration", Payload(Passwords().hiding(in: job.config)).html()),
-        .fold("Payload schema", Payload(job.payloadSchema).html()),
+        .fold("Payload schema", Payload(Passwords().hiding(in: job.payloadSchema)).html()),
       ])
   }
 

@@ -12,7 +12,8 @@ enum ParametersField {
       hint: """
         Values to ask for when the job is run. The job receives them as variables. Enter one per line. \
         \(JobParameter.syntaxHelp)
-        """)
+        """
+    ).hiding { _ in job.shownParameters.joined(separator: "\n") }
   }
 
   /// Returns the schema in the form with the changed lines applied.
@@ -37,8 +38,9 @@ enum ParametersField {
   /// Unchanged lines are left out, because the short form cannot express every schema.
   private static func changes(_ values: FormValues) -> (set: [String], removed: [String]) {
     func key(_ line: String) -> String { String(line.prefix { $0 != ":" && $0 != "=" }) }
-    let initial = values.fields.first { $0.name == name }?.initial ?? ""
-    let before = initial.split(separator: "\n").map { String($0).trimmed }
+    let field = values.fields.first { $0.name == name }
+    let initial = values.restored[name] == nil ? field?.initial : field?.hiddenText?.stored
+    let before = (initial ?? "").split(separator: "\n").map { String($0).trimmed }
     let after = values.lines(name).map(\.trimmed)
     let kept = Set(after.map(key))
     return (after.filter { !before.contains($0) }, before.map(key).filter { !kept.contains($0) })

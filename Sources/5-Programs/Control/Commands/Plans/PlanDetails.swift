@@ -48,11 +48,12 @@ struct PlanDetails {
     let masker = Masker()
     let options = job.launcherOptions.map { "\($0.key)=\(masker.mask($0.value, named: $0.key))" }
     let variables = job.environment.map { "\($0.key)=\(masker.mask($0.value, named: $0.key))" }
+    let schema = (try? JSON(parsing: job.payloadSchema)).map { masker.mask($0).encoded } ?? ""
     return [
       ("via", [job.launcher]), ("with", options.flatMap(lines)),
       ("env", variables.flatMap(lines)), ("directory", [job.directory]),
       ("input", lines(masker.mask(job.input))),
-      ("accepts", ParameterFlags.lines(job.parameters)),
+      ("accepts", ParameterFlags.lines(JobParameters(schema: Array(schema.utf8)))),
     ]
   }
 }
