@@ -1,12 +1,20 @@
-import Units
-
 /// Percent-encoding, such as `%2F` for `/`, for places where only some bytes are allowed.
-enum PercentCoding {
+package enum PercentCoding {
   private static let digits = Bytes("0123456789ABCDEF".utf8)
 
-  static func encode(_ text: String, where isAllowed: (UInt8) -> Bool) -> String {
+  /// Encodes all but the unreserved characters of RFC 3986 and the ASCII characters in `kept`.
+  package static func encode(_ bytes: some Sequence<UInt8>, keeping kept: String = "") -> String {
+    encode(bytes) { byte in
+      (0x61...0x7A).contains(byte | 0x20) || "0123456789-._~".utf8.contains(byte)
+        || kept.utf8.contains(byte)
+    }
+  }
+
+  package static func encode(_ bytes: some Sequence<UInt8>, where isAllowed: (UInt8) -> Bool)
+    -> String
+  {
     var encoded = Bytes()
-    for byte in text.utf8 {
+    for byte in bytes {
       if isAllowed(byte) {
         encoded.append(byte)
       } else {
@@ -16,25 +24,30 @@ enum PercentCoding {
     return String(decoding: encoded, as: UTF8.self)
   }
 
-  /// Returns nil if a `%` is not followed by two hexadecimal digits, or if the result is not valid
-  /// UTF-8.
-  static func decode(_ text: some StringProtocol) -> String? {
-    var decoded = Bytes()
-    var rest = Bytes(text.utf8)[...]
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "%") {
-        guard let high = rest.popFirst(), let low = rest.popFirst(), let first = digit(high),
-          let second = digit(low)
-        else { return nil }
-        decoded.append(first << 4 | second)
-      } else {
-        decoded.append(byte)
-      }
-    }
-    return String(validating: decoded, as: UTF8.self)
+  /// Returns nil if the text is not well formed, or if the result is not valid UTF-8.
+  package static func decode(_ text: some StringProtocol) -> String? {
+    let (bytes, isWellFormed) = decode(bytes: Bytes(text.utf8)[...])
+    return isWellFormed ? String(validating: bytes, as: UTF8.self) : nil
   }
 
-  private static func digit(_ byte: UInt8) -> UInt8? {
-    Character(Unicode.Scalar(byte)).hexDigitValue.map { UInt8($0) }
+  /// The input is well formed if two hexadecimal digits follow each `%`. Any other `%` is kept.
+  package static func decode(bytes: ArraySlice<UInt8>) -> (bytes: Bytes, isWellFormed: Bool) {
+    var (rest, decoded, isWellFormed) = (bytes, Bytes(), true)
+    decoded.reserveCapacity(bytes.count)
+    while var byte = rest.popFirst() {
+      if byte == UInt8(ascii: "%") {
+        if let high = digit(rest.first), let low = digit(rest.dropFirst().first) {
+          (byte, rest) = (high << 4 | low, rest.dropFirst(2))
+        } else {
+          isWellFormed = false
+        }
+      }
+      decoded.append(byte)
+    }
+    return (decoded, isWellFormed)
+  }
+
+  private static func digit(_ byte: UInt8?) -> UInt8? {
+    byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
   }
 }

@@ -93,7 +93,7 @@ struct Holder: Hashable, Sendable {
   static func directory(of name: String) -> String {
     let isTaken = ["ca", "authority.pem", "certificate.pem", "key.pem"].contains(name)
     var isFirst = true
-    return PercentCoding.encode(name) { byte in
+    return PercentCoding.encode(name.utf8) { byte in
       defer { isFirst = false }
       if isFirst, isTaken || byte == UInt8(ascii: ".") { return false }
       return byte > 0x20 && byte != 0x7f && byte != UInt8(ascii: "/") && byte != UInt8(ascii: "%")

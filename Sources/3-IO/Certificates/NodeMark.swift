@@ -1,3 +1,5 @@
+import Units
+
 /// The URI `urn:carillon:node:NAME`, with which a certificate identifies a node. Nodes trust any
 /// holder of such a certificate, so client certificates never get this URI.
 enum NodeMark {
@@ -5,7 +7,7 @@ enum NodeMark {
 
   static func uri(of name: String) -> String {
     prefix
-      + PercentCoding.encode(name) { byte in
+      + PercentCoding.encode(name.utf8) { byte in
         switch byte {
         case UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "a")...UInt8(ascii: "z"),
           UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."), UInt8(ascii: "_"),

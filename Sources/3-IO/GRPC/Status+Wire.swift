@@ -50,32 +50,8 @@ extension Status {
 
   /// Decodes a `grpc-message`; invalid escapes stay as they are.
   static func percentDecode(_ text: UnsafeBufferPointer<UInt8>) -> String {
-    func digit(_ index: Int) -> UInt8? {
-      guard index < text.count else { return nil }
-      switch unsafe text[index] {
-      case let byte where byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9"):
-        return byte - UInt8(ascii: "0")
-      case let byte where byte >= UInt8(ascii: "A") && byte <= UInt8(ascii: "F"):
-        return byte - UInt8(ascii: "A") + 10
-      case let byte where byte >= UInt8(ascii: "a") && byte <= UInt8(ascii: "f"):
-        return byte - UInt8(ascii: "a") + 10
-      default: return nil
-      }
-    }
-    var decoded: Bytes = []
-    decoded.reserveCapacity(text.count)
-    var position = 0
-    while position < text.count {
-      let byte = unsafe text[position]
-      if byte == UInt8(ascii: "%"), let high = digit(position + 1), let low = digit(position + 2) {
-        decoded.append(high << 4 | low)
-        position += 3
-      } else {
-        decoded.append(byte)
-        position += 1
-      }
-    }
-    return String(decoding: decoded, as: UTF8.self)
+    let bytes = unsafe Bytes(text)
+    return String(decoding: PercentCoding.decode(bytes: bytes[...]).bytes, as: UTF8.self)
   }
 
   /// The code for the HTTP status of a response without `grpc-status` (gRPC,

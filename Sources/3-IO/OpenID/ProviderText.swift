@@ -26,14 +26,7 @@ extension String {
   var quoted: String { "'\(printable)'" }
 
   /// Encodes the text for a query or a form.
-  var percentEncoded: String {
-    utf8.map { byte -> String in
-      if (0x61...0x7A).contains(byte | 0x20) || "0123456789-._~".utf8.contains(byte) {
-        return String(Unicode.Scalar(byte))
-      }
-      return (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-    }.joined()
-  }
+  var percentEncoded: String { PercentCoding.encode(utf8) }
 }
 
 extension JSON? {

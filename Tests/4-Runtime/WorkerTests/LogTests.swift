@@ -390,7 +390,7 @@ struct SimulatedLogs {
     ("\u{9B}31mred\u{7F}", "red"),
   ])
   func errorsArePlainText(_ line: String, _ text: String) {
-    #expect(PlainText.line(line) == text)
+    #expect(TerminalText.line(line) == text)
     var worker = SimulatedWorker.connected()
     worker.lease(5)
     worker.write(5, .error, line + "\n\u{1B}[0m\n")

@@ -29,7 +29,7 @@ struct Link: Hashable, Sendable {
   }
 
   var text: String {
-    let path = "/" + segments.map { RequestTarget.encode($0.utf8) }.joined(separator: "/")
+    let path = "/" + segments.map { PercentCoding.encode($0.utf8) }.joined(separator: "/")
     return Link.base.text + (query.isEmpty ? path : path + "?" + query.encoded)
   }
 

@@ -53,7 +53,7 @@ struct Parameters: Hashable, Sendable {
   }
 
   var encoded: String {
-    pairs.map { RequestTarget.encode($0.name.utf8) + "=" + RequestTarget.encode($0.value.utf8) }
+    pairs.map { PercentCoding.encode($0.name.utf8) + "=" + PercentCoding.encode($0.value.utf8) }
       .joined(separator: "&")
   }
 }

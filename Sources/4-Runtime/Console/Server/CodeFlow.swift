@@ -42,7 +42,7 @@ struct CodeFlow: Hashable {
       ("redirect_uri", redirectURI(host)), ("state", state), ("nonce", nonce),
       ("code_challenge", Self.hash(verifier)), ("code_challenge_method", "S256"),
     ]
-    return start + parameters.map { "&\($0)=\(RequestTarget.encode($1.utf8))" }.joined()
+    return start + parameters.map { "&\($0)=\(PercentCoding.encode($1.utf8))" }.joined()
   }
 
   func request(code: String, host: String) -> ExchangeTokenRequest {

@@ -33,7 +33,7 @@ struct Cookie {
 
   /// Returns the header that sets the cookie. Nil deletes the cookie.
   func set(_ value: String?) -> HTTPField {
-    let text = RequestTarget.encode((value ?? "").prefix(bytes: 600).utf8)
+    let text = PercentCoding.encode((value ?? "").prefix(bytes: 600).utf8)
     let age = value == nil ? 0 : seconds
     let path = Link.base == .root ? "/" : Link.base.text
     return HTTPField(

@@ -50,18 +50,10 @@ package struct RequestTarget {
   }
 
   static func decode(_ encoded: ArraySlice<UInt8>, at place: Place) throws(Failure) -> String {
-    var (rest, bytes) = (encoded, Bytes())
-    bytes.reserveCapacity(encoded.count)
-    while let byte = rest.popFirst() {
-      guard byte == UInt8(ascii: "%") else {
-        bytes.append(byte)
-        continue
-      }
-      guard let high = hexDigit(rest.popFirst()), let low = hexDigit(rest.popFirst()) else {
-        throw place.failure(
-          "a % must be followed by two hexadecimal digits; write %25 for a literal %")
-      }
-      bytes.append(high << 4 | low)
+    let (bytes, isWellFormed) = PercentCoding.decode(bytes: encoded)
+    guard isWellFormed else {
+      throw place.failure(
+        "a % must be followed by two hexadecimal digits; write %25 for a literal %")
     }
     guard let text = String(validating: bytes, as: UTF8.self) else {
       throw place.failure("the text is not valid UTF-8")
@@ -73,25 +65,8 @@ package struct RequestTarget {
   func link(toPage token: String) -> String {
     let kept = parameters.filter { $0.name != "pageToken" && $0.name != "page_token" }
     let query = (kept + [Parameter(name: "pageToken", value: token)]).map {
-      RequestTarget.encode($0.name.utf8) + "=" + RequestTarget.encode($0.value.utf8)
+      PercentCoding.encode($0.name.utf8) + "=" + PercentCoding.encode($0.value.utf8)
     }
-    return RequestTarget.encode(path, keeping: "/:%") + "?" + query.joined(separator: "&")
-  }
-
-  package static func encode(_ bytes: some Sequence<UInt8>, keeping kept: String = "") -> String {
-    var text = ""
-    for byte in bytes {
-      let isAlphanumeric = (byte | 0x20) &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10
-      if isAlphanumeric || "-._~".utf8.contains(byte) || kept.utf8.contains(byte) {
-        text.unicodeScalars.append(Unicode.Scalar(byte))
-      } else {
-        text += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-      }
-    }
-    return text
-  }
-
-  private static func hexDigit(_ byte: UInt8?) -> UInt8? {
-    byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
+    return PercentCoding.encode(path, keeping: "/:%") + "?" + query.joined(separator: "&")
   }
 }

@@ -314,7 +314,7 @@ struct AttemptLog: Sendable {
     var line = LogTail.Line(stream: stream, bytes: bytes, isEnded: isEnded, time: time)
     if stream == .error {
       let text = AttemptLog.text(of: line)
-      var plain = PlainText.line(text)
+      var plain = TerminalText.line(text)
       // A control sequence may have split a secret, so mask the line again.
       if plain.utf8.count < text.utf8.count { plain = masker.mask(plain) }
       if plain.contains(where: { !$0.isWhitespace }) { noteError(plain) }

@@ -1,5 +1,5 @@
 /// Converts terminal output to plain text.
-enum PlainText {
+enum TerminalText {
   /// Returns the text that a terminal would finally show for a line, without colors and other
   /// control sequences (ECMA-48, 5.4 and 5.6).
   static func line(_ text: String) -> String {

@@ -137,19 +137,7 @@ struct ConsoleLink {
     return encoded(path.utf8.first == 0x2F ? path : "/" + path, keeping: "/?#%&=:@+,;!$()*")
   }
 
-  /// Percent-encodes all but the unreserved characters of RFC 3986 and those in `kept`.
   private static func encoded(_ text: String, keeping kept: String) -> String {
-    var result = ""
-    for byte in text.utf8 {
-      let character = Character(Unicode.Scalar(byte))
-      if byte < 0x80,
-        character.isLetter || character.isNumber || ("-._~" + kept).contains(character)
-      {
-        result.append(character)
-      } else {
-        result += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-      }
-    }
-    return result
+    PercentCoding.encode(text.utf8, keeping: kept)
   }
 }
