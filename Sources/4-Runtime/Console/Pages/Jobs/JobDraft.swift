@@ -194,6 +194,9 @@ struct JobDraft: Sendable {
     try await form.tryOut(visit) { values in
       times = try await dueTimes(values, base, visit)
       guard values.isPosted else { return "" }
+      // A marker in place of a default may not satisfy the schema.
+      var values = values
+      values.restored["payload_schema"] = try values.restoringPasswords().restored["payload_schema"]
       return try await JobDraft(values, from: base, schedules: schedules, visit).remarks()
     }
     // The next scheduled runs stay visible even if another field is invalid.
