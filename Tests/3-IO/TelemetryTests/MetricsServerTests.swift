@@ -156,7 +156,7 @@ import Units
     await server.stop()
   }
 
-  @Test func readingsAreAPauseApart() async throws {
+  @Test func serverPausesBetweenScrapes() async throws {
     let server = try await Watched().start { $0.pause = .milliseconds(100) }
     let start = ContinuousClock.now
     for _ in 0..<3 { _ = try await Client(server, get: "/metrics").answer() }

@@ -321,7 +321,7 @@ import Units
   }
 
   @Test("enabling access control is rejected, and not logged, until all nodes support it")
-  func olderNodes() async throws {
+  func accessControlNeedsAllNodesUpgraded() async throws {
     let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 4 }
     for method in [Method.enableAccess, Method.createToken, Method.disableAccess] {
       #expect(try await cluster.call(0, method, Empty()).code == .unimplemented)

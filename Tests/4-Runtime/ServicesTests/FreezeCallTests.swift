@@ -43,7 +43,7 @@ import Units
   }
 
   @Test("until all nodes support freezes and sign-ins, both are rejected and the list is empty")
-  func olderNodes() async throws {
+  func freezesAndSignInsNeedAllNodesUpgraded() async throws {
     let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 6 }
     for method in [
       Queues.freeze, Queues.unfreeze, Methods.AccessService.signIn, Methods.AccessService.signOut,

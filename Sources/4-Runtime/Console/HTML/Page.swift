@@ -52,10 +52,9 @@ extension Page {
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
     var places = visit.isOnlyRunner ? [] : Page.places
     if visit.isRunner { places.append(("Run a job", SelfService.address)) }
-    let links = places.map { index -> HTML in
-      let isCurrent = index.target == current
-      return
-        #"<a href="\#(index.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(index.name)</a>"#
+    let links = places.map { section -> HTML in
+      let mark: HTML = section.target == current ? #" aria-current="page""# : ""
+      return #"<a href="\#(section.target)"\#(mark)>\#(section.name)</a>"#
     }
     let name = visit.identity.displayName
     let person: HTML = """

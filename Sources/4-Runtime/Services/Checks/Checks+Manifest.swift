@@ -9,10 +9,11 @@ extension Checks {
     typealias Problem = ValidateManifestResponse.Problem
     var response = ValidateManifestResponse()
     func add(_ pointer: String, _ reason: Reason, _ message: String) {
-      let index = JSONPosition(of: pointer, in: manifest)
+      let position = JSONPosition(of: pointer, in: manifest)
       response.problems.append(
         Problem(
-          path: pointer, line: UInt32(clamping: index.line), column: UInt32(clamping: index.column),
+          path: pointer, line: UInt32(clamping: position.line),
+          column: UInt32(clamping: position.column),
           reason: reason.rawValue, message: message))
     }
     if let refusal = ManifestCheck.sizeRefusal(manifest) {

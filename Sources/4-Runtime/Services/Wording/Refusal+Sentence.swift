@@ -287,7 +287,7 @@ extension Refusal {
     case .executionEnded(let id): "execution \(id) has already finished or does not exist"
     case .executionGone: "the execution does not exist or has already been deleted"
     case .jobOfExecutionDeleted(let id):
-      "the job of execution \(id) has been deleted, or the execution ran a one-off command"
+      "cannot run execution \(id) again: its job has been deleted, or it ran a one-off command"
     case .duplicateExecution(let id):
       """
       execution \(id) already holds this deduplication key: try again when it has ended or, if \

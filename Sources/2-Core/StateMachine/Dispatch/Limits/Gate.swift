@@ -43,7 +43,7 @@ extension GateID {
 /// A gate with its current limits, and the number of units that one start takes from it.
 struct Gate {
   /// The reason why a gate is closed.
-  enum Closure: Int, Sendable, CaseIterable {
+  enum Obstacle: Int, Sendable, CaseIterable {
     case full = 1
     case rate = 2
     case held = 3

@@ -25,10 +25,10 @@ struct GatePlan {
     let gates = machine.allGates(of: slot)
     var lacking: [GateID] = []
     for gate in gates {
-      guard let closure = machine.closure(of: gate, planned: planned[gate.id] ?? 0) else {
+      guard let obstacle = machine.obstacle(at: gate, planned: planned[gate.id] ?? 0) else {
         continue
       }
-      guard gate.id.kind == .pool, closure == .full, gate.units <= gate.limit,
+      guard gate.id.kind == .pool, obstacle == .full, gate.units <= gate.limit,
         !short.contains(gate.id)
       else { return false }
       lacking.append(gate.id)

@@ -128,7 +128,7 @@ extension StateMachine {
 
   /// Returns why the gate is closed, or nil if one more execution may pass after others have taken
   /// `planned` units.
-  func closure(of gate: Gate, planned: Int = 0) -> Gate.Closure? {
+  func obstacle(at gate: Gate, planned: Int = 0) -> Gate.Obstacle? {
     let bucket = gates.buckets[gate.id] ?? Bucket()
     if bucket.heldUntil > time { return .held }
     if gate.inUse + planned + gate.units > gate.limit { return .full }
@@ -136,8 +136,8 @@ extension StateMachine {
     return nil
   }
 
-  func firstClosed(of gates: [Gate]) -> (gate: Gate, closure: Gate.Closure)? {
-    for gate in gates { if let closure = closure(of: gate) { return (gate, closure) } }
+  func firstClosed(of gates: [Gate]) -> (gate: Gate, obstacle: Gate.Obstacle)? {
+    for gate in gates { if let obstacle = obstacle(at: gate) { return (gate, obstacle) } }
     return nil
   }
 

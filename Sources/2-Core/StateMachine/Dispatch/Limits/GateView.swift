@@ -10,7 +10,7 @@ struct PoolUsage {
   var holders: [RecordID] = []
 }
 
-extension Gate.Closure {
+extension Gate.Obstacle {
   func reason(at kind: GateID.Kind?) -> Waiting.Reason {
     switch self {
     case .full: kind == .pool ? .pool : .keyLimit
@@ -25,7 +25,7 @@ extension StateMachine {
   /// Returns the wait reason of a ready execution that a gate holds back, or nil if no gate does.
   func waitingAtGate(_ slot: Int32) -> Waiting? {
     let all = allGates(of: slot)
-    guard let (gate, closure) = firstClosed(of: all) else {
+    guard let (gate, obstacle) = firstClosed(of: all) else {
       return all.lazy.filter { $0.id.kind == .pool }.compactMap { waitingBehindLarger(slot, $0) }
         .first
     }
@@ -39,7 +39,7 @@ extension StateMachine {
       case .fairnessKey: "key '\(gate.name)' of \(queue)"
       case .concurrencyKey, .rateKey, nil: "key '\(gate.name)' of \(job)"
       }
-    var waiting = Waiting(reason: closure.reason(at: gate.id.kind), on: [gate.name])
+    var waiting = Waiting(reason: obstacle.reason(at: gate.id.kind), on: [gate.name])
     waiting.subject =
       switch gate.id.kind {
       case .job, .concurrencyKey, .rateKey, nil: .job
@@ -47,7 +47,7 @@ extension StateMachine {
       case .pool: .sharedPool
       }
     let bucket = gates.buckets[gate.id] ?? Bucket()
-    switch closure {
+    switch obstacle {
     case .held:
       waiting.untilTime = bucket.heldUntil
       waiting.detail = "a handler has put \(subject) on hold until \(bucket.heldUntil)"
@@ -69,7 +69,7 @@ extension StateMachine {
   private func waitingBehindLarger(_ slot: Int32, _ gate: Gate) -> Waiting? {
     let priority = executions[slot].priority
     let reserved = reservedUnits(of: gate.name, priority: priority)
-    guard closure(of: gate, planned: reserved) != nil else { return nil }
+    guard obstacle(at: gate, planned: reserved) != nil else { return nil }
     return Waiting(
       reason: .pool,
       detail:
@@ -91,8 +91,8 @@ extension StateMachine {
     var (largest, work) = (0, 0)
     for head in heads(claiming: pool)
     where head.units > largest && executions[head.slot].priority <= priority {
-      guard let (gate, closure) = firstClosed(of: allGates(of: head.slot)), gate.id.kind == .pool,
-        closure == .full, Admission.waitReason(of: head.slot, in: self) == nil,
+      guard let (gate, obstacle) = firstClosed(of: allGates(of: head.slot)), gate.id.kind == .pool,
+        obstacle == .full, Admission.waitReason(of: head.slot, in: self) == nil,
         Admission.hasWorker(for: head.slot, in: self, work: &work)
       else { continue }
       largest = head.units

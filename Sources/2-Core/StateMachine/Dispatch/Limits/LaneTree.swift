@@ -23,7 +23,7 @@ struct LaneTree: Sendable {
   }
 
   /// Execution counts. Index 0 counts those that may start, and the others are indexed by the raw
-  /// value of their `Gate.Closure`.
+  /// value of their `Gate.Obstacle`.
   typealias Counts = SIMD4<Int32>
 
   struct Lane: Sendable {
@@ -39,13 +39,13 @@ struct LaneTree: Sendable {
     /// The execution's slot if the lane is a leaf, or -1.
     fileprivate(set) var slot: Int32 = -1
     fileprivate var indexAtGate: Int32 = -1
-    fileprivate var closure: Gate.Closure?
+    fileprivate var obstacle: Gate.Obstacle?
 
     /// The lane's contribution to its parent's counts.
     fileprivate var shown: Counts {
-      guard let closure else { return counts }
+      guard let obstacle else { return counts }
       var all = Counts.zero
-      all[closure.rawValue] = counts.wrappedSum()
+      all[obstacle.rawValue] = counts.wrappedSum()
       return all
     }
   }
@@ -54,7 +54,7 @@ struct LaneTree: Sendable {
   struct WaitingList: Sendable {
     /// The slot of the job or queue that the key belongs to.
     var owner: Int32
-    var closure: Gate.Closure?
+    var obstacle: Gate.Obstacle?
     var lanes: [Int32] = []
   }
 
@@ -134,12 +134,12 @@ struct LaneTree: Sendable {
     if self[share].position >= 0 { sift(share) }
   }
 
-  mutating func set(_ closure: Gate.Closure?, at gate: GateID) {
-    guard let list = lists[gate], list.closure != closure else { return }
-    lists[gate]?.closure = closure
+  mutating func set(_ obstacle: Gate.Obstacle?, at gate: GateID) {
+    guard let list = lists[gate], list.obstacle != obstacle else { return }
+    lists[gate]?.obstacle = obstacle
     for lane in list.lanes {
       let before = self[lane].shown
-      self[lane].closure = closure
+      self[lane].obstacle = obstacle
       propagate(from: lane, shownBefore: before)
     }
   }
@@ -229,7 +229,7 @@ struct LaneTree: Sendable {
     children[Self.name(gate, below: parent)] = lane
     self[lane].gate = gate
     guard let new else { return lane }
-    self[lane].closure = (lists[gate] ?? new).closure
+    self[lane].obstacle = (lists[gate] ?? new).obstacle
     self[lane].indexAtGate = Int32(lists[gate]?.lanes.count ?? 0)
     lists[gate, default: new].lanes.append(lane)
     return lane

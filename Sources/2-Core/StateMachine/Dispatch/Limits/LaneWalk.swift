@@ -29,7 +29,7 @@ struct LaneWalk {
       guard lane >= 0 else { return true }
       let id = tree[lane].gate
       if let count = planned[id], let owner = tree.lists[id]?.owner,
-        machine.closure(of: machine.keyGate(id, owner: owner), planned: count) != nil
+        machine.obstacle(at: machine.keyGate(id, owner: owner), planned: count) != nil
       {
         return false
       }

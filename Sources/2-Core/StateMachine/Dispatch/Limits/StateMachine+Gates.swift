@@ -21,7 +21,7 @@ extension StateMachine {
     var path: [(GateID, LaneTree.WaitingList)] = []
     for gate in keyGates(of: live) {
       let owner = gate.id.kind == .fairnessKey ? live.queue : live.job
-      path.append((gate.id, LaneTree.WaitingList(owner: owner, closure: closure(of: gate))))
+      path.append((gate.id, LaneTree.WaitingList(owner: owner, obstacle: obstacle(at: gate))))
     }
     let step = shareStep(of: live)
     gates.lanes.insert(item, in: group, path: path, step: step)
@@ -94,7 +94,7 @@ extension StateMachine {
   }
 
   private func isFull(pool: String) -> Bool {
-    closure(of: poolGate(PoolClaim(pool: pool, units: 1))) != nil
+    obstacle(at: poolGate(PoolClaim(pool: pool, units: 1))) != nil
   }
 
   // MARK: Opening and closing
@@ -115,8 +115,8 @@ extension StateMachine {
     case .pool: poolChanged(gates.buckets[gate]?.owner ?? "")
     case .concurrencyKey, .rateKey, .fairnessKey, nil:
       guard let owner = gates.lanes.lists[gate]?.owner else { return }
-      let closure = closure(of: keyGate(gate, owner: owner))
-      gates.lanes.set(closure, at: gate)
+      let obstacle = obstacle(at: keyGate(gate, owner: owner))
+      gates.lanes.set(obstacle, at: gate)
       listChangedRoots()
     }
   }
@@ -129,12 +129,12 @@ extension StateMachine {
     let gate = jobGate(job)
     var isGated = !claims.isEmpty
     for claim in claims where !isFull(pool: claim.pool) { isGated = false }
-    if closure(of: gate) != nil { isGated = true }
+    if obstacle(at: gate) != nil { isGated = true }
     if isGated != jobs[job: job].isGated { jobs[job: job].isGated = isGated }
   }
 
   private mutating func refreshGate(ofQueue queue: Int32) {
-    let isGated = closure(of: queueGate(queue)) != nil
+    let isGated = obstacle(at: queueGate(queue)) != nil
     queues[queue].isGated = isGated
   }
 

@@ -81,7 +81,7 @@ extension StateMachine {
     lines += gates.pools.map { "in use \($0.key) \($0.value.inUse) \($0.value.holders.sorted())" }
     lines += gates.claimSets.map { "claims \($0.key) \($0.value)" }
     lines += gates.lanes.lists.all().map {
-      "lanes \($0.key.text) \($0.value.lanes.count) \($0.value.closure?.rawValue ?? 0)"
+      "lanes \($0.key.text) \($0.value.lanes.count) \($0.value.obstacle?.rawValue ?? 0)"
     }
     lines += jobs.jobs.filter(\.isGated).map { "gated \($0.id)" }
     lines += queues.queues.filter(\.isGated).map { "gated \($0.name)" }

@@ -86,8 +86,8 @@ struct QueueDepths {
     guard let free = ReadyIndex.Tally.sum((tallies.startable + tallies.gated)[...]) else { return }
     // No rule of a job blocks these executions, so any rule that blocks one of them blocks all.
     if let reason = QueueDepths.rule(against: free, in: machine) { return add(free, as: reason) }
-    if let closure = machine.closure(of: machine.queueGate(queue)) {
-      return add(free, as: closure.reason(at: .queue))
+    if let obstacle = machine.obstacle(at: machine.queueGate(queue)) {
+      return add(free, as: obstacle.reason(at: .queue))
     }
     var open = tallies.startable
     for tally in tallies.gated {
@@ -132,22 +132,22 @@ struct QueueDepths {
     -> ReadyIndex.Tally?
   {
     guard let slot = machine.jobs.ready[group: tally.group].items.first?.slot else { return nil }
-    if let closure = machine.closure(of: machine.jobGate(machine.executions[slot].job)) {
-      add(tally, as: closure.reason(at: .job))
+    if let obstacle = machine.obstacle(at: machine.jobGate(machine.executions[slot].job)) {
+      add(tally, as: obstacle.reason(at: .job))
       return nil
     }
     var rest = tally
     let counts = machine.gates.lanes.counts(of: tally.group)
-    for closure in Gate.Closure.allCases where counts[closure.rawValue] > 0 {
-      let count = Int(counts[closure.rawValue])
-      add(Sum(reason: closure.reason(at: nil), count: count, oldest: tally.oldest))
+    for obstacle in Gate.Obstacle.allCases where counts[obstacle.rawValue] > 0 {
+      let count = Int(counts[obstacle.rawValue])
+      add(Sum(reason: obstacle.reason(at: nil), count: count, oldest: tally.oldest))
       rest.count -= count
     }
     guard rest.count > 0 else { return nil }
     let keys = machine.keyGates(of: machine.executions[slot]).map(\.id)
     let shared = machine.allGates(of: slot).filter { !keys.contains($0.id) }
-    guard let closure = machine.firstClosed(of: shared)?.closure else { return rest }
-    add(rest, as: closure.reason(at: .pool))
+    guard let obstacle = machine.firstClosed(of: shared)?.obstacle else { return rest }
+    add(rest, as: obstacle.reason(at: .pool))
     return nil
   }
 

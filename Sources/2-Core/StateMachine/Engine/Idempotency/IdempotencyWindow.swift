@@ -112,7 +112,7 @@ struct IdempotencyWindow: Sendable {
     return soonest
   }
 
-  /// The contents without their layout, for tests.
+  /// The keys as text that tests can compare. It does not depend on their layout in memory.
   var records: [String] {
     lanes.map { lane in
       let index = Int(lane.number)

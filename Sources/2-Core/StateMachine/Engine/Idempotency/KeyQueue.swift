@@ -53,7 +53,7 @@ struct KeyQueue: Sendable {
     return record
   }
 
-  /// The contents without their layout, for tests.
+  /// The keys as text that tests can compare. It does not depend on their layout in memory.
   var memoryLine: String {
     let keys = records.all.enumerated().map { "\(fingerprints[$0]) \($1.rawValue)" }
     let times = groups.map { "\($0.count) \($0.lastArrival.microseconds)" }

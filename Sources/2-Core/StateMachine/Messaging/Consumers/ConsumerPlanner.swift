@@ -59,7 +59,7 @@ extension StateMachine {
     consumers.resources.all.indices.filter { index in
       consumers[index].definition.job != .none && consumers[index].credit > 0
         && (!consumers[index].window.ready.isEmpty || consumers[index].progress.next < events.next)
-        && obstacle(of: consumers[index]) == nil
+        && obstacle(at: consumers[index]) == nil
     }.map { consumers[$0].id }
   }
 }

@@ -59,7 +59,7 @@ extension StateMachine {
   /// Returns the newest offset if an empty delivery plan would mean that the consumer has read all
   /// events. Otherwise returns nil.
   public func liveOffset(ofConsumer id: RecordID) -> UInt64? {
-    guard let index = consumers.resources.index(of: id), obstacle(of: consumers[index]) == nil,
+    guard let index = consumers.resources.index(of: id), obstacle(at: consumers[index]) == nil,
       readAhead(index, lacking: consumers[index].credit) > 0
     else { return nil }
     return events.next - 1
@@ -95,7 +95,7 @@ extension StateMachine {
   }
 
   fileprivate func waiting(_ consumer: ConsumerState) -> ConsumerObstacle? {
-    if let obstacle = obstacle(of: consumer) { return obstacle }
+    if let obstacle = obstacle(at: consumer) { return obstacle }
     guard let index = consumers.resources.index(of: consumer.id) else { return nil }
     if !consumers.acceptsDeadLetter(index) { return .deadLettersFull }
     if consumer.credit == 0 { return .inFlightLimit }

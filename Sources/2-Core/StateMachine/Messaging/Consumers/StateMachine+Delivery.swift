@@ -16,7 +16,7 @@ enum ConsumerObstacle: String {
 /// Starts deliveries.
 extension StateMachine {
   /// Returns the obstacle that prevents all deliveries, if there is one.
-  func obstacle(of consumer: borrowing ConsumerState) -> ConsumerObstacle? {
+  func obstacle(at consumer: borrowing ConsumerState) -> ConsumerObstacle? {
     if consumer.definition.isPaused { return .paused }
     if heldSince != nil { return .held }
     if consumer.definition.job == .none { return nil }
@@ -31,7 +31,7 @@ extension StateMachine {
 
   mutating func deliver(_ command: DeliverCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard let index = consumers.resources.index(of: command.consumer),
-      consumers[index].progress.revision == command.revision, obstacle(of: consumers[index]) == nil
+      consumers[index].progress.revision == command.revision, obstacle(at: consumers[index]) == nil
     else { return .success([]) }
     moveCursor(index, command, &output)
     if consumers[index].definition.job != .none {
@@ -85,7 +85,7 @@ extension StateMachine {
 
   private mutating func startJob(of index: Int, for event: EventRecord, _ output: inout ApplyOutput)
   {
-    guard entry.room >= StateMachine.margin, obstacle(of: consumers[index]) == nil,
+    guard entry.room >= StateMachine.margin, obstacle(at: consumers[index]) == nil,
       consumers[index].credit > 0, consumers[index].window.ready.contains(event.offset),
       var item = consumers[index].window[event.offset]
     else { return }

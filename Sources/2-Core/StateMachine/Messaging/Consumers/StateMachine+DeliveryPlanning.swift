@@ -23,7 +23,7 @@ extension StateMachine {
   /// Returns a query that produces a `DeliveryPlan` or, for a job, the command itself. The result
   /// is empty if the command would change nothing.
   func planDelivery(_ index: Int, count wanted: Int) -> QueryStep {
-    guard obstacle(of: consumers[index]) == nil else { return .answer([]) }
+    guard obstacle(at: consumers[index]) == nil else { return .answer([]) }
     let hasJob = consumers[index].definition.job != .none
     let hasGap = !hasJob && !consumers[index].progress.gap.isEmpty
     let empty = DeliverCommand(consumers[index], count: min(wanted, consumers[index].credit))

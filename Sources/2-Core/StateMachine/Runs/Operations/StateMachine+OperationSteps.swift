@@ -18,7 +18,7 @@ extension StateMachine {
     guard entry.room >= (items + 1) * StateMachine.margin else { throw .entryFull }
     operation.version += 1
     operation.updated = time
-    operation.error = obstacle(of: operation)
+    operation.error = obstacle(at: operation)
     if operation.error != nil {
       end(&operation, .failed, &output)
     } else if let tally = step.tally {
@@ -39,7 +39,7 @@ extension StateMachine {
   }
 
   /// Returns the reason why the operation can never continue, or nil if it can.
-  private func obstacle(of operation: OperationRecord) -> Refusal? {
+  private func obstacle(at operation: OperationRecord) -> Refusal? {
     do throws(Refusal) { try check(operation.spec) } catch { return error }
     let job = schedules.index(of: operation.spec.backfill.schedule).map { schedules[$0].job }
     let rights = access.rights(of: operation.creator)
