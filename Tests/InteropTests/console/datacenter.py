@@ -21,7 +21,7 @@ exit 3
     "patch.sh": """#!/bin/sh
 for host in $(seq 1 16); do echo "db$host: kernel 6.12.9 installed, rebooted, healthy"; done
 echo '{"progress":64,"message":"16 of 25 hosts"}' >&4
-exec sleep 3600
+exec sleep 7200
 """,
     "create.sh": """#!/bin/sh
 echo "cloning the template"
@@ -67,6 +67,8 @@ JOBS = [
         "description": "Patches and reboots one rack, host by host",
         "concurrency": 2,
         "timeout": "2h",
+        # By default, the job would need attention once its third execution has waited five minutes.
+        "notify": {"startWithin": "2h"},
     },
     {
         "name": "create-vm",
@@ -201,13 +203,14 @@ class Datacenter(RestCluster, Site):
         return execution, *(self.directory / gate for gate in gates.values())
 
     def skip_if_near(self, schedule):
-        """A due time in the middle of a test would change what it counts."""
+        """A scheduled run in the middle of a test would change what the test counts."""
         due = eventually("the next due time", lambda: self.get(schedule).get("nextRunTime"))
-        if datetime.fromisoformat(due) < datetime.now(UTC) + timedelta(minutes=15):
+        if datetime.fromisoformat(due) < datetime.now(UTC) + timedelta(hours=2):
             self.post(f"{schedule}:skip", dueTimes=[due])
 
     def fill(self):
-        """A night in which some things went wrong. Returns the ids of what it made, by name."""
+        """Sets up a night in which some things went wrong, and returns the new IDs by name. The
+        health of the jobs then stays the same for two hours."""
         self.apply("datacenter", "2.4.0", JOBS, LISTENERS)
         self.post("/secrets", name="db/password", value="aHVudGVyMg==", modules=["datacenter"])
         self.post(

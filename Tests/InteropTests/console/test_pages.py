@@ -301,9 +301,8 @@ class Pages(ConsoleTest):
 
     def test_overview_leads_to_the_reason_of_a_failure(self):
         self.open("/")
-        # If the earlier tests take five minutes, an execution of a fourth job has waited too long.
         expect(self.heading).to_have_text(
-            re.compile("^[34] jobs, 1 unreachable recipient and 1 consumer need attention$")
+            "3 jobs, 1 unreachable recipient and 1 consumer need attention"
         )
         self.press(f"…{self.ids['failed'][-7:]}", within=self.row("disk quota", "#attention"))
         self.sees("after 4 attempts", "disk quota", within=self.main.locator(".verdict"))
