@@ -346,7 +346,8 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 #lines:empty::before { content: "No output yet."; padding: 0 12px; color: var(--muted) }
 #lines pre { content-visibility: auto; contain-intrinsic-block-size: auto 9000px }
 #lines pre:last-child { content-visibility: visible }
-#lines pre.passed { content-visibility: hidden }
+#lines pre.passed { display: none }
+#lines pre.passed + pre:last-child { margin-top: 300vh }
 #lines pre > span { display: block; padding: 0 12px 0 calc(12px + 14ch); text-indent: -14ch }
 #lines time { margin-right: 2ch; color: var(--muted); cursor: pointer; user-select: none }
 #lines .part { margin-right: 1ch; font-style: normal }
@@ -857,7 +858,8 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 ("forms.css", ###"""
 /* Forms: the fields are on a card with the preview beside it, and the button is always in view. */
 
-html:has(.form.split) { scroll-padding-bottom: 96px }
+/* This applies to every page, because a :has() rule on the root would slow down long logs. */
+html { scroll-padding-bottom: 96px }
 .form.split { max-width: 1232px; gap: 12px 24px; align-items: start }
 .fields {
   display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; padding: 16px;
@@ -1377,6 +1379,11 @@ const maxLines = 400000;
 const start = new Date(log.dataset.time || Date.now());
 let offset = offsetAt(start);
 const arrived = [];
+// The hidden blocks, oldest first.
+const passed = [];
+const revealDelay = 400;
+let revealTimer;
+let isRevealDue = false;
 let count = lines.querySelectorAll("time").length;
 let attempt = `a${log.dataset.attempt}:`;
 // The lines of a joint log name their own attempts.
@@ -1410,12 +1417,38 @@ function showState() {
   if (state.textContent !== text) state.textContent = text;
 }
 
-// Only the end of a burst is visible, but the browser would also lay out the lines near it. Their layout
-// is therefore delayed until the log has scrolled further or stopped.
+// Only the end of a burst is visible, so the other lines are hidden at first, and revealed together. Each
+// frame that adds a block with `content-visibility` takes Chromium time in proportion to the whole log.
 function pass(burst) {
-  const block = element("pre", { className: "passed" }, ...burst);
-  lines.append(sized(block));
-  setTimeout(() => block.removeAttribute("class"), 400);
+  const last = lines.lastElementChild;
+  if (last && log.scrollTop > -1) {
+    last.remove();
+    burst.unshift(...last.children);
+  }
+  // The block above the view will be laid out if the log stops here, so it is kept small.
+  const near = burst.splice(-3 * viewLines());
+  const previous = passed.at(-1)?.nextSibling === null ? passed.pop() : undefined;
+  previous?.remove();
+  burst.unshift(...(previous?.children ?? []));
+  const open = passed.at(-1);
+  if (open?.nextSibling === null) open.append(...burst.splice(0, blockLines - open.childElementCount));
+  const add = (part) => passed.push(lines.appendChild(element("pre", { className: "passed" }, ...part)));
+  while (burst.length) add(burst.splice(0, blockLines));
+  add(near);
+  revealTimer ??= setTimeout(requestReveal, revealDelay);
+}
+
+// Revealing gets a frame of its own.
+function requestReveal() {
+  isRevealDue = true;
+  if (!arrived.length) drain();
+}
+
+// The newest block is revealed last. Until then, a margin in its place keeps the others out of view.
+function reveal() {
+  isRevealDue = false;
+  for (const block of passed.splice(0, Math.max(1, passed.length - 1))) sized(block).className = "";
+  revealTimer = passed.length ? setTimeout(requestReveal, revealDelay) : undefined;
 }
 
 // Removes the earlier states of a progress bar, by the rule of `isOverwritten` in LogText.swift.
@@ -1457,8 +1490,12 @@ function append(markup) {
 
 // Appends for only a few milliseconds in each frame, so that a burst does not freeze the page.
 async function drain() {
-  while (arrived.length) {
+  while (arrived.length || isRevealDue) {
     await nextFrame();
+    if (isRevealDue) {
+      reveal();
+      continue;
+    }
     const deadline = performance.now() + 6;
     do append(arrived.shift());
     while (arrived.length && performance.now() < deadline);
@@ -1520,7 +1557,7 @@ lines.addEventListener("click", ({ target }) => {
 });
 if (log.dataset.follow) {
   follow(log, {
-    receive: (markup) => arrived.push(markup) === 1 && drain(),
+    receive: (markup) => arrived.push(markup) === 1 && !isRevealDue && drain(),
     isWanted: () => count < maxLines && arrived.length < 200,
     onState: (news) => {
       connection = news;
