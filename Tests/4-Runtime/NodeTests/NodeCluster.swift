@@ -4,6 +4,7 @@ import Messages
 import NIOCore
 import NIOPosix
 import NodeTestKit
+import Raft
 import Replica
 import StateMachine
 import Storage
