@@ -27,11 +27,11 @@ extension StateMachine {
   /// Returns the modules that the caller must be allowed to apply. A job that moves between modules
   /// has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
-    guard version >= .v9 else { return [] }
+    guard version.follows(.codeNeedsRights) else { return [] }
     let approval = approvalItems(from: old, to: new)
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)
-    let change = CodeChange(old: old, new: new, protectsParameters: version >= .v10)
+    let change = CodeChange(old: old, new: new, protectsParameters: version.follows(.parameters))
     guard change.needsModuleRights else { return approval }
     return approval
       + [old.module, new.module].map {
