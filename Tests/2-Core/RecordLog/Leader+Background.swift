@@ -24,6 +24,12 @@ extension Leader {
     hello.host = host
     hello.handlers = [HandlerName(name: "run", version: "1.2")]
     hello.capabilities = Leader.capabilities
+    if machine.version >= .v10 {
+      hello.capabilities?.features += [
+        "keep-background", "success-exit-codes", "parameters", "reuse",
+        LauncherName.feature(of: "box"),
+      ]
+    }
     hello.capabilities?.bootId = boot
     hello.capabilities?.bootTime = boot.isEmpty ? nil : clock
     return open(hello)
@@ -119,12 +125,12 @@ extension Leader {
   // MARK: Notifications and windows
 
   /// Tries each message that is due. All tries fail if there is an error.
-  mutating func notify(error: String? = nil) {
+  mutating func notify(error: String? = nil, isRejected: Bool = false) {
     for recipient in machine.dueRecipients(at: clock) {
       if let seal = machine.planMessage(for: recipient) { propose(.sealNotices, seal.encoded()) }
       guard let message = machine.outgoingNotices(for: recipient) else { continue }
       var settle = SettleNoticesCommand(message)
-      settle.error = error
+      (settle.error, settle.isRejected) = (error, isRejected)
       if error != nil { settle.retryAfter = .seconds(20) }
       // The second command is void.
       let command = Command(CommandHeader(.settleNotices), body: settle.encoded())

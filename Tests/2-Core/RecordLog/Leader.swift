@@ -143,7 +143,7 @@ struct Leader {
 
   /// From machine version 3 on, the state keeps the release that raised the version.
   static func raise(to version: UInt32) -> Command {
-    let release = version > 8 ? "0.3.0" : version > 2 ? "0.2.0" : ""
+    let release = version > 9 ? "0.4.0" : version > 8 ? "0.3.0" : version > 2 ? "0.2.0" : ""
     return Command(
       CommandHeader(.raiseVersion, principal: release),
       body: RaiseVersionCommand(version).encoded())

@@ -53,7 +53,9 @@ struct RecordLog {
       var leader = Leader()
       script.run(&leader)
       unexpected += leader.unexpected.map { "\(script.name) is not recorded: \($0)" }
-      if leader.unexpected.isEmpty { write(leader.recording, to: "\(folder)/\(script.name).log") }
+      if leader.unexpected.isEmpty {
+        write(leader.recording, to: "\(folder)/\(script.name).log")
+      }
     }
     if !unexpected.isEmpty { stop(1, unexpected.joined(separator: "\n")) }
   }

@@ -6,8 +6,14 @@ import Units
 extension Scripts {
   private static let policies: [Execution.ChildPolicy] = [.failParent, .continue, .ignore]
 
-  private static func flow(_ leader: inout Leader, _ name: String, _ steps: [FlowStep]) {
-    leader.job(name) { ($0.handler, $0.retry, $0.steps) = ("", nil, steps) }
+  static func flow(
+    _ leader: inout Leader, _ name: String, _ steps: [FlowStep],
+    _ change: (inout Job) -> Void = { _ in }
+  ) {
+    leader.job(name) {
+      ($0.handler, $0.retry, $0.steps) = ("", nil, steps)
+      change(&$0)
+    }
   }
 
   static func flowDefinitions(_ leader: inout Leader) {

@@ -40,6 +40,13 @@ extension Scripts {
 
   static func featureRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
     var mix = FeatureMix(random: SeededGenerator(seed: seed))
+    prepare(&mix, &leader)
+    for _ in 0..<steps { mix.step(&leader) }
+    leader.pass(.hours(24 * 100))
+    leader.clean()
+  }
+
+  static func prepare(_ mix: inout FeatureMix, _ leader: inout Leader) {
     leader.expectAccepted(.createPool, CreatePoolRequest(pool: Pool(name: "shared", units: 2)))
     leader.expectAccepted(.createSecret, CreateSecretRequest(secret: sealed("a")))
     leader.expectAccepted(.updateNoticeSettings, UpdateNoticeSettingsRequest(settings: mailServer))
@@ -50,18 +57,16 @@ extension Scripts {
     }
     mix.deploy(&leader)
     for host in ["h0", "h1"] { leader.worker(on: host) }
-    for _ in 0..<steps { mix.step(&leader) }
-    leader.pass(.hours(24 * 100))
-    leader.clean()
   }
 
-  private struct FeatureMix {
+  struct FeatureMix {
     var random: SeededGenerator
+    var features = Scripts.features
     /// The newest executions that were enqueued, whether they are live or not.
     var recent: [RecordID] = []
 
-    private mutating func pick<Item>(_ items: [Item]) -> Item? { Scripts.pick(items, &random) }
-    private mutating func isOne(in count: UInt64) -> Bool { random.below(count) == 0 }
+    mutating func pick<Item>(_ items: [Item]) -> Item? { Scripts.pick(items, &random) }
+    mutating func isOne(in count: UInt64) -> Bool { random.below(count) == 0 }
 
     mutating func step(_ leader: inout Leader) {
       let name = pick(["f0", "f1", "f2", "f3", "declared"]) ?? ""

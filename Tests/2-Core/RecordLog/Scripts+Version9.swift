@@ -19,21 +19,25 @@ extension Scripts {
     atVersion9("limits", [featureLimits]),
     atVersion9("random", [{ featureRandom(&$0, seed: 9, steps: 900) }]),
     atVersion9("random-with-roles", [roles, { featureRandom(&$0, seed: 19, steps: 400) }]),
-    Script(name: "upgrade-from-8") { upgrade(&$0, from: 8, steps: 200) },
-    Script(name: "upgrade-from-2") { upgrade(&$0, from: 2, steps: 60) },
+    Script(name: "upgrade-from-8") { upgrade(&$0, from: 8, to: 9, steps: 200) },
+    Script(name: "upgrade-from-2") { upgrade(&$0, from: 2, to: 9, steps: 60) },
   ]
 
   private static func atVersion9(_ name: String, _ parts: [Change<Leader>]) -> Script {
+    script(name, at: 9, parts)
+  }
+
+  static func script(_ name: String, at version: UInt32, _ parts: [Change<Leader>]) -> Script {
     Script(name: name) { leader in
       leader.repeatInterval = 16
-      leader.raiseVersion(to: 9)
+      leader.raiseVersion(to: version)
       leader.clean()
       for part in parts { part(&leader) }
     }
   }
 
-  /// For a script that expects the results of version 8, such as the refusal of a newer field.
-  private static func withoutExpectations(_ part: @escaping Change<Leader>) -> Change<Leader> {
+  /// For a script that expects the results of an earlier version, such as the refusal of a newer field.
+  static func withoutExpectations(_ part: @escaping Change<Leader>) -> Change<Leader> {
     { leader in
       let before = leader.unexpected
       part(&leader)
@@ -43,7 +47,7 @@ extension Scripts {
 
   /// Raises the version in the middle of an entry, with attempts that run, history that retention
   /// has to count, and modules whose events have no types yet.
-  private static func upgrade(_ leader: inout Leader, from version: UInt32, steps: Int) {
+  static func upgrade(_ leader: inout Leader, from version: UInt32, to next: UInt32, steps: Int) {
     leader.raiseVersion(to: version)
     let emitter = #"{"event":"vm.up","description":"started"}"#
     let handler = #"{"name":"old-own","handler":"own.ts","schedule":"@daily","retries":2}"#
@@ -64,7 +68,7 @@ extension Scripts {
 
     let enqueue = Leader.command(.enqueue, EnqueueRequest(job: "across").encoded(), key: "across")
     let later = Leader.command(.enqueue, enqueue.body, key: "later")
-    leader.apply([enqueue, Leader.raise(to: 9), enqueue, later])
+    leader.apply([enqueue, Leader.raise(to: next), enqueue, later])
     leader.expectAccepted(.setCapabilities, Leader.capabilities, session: session)
     leader.complete(grants[1])
     leader.fail(grants[2])

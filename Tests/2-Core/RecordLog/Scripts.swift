@@ -15,7 +15,9 @@ enum Scripts {
   typealias Change<Message> = @Sendable (inout Message) -> Void
 
   /// The scripts of each release. Its logs are in a folder of that name, except those of 0.1.0.
-  static let byRelease = ["0.1.0": version2, "0.2.0": version8, "0.3.0": version9]
+  static let byRelease = [
+    "0.1.0": version2, "0.2.0": version8, "0.3.0": version9, "0.4.0": version10,
+  ]
 
   private static let version2 = [
     Script(name: "version-1") { leader in
@@ -77,7 +79,8 @@ enum Scripts {
   private static func unreadable(_ leader: inout Leader) {
     var known = leader.isVersion2 ? ReleasedKinds.version2 : ReleasedKinds.version8
     if leader.machine.version >= .v9 { known = ReleasedKinds.version9 }
-    for kind in known where kind != .tick && kind != .claimSession {
+    if leader.machine.version >= .v10 { known = ReleasedKinds.version10 }
+    for kind in known where ![.tick, .claimSession, .endSilence].contains(kind) {
       leader.expectRefused(kind, bytes: [0xFF])
     }
     // A string with a NUL, one that is not UTF-8, and one that ends too early.

@@ -69,6 +69,7 @@ public struct Coverage: Sendable {
     case .calendar(let refusal): "calendar.\(refusal.rule)"
     case .flow(let refusal): "flow.\(refusal.rule)"
     case .gate(let refusal): "gate.\(refusal.rule)"
+    case .host(let refusal): "host.\(refusal.rule)"
     case .pool(let refusal): "pool.\(refusal.rule)"
     case .revision(let refusal): "revision.\(refusal.rule)"
     case .secret(let refusal): "secret.\(refusal.rule)"

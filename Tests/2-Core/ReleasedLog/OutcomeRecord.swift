@@ -35,8 +35,10 @@ public enum OutcomeRecord {
   /// there cannot hide a changed answer.
   private static func answerRules(of kind: CommandKind) -> MessageRules? {
     switch kind {
-    case .createJob, .updateJob, .enableJob, .disableJob: Job.rules
-    case .executeJob, .cancelExecution, .approveExecution, .refuseExecution: Execution.rules
+    case .createJob, .updateJob, .enableJob, .disableJob, .rollbackJob: Job.rules
+    case .executeJob, .cancelExecution, .approveExecution, .refuseExecution, .abandonExecution,
+      .runCommand:
+      Execution.rules
     case .applyJobs: ApplyJobsResponse.rules
     case .createSchedule, .updateSchedule, .pauseSchedule, .resumeSchedule, .skipDueTimes:
       Schedule.rules
@@ -64,7 +66,7 @@ public enum OutcomeRecord {
     case .updateSettings: Settings.rules
     case .release: ReleaseResponse.rules
     case .createToken, .rotateToken: CreateTokenResponse.rules
-    case .signIn: Token.rules
+    case .signIn, .exchangeToken: Token.rules
     case .createBinding: Binding.rules
     case .enableAccess, .disableAccess: AccessStatus.rules
     case .createEventType, .updateEventType: EventType.rules
@@ -82,6 +84,10 @@ public enum OutcomeRecord {
     case .createCalendar, .updateCalendar: Calendar.rules
     case .createPool, .updatePool: Pool.rules
     case .releaseHold: HoldRecord.rules
+    case .createIssuer, .updateIssuer: Issuer.rules
+    case .forgetHost: ForgetHostResponse.rules
+    case .releaseDeliveries: ReleaseDeliveriesResponse.rules
+    case .extendDeliveries: ExtendDeliveriesResponse.rules
     default: nil
     }
   }

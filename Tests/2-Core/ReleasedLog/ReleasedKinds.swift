@@ -20,6 +20,9 @@ public enum ReleasedKinds {
       290...291, 300...303,
     ])
 
+  public static let version10 =
+    version9 + kinds([99...99, 190...194, 257...257, 320...321, 331...331, 361...361, 380...381])
+
   /// The kinds of records that apply writes under version 9.
   public static let recordsOfVersion9: [Keys.Kind] = {
     let numbers: [ClosedRange<UInt8>] = [
@@ -28,6 +31,9 @@ public enum ReleasedKinds {
     ]
     return numbers.joined().compactMap { Keys.Kind(rawValue: $0) }
   }()
+
+  public static let recordsOfVersion10 =
+    recordsOfVersion9 + [0x3A, 0x3B, 0xD0, 0xD1, 0xD2].compactMap { Keys.Kind(rawValue: $0) }
 
   private static func kinds(_ numbers: [ClosedRange<UInt16>]) -> [CommandKind] {
     numbers.joined().compactMap { CommandKind(rawValue: $0) }
