@@ -1,5 +1,15 @@
-import StateMachine
+public import StateMachine
 import Units
+
+extension ReleasedLog.Entry {
+  public func apply(to machine: inout StateMachine, into output: inout ApplyOutput) {
+    if let batch {
+      machine.apply(index: index, term: term, batch: batch, into: &output)
+    } else {
+      machine.advance(index: index, term: term)
+    }
+  }
+}
 
 extension ReleasedLog {
   /// Applies the log under this build, and returns how the results differ from the recorded ones.
@@ -17,11 +27,7 @@ extension ReleasedLog {
       let kinds = ReleasedLog.kinds(in: entry.batch)
       let operations = machine.operations.running
       output.removeAll()
-      if let batch = entry.batch {
-        machine.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
-      } else {
-        machine.advance(index: entry.index, term: entry.term)
-      }
+      entry.apply(to: &machine, into: &output)
       coverage.add(kinds, output, operations: operations, machine)
       if let difference = ReleasedLog.difference(entry, kinds, machine, output) {
         found.append("loaded last after entry \(loaded): \(difference)")

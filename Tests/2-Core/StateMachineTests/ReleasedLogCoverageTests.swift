@@ -28,6 +28,13 @@ import Units
     "quota.eventType": "it takes 10,000 event types",
   ]
 
+  /// Further rules that no log has under version 10.
+  static let unrecordedAt10 = [
+    "idempotencyKeyReused": "apply defers a known key, and the leader compares the requests",
+    "revision.unknown": "only queries give it",
+    "revision.removed": "only queries give it",
+  ]
+
   /// Rules that take a large log. Only the logs of 0.2.0 have them.
   static let recordedAt8Only = [
     "quota.bundle", "quota.member", "quota.module", "quota.queue",
@@ -76,6 +83,20 @@ import Units
     return try rulesOfVersion8().union(all.map(Coverage.rule))
   }
 
+  static func rulesOfVersion10() throws -> Set<String> {
+    var all: [Refusal] = [.quota(.issuer, count: 0)]
+    all += (8...10).compactMap { Refusal.SignInRule(rawValue: $0) }.map { .signIn($0) }
+    let groups: [UInt64: ClosedRange<UInt8>] = [190: 9...12, 192: 46...47, 195: 1...5, 206: 1...4]
+    for (number, rules) in groups {
+      for rule in rules { all += try refusals([number...number], filledWith: rule) }
+    }
+    let launchRules: [ClosedRange<UInt8>] = [9...15, 32...37, 48...50]
+    all += launchRules.joined().compactMap { LaunchRule(rawValue: $0) }.map {
+      .badLaunch("", rule: $0, text: "")
+    }
+    return try rulesOfVersion9().union(all.map(Coverage.rule))
+  }
+
   /// Returns nil if a log gives other results. Its replay stops there, so the counts are incomplete.
   private func replay(_ names: [String]) throws -> Coverage? {
     var coverage = Coverage()
@@ -95,7 +116,7 @@ import Units
   }
 
   @Test func logsOfVersion8GiveTheirResultsAndHoldEveryKindAndRefusal() throws {
-    guard let coverage = try replay(ReleasedLogTests.ofRelease020) else { return }
+    guard let coverage = try replay(ReleasedLogTests.logs(of: "0.2.0")) else { return }
     #expect(coverage.versions.keys.sorted() == Array(1...8))
     #expect(ReleasedKinds.version8.count == 74)
     expect(
@@ -104,7 +125,7 @@ import Units
   }
 
   @Test func logsOfVersion9GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
-    guard let coverage = try replay(ReleasedLogTests.ofRelease030) else { return }
+    guard let coverage = try replay(ReleasedLogTests.logs(of: "0.3.0")) else { return }
     #expect(coverage.versions.keys.sorted() == [2, 8, 9])
     let counts = try #require(coverage.versions[9])
     #expect(ReleasedKinds.version9.count == 116)
@@ -113,11 +134,30 @@ import Units
       except: Self.recordedAt8Only + Self.unrecordedAt8.keys + Self.unrecordedAt9.keys)
 
     #expect(ReleasedKinds.recordsOfVersion9.count == 84)
-    let missingRecords = ReleasedKinds.recordsOfVersion9.filter { !counts.records.contains($0) }
+    expect(counts, records: ReleasedKinds.recordsOfVersion9, events: 60)
+  }
+
+  @Test func logsOfVersion10GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
+    guard let coverage = try replay(ReleasedLogTests.logs(of: "0.4.0")) else { return }
+    #expect(coverage.versions.keys.sorted() == [2, 8, 9, 10])
+    let counts = try #require(coverage.versions[10])
+    #expect(ReleasedKinds.version10.count == 129)
+    let unrecorded = [Self.unrecordedAt8, Self.unrecordedAt9, Self.unrecordedAt10].flatMap(\.keys)
+    expect(
+      counts, kinds: ReleasedKinds.version10, rules: try Self.rulesOfVersion10(),
+      except: Self.recordedAt8Only + unrecorded)
+
+    #expect(ReleasedKinds.recordsOfVersion10.count == 89)
+    expect(counts, records: ReleasedKinds.recordsOfVersion10, events: 60)
+  }
+
+  /// - Parameter events: the number of runtime events that the release has.
+  private func expect(_ counts: Coverage.Counts, records: [Keys.Kind], events: Int) {
+    let missingRecords = records.filter { !counts.records.contains($0) }
     #expect(missingRecords.isEmpty, "never written")
-    // Release 0.3.0 has 60 events of its own. The names that are missing include later ones.
+    // The names that are missing include later ones.
     let missingEvents = RuntimeEvents.names.filter { !counts.events.contains($0) }
-    #expect(RuntimeEvents.names.count - missingEvents.count == 60, "missing: \(missingEvents)")
+    #expect(RuntimeEvents.names.count - missingEvents.count == events, "missing: \(missingEvents)")
     #expect(counts.dispositions.map(\.rawValue).sorted().suffix(6) == [1, 2, 3, 4, 5, 6])
   }
 }

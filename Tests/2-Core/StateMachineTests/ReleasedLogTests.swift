@@ -1,5 +1,6 @@
 import Foundation
 import ReleasedLog
+import StateMachine
 import Testing
 import Units
 
@@ -14,27 +15,58 @@ import Units
     return (found ?? []).filter { $0.hasSuffix(".log") }.sorted()
   }()
 
-  static let ofRelease010 = names.filter { !$0.contains("/") }
-  static let ofRelease020 = names.filter { $0.hasPrefix("0.2.0/") }
-  static let ofRelease030 = names.filter { $0.hasPrefix("0.3.0/") }
+  /// The logs of each release are in a folder of that name, except those of the first.
+  static func logs(of release: String) -> [String] {
+    names.filter { release == "0.1.0" ? !$0.contains("/") : $0.hasPrefix("\(release)/") }
+  }
+
+  private static func read(_ name: String) throws -> ReleasedLog {
+    try ReleasedLog(Bytes(Data(contentsOf: folder.appendingPathComponent(name))))
+  }
 
   /// Records an issue for each difference, and returns whether there was none.
   @discardableResult
   static func replay(_ name: String, adding coverage: inout Coverage) throws -> Bool {
-    let log = try ReleasedLog(Bytes(Data(contentsOf: folder.appendingPathComponent(name))))
-    let differences = try log.replay(adding: &coverage)
+    let differences = try read(name).replay(adding: &coverage)
     for difference in differences { Issue.record("\(name), \(difference)") }
     return differences.isEmpty
   }
 
   @Test func releasedLogsAreFound() {
-    #expect(Self.ofRelease010.count == 8, "in \(Self.folder.path)")
-    #expect(Self.ofRelease020.count == 8, "in \(Self.folder.path)")
-    #expect(Self.ofRelease030.count == 15, "in \(Self.folder.path)")
+    for (release, count) in ["0.1.0": 8, "0.2.0": 8, "0.3.0": 15, "0.4.0": 23] {
+      #expect(Self.logs(of: release).count == count, "in \(Self.folder.path)")
+    }
   }
 
-  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0 and 0.3.0.
-  @Test(arguments: names.filter { !ofRelease020.contains($0) && !ofRelease030.contains($0) })
+  /// From version 8 on, a new version is added only after the previous one has been released.
+  @Test func everySupersededVersionNamesItsRelease() {
+    for number in 8..<StateMachine.newestVersion {
+      #expect(MachineVersion(rawValue: number)?.release != nil, "machine version \(number)")
+    }
+  }
+
+  @Test func everyReleasedVersionHasLogs() throws {
+    for version in MachineVersion.allCases {
+      guard let release = version.release else { continue }
+      let isReached = try Self.logs(of: release).contains { name in
+        var (machine, output) = (StateMachine(), ApplyOutput(wantsAnswers: false))
+        return try Self.read(name).entries.contains { entry in
+          output.removeAll()
+          entry.apply(to: &machine, into: &output)
+          return machine.version == version.rawValue
+        }
+      }
+      #expect(
+        isReached,
+        """
+        no log of release \(release) reaches machine version \(version.rawValue): run \
+        'record-log scripts \(release) FOLDER' in a checkout of that release
+        """)
+    }
+  }
+
+  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0, 0.3.0 and 0.4.0.
+  @Test(arguments: Set(names).subtracting(["0.2.0", "0.3.0", "0.4.0"].flatMap(logs(of:))).sorted())
   func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
     var coverage = Coverage()
     try Self.replay(name, adding: &coverage)

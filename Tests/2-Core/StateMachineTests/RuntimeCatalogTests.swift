@@ -12,7 +12,7 @@ import Units
   private func recordedEvents() throws -> [EventRecord] {
     var events: [EventRecord] = []
     let wanted = Set(RuntimeEvents.names).subtracting(newerEvents().map(\.name))
-    let logs = ReleasedLogTests.ofRelease020
+    let logs = ReleasedLogTests.logs(of: "0.2.0")
     let first = logs.filter { $0.contains("requests") || $0.contains("operations") }
     for name in first + logs.filter({ !first.contains($0) })
     where !wanted.isSubset(of: events.map(\.name)) {
