@@ -197,7 +197,7 @@ add(
     module("TraceExport", ["CCurl", "Curl", "Telemetry", "Units", logging] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
     // In this layer, so that the replicated state cannot depend on the version of libyaml.
-    module("YAML", ["CYaml", "StateMachine", "Messages", "Units"]),
+    module("YAML", ["CYaml", "Messages", "Units"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
     module("Notices", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module(
@@ -268,11 +268,18 @@ add(
     module(
       "Control",
       [
-        "Files", "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine",
-        "GRPC", "APISchema", "JobImport", "JSONSchema", "Certificates", "Messages", "SystemClock",
-        "Sealing",
-        "Masking", "Units", "YAML", arguments,
+        "APISchema", "CLinux", "Certificates", "Client", "Files", "Functions", "GRPC", "JSONSchema",
+        "Masking", "Messages", "Sandbox", "Sealing", "SystemClock", "Units", "Worker", "YAML",
+        arguments,
       ] + nio),
+    // The root command, the help, and the commands that need the state machine. They are separate, so
+    // that a change to the state machine does not recompile `Control`.
+    module(
+      "ControlMain",
+      [
+        "Control", "Files", "Functions", "JSONSchema", "JobImport", "Messages", "Recovery",
+        "Sandbox", "StateMachine", "Units", "Worker", arguments,
+      ]),
     program(
       "clusterd",
       [
@@ -286,7 +293,7 @@ add(
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ] + nio),
     .executableTarget(
-      name: "clusterctl", dependencies: ["Control", "Sandbox", "CLazyRocksDB", arguments],
+      name: "clusterctl", dependencies: ["ControlMain", "Sandbox", "CLazyRocksDB", arguments],
       swiftSettings: strict, linkerSettings: startsQuickly),
   ])
 
@@ -467,7 +474,8 @@ add(
     tests(
       "ControlTests",
       [
-        "TestKit", "Control", "Console", "Client", "GRPC", "Certificates", "Messages", "Units",
+        "TestKit", "Control", "ControlMain", "Console", "Client", "GRPC", "Certificates",
+        "Messages", "Units",
         "APISchema", "StateMachine", "YAML", arguments,
       ]),
     tests(

@@ -10,7 +10,7 @@ watched_paths=(
   'failpoints power-cuts: '{Sources/3-IO/Storage,Sources/2-Core/Journal,Tests/5-Programs/ProcessTests/Failpoints}
   'fuzz: '{Sources/3-IO/{HTTP2,YAML},Sources/2-Core/{JSONSchema,JobImport,Cron},Tests/6-Lab/Fuzz}
   'load processes: '{Sources/4-Runtime/Node,Tests/5-Programs/ProcessTests}
-  'commands: '{Sources/5-Programs/{Control,clusterd,clusterctl},Sources/0-System/CLazyRocksDB}
+  'commands: '{Sources/5-Programs/{Control,ControlMain,clusterd,clusterctl},Sources/0-System/CLazyRocksDB}
   'commands: 'Tests/5-Programs/ProcessTests
   'python: '{Sources/3-IO/{GRPC,HTTP2},Sources/4-Runtime/Services,proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}

@@ -1,5 +1,4 @@
 public import Messages
-internal import StateMachine
 public import Units
 
 /// A module's manifest as it was written, in JSON or in YAML. Only its JSON form is logged, so the
@@ -31,7 +30,7 @@ public struct ManifestSource: Sendable {
     }
     yaml = root
     json = ManifestText.strict(
-      Bytes(root.json(as: Self.shape(of: .module)).encoded.utf8), name: name)
+      Bytes(root.json(as: Self.shape(of: "module")).encoded.utf8), name: name)
   }
 
   /// Reads the `manifest` of a request: JSON, YAML, or YAML in a JSON string, as REST carries it.
@@ -74,13 +73,19 @@ public struct ManifestSource: Sendable {
     return located
   }
 
-  private static func shape(of part: ManifestPart) -> YAMLShape {
+  /// The type of a key in `keyTypes`. A list has the type of its items.
+  enum KeyType {
+    case text, flag, json
+    case object(String)
+  }
+
+  private static func shape(of part: String) -> YAMLShape {
     .fields { key, mapping in
-      switch part.keys.first(where: { $0.name == key })?.value {
-      case .text, .texts, .choice, .choices, .time, .interval, .labels, .pointers: return .text
-      case .number, .numberOrPercent, .numbers, .duration, .size, nil: return .any
+      switch keyTypes["\(part).\(key)"] {
+      case nil: return .any
+      case .text: return .text
       case .flag: return .flag
-      case .object(let inner), .list(let inner): return shape(of: inner)
+      case .object(let inner): return shape(of: inner)
       case .json:
         if ["schema", "payloadSchema"].contains(key) { return .schema }
         let contentType = mapping["contentType"]?.json(as: .text).text ?? ""

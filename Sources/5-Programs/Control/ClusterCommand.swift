@@ -1,16 +1,16 @@
-internal import ArgumentParser
+package import ArgumentParser
 internal import Units
 
 /// A command that talks to the cluster. The connection is opened before the command runs, and is
 /// closed afterwards even if the command fails.
-protocol ClusterCommand: AsyncParsableCommand {
+package protocol ClusterCommand: AsyncParsableCommand {
   var global: GlobalOptions { get }
 
   func run(on cluster: Cluster) async throws
 }
 
 extension ClusterCommand {
-  func run() async throws {
+  package func run() async throws {
     let cluster = try await Cluster.connect(global)
     do {
       if (self as? any WatchableCommand)?.watching.watch == true {

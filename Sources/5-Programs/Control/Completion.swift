@@ -1,11 +1,11 @@
-internal import ArgumentParser
+package import ArgumentParser
 internal import Files
 internal import Messages
 internal import Units
 
 /// Provides shell completions from the cluster. After half a second, or on an error, it silently
 /// offers none.
-enum Completion {
+package enum Completion {
   static let jobs = CompletionKind.custom { words, _, prefix in
     await names(words, prefix) { try await jobNames(on: $0) }
   }
@@ -112,7 +112,7 @@ enum Completion {
   }
 
   /// Offers this machine's time zones, because the API does not list those of the cluster.
-  static let zones = CompletionKind.custom { (_, _, prefix: String) -> [String] in
+  package static let zones = CompletionKind.custom { (_, _, prefix: String) -> [String] in
     let directory = Terminal.variable("TZDIR") ?? "/usr/share/zoneinfo"
     let table = Files.readRegular(directory + "/zone.tab", limit: 1 << 20) ?? []
     let rows = String(decoding: table, as: UTF8.self).split(separator: "\n").filter {

@@ -1,11 +1,11 @@
-internal import ArgumentParser
+package import ArgumentParser
 
 /// Parses a command line with only the command that it selects, and only the generated flags that it
 /// mentions.
 ///
 /// From the root, ArgumentParser builds the tree of all commands, and reflects several times over every
 /// flag of the commands along the way. That takes longer than running most commands.
-struct DirectParse: Sendable {
+package struct DirectParse: Sendable {
   /// The parse in progress, for the types that generate their arguments. If it is nil, they declare all
   /// of their arguments, as help and completion require.
   @TaskLocal static var current: DirectParse?
@@ -15,15 +15,10 @@ struct DirectParse: Sendable {
   /// An upper bound for the number of positional arguments.
   let wordCount: Int
 
-  /// Returns the command that parsing from the root would return. Returns nil if the line needs the whole
-  /// tree of commands or is invalid, so that every error comes from the complete parser.
-  static func command(_ arguments: [String]) async -> (any ParsableCommand)? {
-    let (typed, rest) = CommandPath.resolve(arguments)
-    let path = typed.defaultChild ?? typed
-    // The parser treats `---completion` as a request from a shell if it is the first word.
-    guard !path.isGroup, rest.first != "---completion",
-      let command = path.command as? any AsyncParsableCommand.Type
-    else { return nil }
+  /// Parses the words that follow a command's name. Returns nil if they are invalid.
+  package static func parse(_ rest: [String], as command: any AsyncParsableCommand.Type) async -> (
+    any ParsableCommand
+  )? {
     let flags = rest.filter { $0.hasPrefix("--") }
       .map { String($0.dropFirst(2).prefix { $0 != "=" }) }
     return await $current.withValue(DirectParse(flags: flags, wordCount: rest.count)) {

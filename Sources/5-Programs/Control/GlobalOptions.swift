@@ -1,8 +1,8 @@
-internal import ArgumentParser
+package import ArgumentParser
 internal import Units
 
 /// The format in which results are printed.
-enum OutputFormat: String, ExpressibleByArgument, CaseIterable, Sendable {
+package enum OutputFormat: String, ExpressibleByArgument, CaseIterable, Sendable {
   case table
   case wide
   case json
@@ -11,12 +11,12 @@ enum OutputFormat: String, ExpressibleByArgument, CaseIterable, Sendable {
 }
 
 /// The options of every command that talks to the cluster.
-struct GlobalOptions: ParsableArguments {
+package struct GlobalOptions: ParsableArguments {
   @Option(
     name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp(
       "The output format: table, wide, json, yaml or name. Default: table.", valueName: "format"))
-  var output: OutputFormat?
+  package var output: OutputFormat?
 
   @Option(
     help: ArgumentHelp(
@@ -25,7 +25,7 @@ struct GlobalOptions: ParsableArguments {
       waits, the total time to wait.
       """,
       valueName: "duration"))
-  var timeout: String?
+  package var timeout: String?
 
   @Option(
     name: .customLong("endpoint"),
@@ -33,7 +33,7 @@ struct GlobalOptions: ParsableArguments {
       "The addresses of the cluster's nodes, separated by commas.",
       discussion: "Overrides CARILLON_ENDPOINTS and the context file (see 'clusterctl --help').",
       valueName: "host:port,…"))
-  var endpoint: [String] = []
+  package var endpoint: [String] = []
 
   @Option(
     help: ArgumentHelp(
@@ -41,7 +41,7 @@ struct GlobalOptions: ParsableArguments {
       discussion: "Overrides CARILLON_TOKEN, which overrides 'clusterctl login'.", valueName: "file"
     ),
     completion: .file())
-  var tokenFile: String?
+  package var tokenFile: String?
 
   @Option(
     help: ArgumentHelp(
@@ -50,26 +50,28 @@ struct GlobalOptions: ParsableArguments {
         "Overrides CARILLON_TLS_AUTHORITY and the context file (see 'clusterctl --help').",
       valueName: "file"),
     completion: .file())
-  var tlsAuthority: String?
+  package var tlsAuthority: String?
 
   @Option(
     help: ArgumentHelp(
       "Your client certificate. Overrides CARILLON_TLS_CERTIFICATE.", valueName: "file"),
     completion: .file())
-  var tlsCertificate: String?
+  package var tlsCertificate: String?
 
   @Option(
     help: ArgumentHelp(
       "The private key of your client certificate. Overrides CARILLON_TLS_KEY.", valueName: "file"),
     completion: .file())
-  var tlsKey: String?
+  package var tlsKey: String?
 
   /// The spellings of the options above. Each takes a value, and may also appear before the
   /// command.
-  static let names = [
+  package static let names = [
     "--endpoint", "-o", "--output", "--timeout", "--tls-authority", "--tls-certificate",
     "--tls-key", "--token-file",
   ]
+
+  package init() {}
 
   /// The timeout as text, or its default.
   var timeoutText: String { timeout ?? "10s" }
@@ -85,5 +87,5 @@ struct GlobalOptions: ParsableArguments {
     return timeout
   }
 
-  var outputFormat: OutputFormat { output ?? .table }
+  package var outputFormat: OutputFormat { output ?? .table }
 }

@@ -2,40 +2,44 @@ internal import ArgumentParser
 internal import Units
 
 /// A command that `--watch` repeats.
-protocol WatchableCommand: ClusterCommand {
+package protocol WatchableCommand: ClusterCommand {
   var watching: WatchOption { get }
 }
 
 /// A list that shows all its entries unless `--limit` is given.
-protocol ListCommand: WatchableCommand {
+package protocol ListCommand: WatchableCommand {
   var listing: ListOptions { get }
 }
 
 extension ListCommand {
-  var watching: WatchOption { listing.watching }
+  package var watching: WatchOption { listing.watching }
 }
 
-struct WatchOption: ParsableArguments {
+package struct WatchOption: ParsableArguments {
   @Flag(
     name: [.short, .long], help: "Refresh the output every 2 seconds, until Ctrl-C or --timeout.")
   var watch = false
+
+  package init() {}
 }
 
-struct ListOptions: ParsableArguments {
+package struct ListOptions: ParsableArguments {
   @Option(
     name: [.customShort("n"), .customLong("limit")],
     help: ArgumentHelp("The maximum number of entries to list. Default: 100,000.", valueName: "n"))
   private var givenLimit: Int?
   @OptionGroup var watching: WatchOption
 
+  package init() {}
+
   var limit: Int { givenLimit ?? Listing<Never>.maximum }
 
-  func validate() throws {
+  package func validate() throws {
     if limit < 1 { throw ValidationError("invalid limit \(limit): -n must be at least 1") }
   }
 
   /// Applies the limit to a list that was read completely, and reports any omitted entries.
-  func limited<Item>(_ items: [Item]) -> [Item] {
+  package func limited<Item>(_ items: [Item]) -> [Item] {
     if items.count > limit { Terminal.printError(Listing<Item>.notice(limit, "first", "-n")) }
     return Array(items.prefix(limit))
   }

@@ -1,11 +1,13 @@
-internal import ArgumentParser
+package import ArgumentParser
 
 /// The names of flags that several commands share. The help shows only the first long name.
 extension NameSpecification {
   static var limit: Self { [.customShort("n"), .customLong("limit")] }
   static var count: Self { [.customShort("n"), .customLong("count"), .customLong("limit")] }
-  static var note: Self { [.customLong("note"), .customLong("reason")] }
+  package static var note: Self { [.customLong("note"), .customLong("reason")] }
   static var reason: Self { [.customLong("reason"), .customLong("note")] }
-  static var zone: Self { [.customLong("zone"), .customLong("timezone"), .customLong("tz")] }
-  static var runMissed: Self { [.customLong("run-missed"), .customLong("make-up")] }
+  package static var zone: Self {
+    [.customLong("zone"), .customLong("timezone"), .customLong("tz")]
+  }
+  package static var runMissed: Self { [.customLong("run-missed"), .customLong("make-up")] }
 }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Control
 internal import Units
 
 /// `clusterctl` and its commands.
@@ -34,48 +35,10 @@ struct Clusterctl: AsyncParsableCommand {
         clusterctl logs hello
       """,
     version: Control.version,
-    groupedSubcommands: [
-      CommandGroup(
-        name: "Common commands",
-        subcommands: [
-          StatusCommand.self, JobCommand.self, RunShortcut.self, LogsShortcut.self,
-          ExecutionCommand.self, ScheduleCommand.self, ConsoleCommand.self,
-        ]),
-      CommandGroup(
-        name: "Setting up jobs",
-        subcommands: [
-          ImportCommand.self, SecretCommand.self, NoticeCommand.self, ModuleCommand.self,
-          CalendarCommand.self,
-        ]),
-      CommandGroup(
-        name: "Controlling what runs",
-        subcommands: [
-          QueueCommand.self, PoolCommand.self, HoldCommand.self, FreezeCommand.self,
-          UnfreezeCommand.self, OperationCommand.self,
-        ]),
-      CommandGroup(name: "Events", subcommands: [EventCommand.self, ConsumerCommand.self]),
-      CommandGroup(
-        name: "Hosts and nodes",
-        subcommands: [
-          HostCommand.self, WorkerCommand.self, MemberCommand.self, LeaderCommand.self,
-          SettingsCommand.self,
-        ]),
-      CommandGroup(
-        name: "Security",
-        subcommands: [
-          LoginCommand.self, LogoutCommand.self, AccessCommand.self, CertCommand.self,
-          AuditCommand.self,
-        ]),
-      CommandGroup(
-        name: "Maintenance and recovery",
-        subcommands: [
-          DoctorCommand.self, ClusterGroup.self, SnapshotCommand.self, ReleaseCommand.self,
-          RecoverClusterCommand.self, LogLevelCommand.self, CompactCommand.self, ZonesCommand.self,
-        ]),
-      CommandGroup(
-        name: "About clusterctl",
-        subcommands: [VersionCommand.self, CompletionCommand.self, ReferenceCommand.self]),
-    ])
+    groupedSubcommands: CommandList.groups(
+      importing: ImportCommand.self, module: ModuleCommand.self, settings: SettingsCommand.self,
+      recovery: [SnapshotCommand.self, ReleaseCommand.self, RecoverClusterCommand.self],
+      about: [VersionCommand.self, CompletionCommand.self, ReferenceCommand.self]))
 }
 
 /// The entry point of the program `clusterctl`.

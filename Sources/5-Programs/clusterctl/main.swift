@@ -1,4 +1,4 @@
-import Control
+import ControlMain
 import Glibc
 import Sandbox
 

@@ -6,6 +6,7 @@ import Testing
 import Units
 
 @testable import Control
+@testable import ControlMain
 
 /// `clusterctl cert`: what it makes and shows, and what it refuses.
 @Suite struct CertificateCommandTests {

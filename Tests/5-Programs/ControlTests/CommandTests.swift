@@ -4,6 +4,7 @@ import Testing
 
 @testable import ArgumentParser
 @testable import Control
+@testable import ControlMain
 
 /// Command lines: every command explains itself, and the exit status tells a usage error from a
 /// failure.

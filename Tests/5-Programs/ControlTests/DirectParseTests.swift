@@ -2,6 +2,7 @@ import ArgumentParser
 import Testing
 
 @testable import Control
+@testable import ControlMain
 
 /// The direct parse must return what the parse from the root returns, or leave the line to it.
 /// `HelpTests` also compares the results for every example.

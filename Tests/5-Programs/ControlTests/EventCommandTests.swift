@@ -4,6 +4,7 @@ import Testing
 import Units
 
 @testable import Control
+@testable import ControlMain
 
 /// The command lines for events and consumers, as far as they go without a cluster.
 @Suite struct EventCommandTests {

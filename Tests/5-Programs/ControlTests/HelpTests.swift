@@ -2,6 +2,7 @@ import ArgumentParser
 import Testing
 
 @testable import Control
+@testable import ControlMain
 
 /// The help pages: their order, their width and their examples.
 @Suite struct HelpTests {

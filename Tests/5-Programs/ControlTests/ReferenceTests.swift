@@ -3,6 +3,7 @@ import TestKit
 import Testing
 
 @testable import Control
+@testable import ControlMain
 
 @Suite struct ReferenceTests {
   @Test func pageOfTheManualIsCurrent() throws {

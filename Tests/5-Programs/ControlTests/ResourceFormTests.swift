@@ -5,6 +5,7 @@ import Units
 
 @testable import Console
 @testable import Control
+@testable import ControlMain
 
 /// Every field of a consumer, an event type and a replay is in its form, and the command beside the form
 /// does the same.

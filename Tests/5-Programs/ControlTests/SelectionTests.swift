@@ -4,6 +4,7 @@ import Testing
 import Units
 
 @testable import Control
+@testable import ControlMain
 
 /// From flags to filters, and the search that follows.
 @Suite struct SelectionTests {

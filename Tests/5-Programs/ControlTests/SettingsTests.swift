@@ -3,6 +3,7 @@ import Testing
 import Units
 
 @testable import Control
+@testable import ControlMain
 
 @Suite struct SettingsTests {
   @Test func everySettingHasAMeaningAndCanBeSet() throws {

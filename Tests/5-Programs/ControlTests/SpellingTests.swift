@@ -3,6 +3,7 @@ import Messages
 import Testing
 
 @testable import Control
+@testable import ControlMain
 
 /// Earlier spellings keep working, and the words of other tools work or get a hint.
 @Suite struct SpellingTests {

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Client
 @testable import Control
+@testable import ControlMain
 
 /// The options for TLS, wherever they stand, and what is said when TLS fails.
 @Suite struct TLSOptionTests {

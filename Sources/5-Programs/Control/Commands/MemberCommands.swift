@@ -345,11 +345,13 @@ struct LeaderTransfer: ClusterCommand {
 }
 
 /// Destructive commands ask for confirmation on a terminal and need `--yes` elsewhere.
-struct Confirmation: ParsableArguments {
+package struct Confirmation: ParsableArguments {
   @Flag(name: [.short, .long], help: "Do not ask for confirmation.")
   var yes = false
 
-  func ask(_ what: String) throws {
+  package init() {}
+
+  package func ask(_ what: String) throws {
     if yes { return }
     guard Terminal.isOutputTerminal, Terminal.isErrorTerminal else {
       throw Problem(

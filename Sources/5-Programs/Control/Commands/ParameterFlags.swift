@@ -1,9 +1,9 @@
-internal import ArgumentParser
-internal import Messages
-internal import Units
+package import ArgumentParser
+package import Messages
+package import Units
 
 /// Reads and shows a job's parameters and their values.
-enum ParameterFlags {
+package enum ParameterFlags {
   static var definitionHelp: ArgumentHelp {
     ArgumentHelp(
       """
@@ -12,7 +12,7 @@ enum ParameterFlags {
       """, valueName: "parameter")
   }
 
-  static var valueHelp: ArgumentHelp {
+  package static var valueHelp: ArgumentHelp {
     ArgumentHelp("Values for the job's parameters.", valueName: "key=value")
   }
 
@@ -25,7 +25,7 @@ enum ParameterFlags {
   }
 
   /// Rejects an argument that is not `KEY=VALUE`, before the cluster is contacted.
-  static func check(_ words: [String]) throws {
+  package static func check(_ words: [String]) throws {
     guard let word = words.first(where: { !$0.unicodeScalars.dropFirst().contains("=") }) else {
       return
     }
@@ -43,7 +43,7 @@ enum ParameterFlags {
     return try payload(base, adding: words, job: stored.name, stored.parameters)
   }
 
-  static func payload(
+  package static func payload(
     _ base: Bytes, adding words: [String], job: String, _ parameters: JobParameters?
   ) throws -> Bytes {
     guard !words.isEmpty else { return base }

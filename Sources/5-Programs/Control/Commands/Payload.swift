@@ -1,11 +1,12 @@
-internal import Units
+package import Units
 
 /// Reads payloads given as JSON on the command line, as `@file`, or as `@-` for standard input.
-enum Payload {
+package enum Payload {
   /// - Parameters:
   ///   - noun: the name of the value in the warning about an empty file.
   ///   - isJSON: whether a file is decoded and validated. Otherwise its bytes are used unchanged.
-  static func read(_ text: String, as noun: String = "payload", isJSON: Bool = true) throws -> Bytes
+  package static func read(_ text: String, as noun: String = "payload", isJSON: Bool = true) throws
+    -> Bytes
   {
     guard text.hasPrefix("@") else { return Bytes(text.utf8) }
     let path = String(text.dropFirst())

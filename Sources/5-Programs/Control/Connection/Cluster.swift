@@ -1,13 +1,13 @@
 internal import Client
 internal import GRPC
-internal import Messages
+package import Messages
 internal import NIOCore
 internal import NIOPosix
-internal import Units
+package import Units
 
 /// A command's connection to the cluster, with typed calls that throw readable errors. The generic
 /// calls are not specialized, because a copy for each method took a sixth of this module's code.
-struct Cluster {
+package struct Cluster {
   /// One thread serves all connections. NIO's shared group would start a thread for each core.
   static let eventLoops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
@@ -16,15 +16,15 @@ struct Cluster {
   /// The options with which the client connected.
   let options: ClientOptions
   /// The timeout of a single call.
-  var timeout: TimeSpan
+  package var timeout: TimeSpan
   /// The total time that a command may wait, or nil if `--timeout` is not given.
   let limit: TimeSpan?
-  let output: OutputFormat
+  package let output: OutputFormat
   /// Whether to print the warnings of each write. A command that summarizes many writes turns this
   /// off.
-  var printsWarnings = true
+  package var printsWarnings = true
 
-  static func connect(_ options: GlobalOptions) async throws -> Cluster {
+  package static func connect(_ options: GlobalOptions) async throws -> Cluster {
     let context = try Context.resolve(flags: options.endpoint)
     return try await connect(options, context, context.clientOptions(options))
   }
@@ -42,7 +42,7 @@ struct Cluster {
   }
 
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
-  func read<Request: WireMessage, Response: WireMessage>(
+  package func read<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
     timeout: TimeSpan? = nil
   ) async throws -> Response {
@@ -55,7 +55,7 @@ struct Cluster {
   /// Sends a write with an idempotency key (a new one by default), so that it can be retried
   /// safely.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
-  func write<Request: WireMessage, Response: WireMessage>(
+  package func write<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
     key: String? = nil, metadata: [String: String] = [:]
   ) async throws -> Response {
@@ -69,7 +69,7 @@ struct Cluster {
   /// Sends a change that must not be hedged like a keyed write: if two membership changes arrive at
   /// once, one is rejected. The call is retried only if it certainly has not started.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
-  func change<Request: WireMessage, Response: WireMessage>(
+  package func change<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
     timeout: TimeSpan? = nil
   ) async throws -> Response {
@@ -124,7 +124,7 @@ struct Cluster {
   /// Follows a stream, and resumes it after a leader change or a node failure. `start` returns the
   /// request that continues where the previous stream ended. Gives up after an outage of
   /// about `limit`.
-  func follow<Request: WireMessage, Response: WireMessage>(
+  package func follow<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, giveUpAfter limit: TimeSpan = .seconds(30), start: () -> Request,
     as type: Response.Type = Response.self, _ body: (Response) async throws -> Bool
   ) async throws {
@@ -147,7 +147,7 @@ struct Cluster {
     }
   }
 
-  func close() async { await client.close() }
+  package func close() async { await client.close() }
 }
 
 extension Problem {

@@ -1,9 +1,9 @@
 internal import Files
 
 /// Lists directories.
-enum Folder {
+package enum Folder {
   /// Returns the sorted names in a directory, without `.` and `..`.
-  static func names(in path: String, hint: String? = nil) throws(Problem) -> [String] {
+  package static func names(in path: String, hint: String? = nil) throws(Problem) -> [String] {
     do { return try Files.list(path).sorted() } catch {
       throw Problem(
         "cannot read directory \(path): \(error.reason)", hint: hint, status: .missing)
@@ -14,7 +14,7 @@ enum Folder {
 extension String {
   /// Rejects `-` as the name of a directory to create, because elsewhere it means a standard
   /// stream.
-  func checkNamesDirectory() throws(Problem) {
+  package func checkNamesDirectory() throws(Problem) {
     guard self == "-" else { return }
     throw Problem(
       "'-' cannot be used here, because this command creates a directory",

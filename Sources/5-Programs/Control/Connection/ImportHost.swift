@@ -1,14 +1,14 @@
 internal import Glibc
 internal import Sandbox
-internal import Units
+package import Units
 
 /// Reads files and settings of this machine for an import.
-enum ImportHost {
+package enum ImportHost {
   private static let maxFileBytes = 16 << 20
   private static let zoneFolder = "/usr/share/zoneinfo"
 
   /// Returns the contents of a file, or nil if it does not exist.
-  static func contents(_ path: String) throws -> Bytes? {
+  package static func contents(_ path: String) throws -> Bytes? {
     do throws(SmallFile.Failure) {
       return try SmallFile.read(path, limit: maxFileBytes)
     } catch {
@@ -17,7 +17,7 @@ enum ImportHost {
     }
   }
 
-  static func user() throws -> String {
+  package static func user() throws -> String {
     // The entry is valid only until the next lookup, so the name is copied immediately.
     guard let entry = unsafe getpwuid(getuid()) else {
       throw Problem(
@@ -29,13 +29,13 @@ enum ImportHost {
 
   /// Whether `name` is a time zone. If this machine has no zone data, the check is left to the
   /// cluster.
-  static func isZone(_ name: String) -> Bool {
+  package static func isZone(_ name: String) -> Bool {
     guard name.first?.isUppercase == true, !name.contains(".") else { return false }
     return name == "UTC" || !HostFiles.isDirectory(zoneFolder)
       || HostFiles.resolved("\(zoneFolder)/\(name)").map(HostFiles.isFile) == true
   }
 
-  static func zone() throws -> String {
+  package static func zone() throws -> String {
     let link = HostFiles.resolved("/etc/localtime") ?? "UTC"
     let file = String(
       decoding: HostFiles.contents("/etc/timezone", limit: 256) ?? [], as: UTF8.self)
@@ -51,7 +51,7 @@ enum ImportHost {
   }
 
   /// Returns systemd's unit directories, in its search order.
-  static func unitFolders(ofUser: Bool) -> [String] {
+  package static func unitFolders(ofUser: Bool) -> [String] {
     let home = Terminal.variable("HOME") ?? ""
     let roots = ["/etc", "/run", "/usr/local/lib", "/usr/lib", "/lib"]
     let folders =

@@ -1,11 +1,11 @@
 internal import GRPC
-internal import Messages
-internal import Units
+package import Messages
+package import Units
 internal import YAML
 
 /// Reads handwritten JSON, such as manifests, payloads and context files. Errors quote the faulty
 /// line.
-enum JSONFile {
+package enum JSONFile {
   /// Returns the contents of a file, or nil if it does not exist.
   static func bytes(
     _ path: String, limit: Int, status: ExitStatus = .data
@@ -30,7 +30,7 @@ enum JSONFile {
     }
   }
 
-  static func tree(
+  package static func tree(
     _ text: Bytes, of path: String, hint: String? = nil, status: ExitStatus = .data
   ) throws(Problem) -> JSON {
     do throws(JSON.SyntaxError) {
@@ -41,7 +41,7 @@ enum JSONFile {
   }
 
   /// Validates the syntax like `tree`, but allows duplicate keys.
-  static func check(_ text: Bytes, of path: String) throws(Problem) {
+  package static func check(_ text: Bytes, of path: String) throws(Problem) {
     do throws(JSON.SyntaxError) {
       try JSON.validate(text)
     } catch {

@@ -3,13 +3,13 @@ internal import Glibc
 internal import Units
 
 /// Reads entire files, up to a size limit.
-enum SmallFile {
-  enum Failure: Error, CustomStringConvertible {
+package enum SmallFile {
+  package enum Failure: Error, CustomStringConvertible {
     case missing
     case failed(String)
     case tooLarge(limit: Int)
 
-    var description: String {
+    package var description: String {
       switch self {
       case .missing: "no such file"
       case .failed(let why): why
@@ -19,7 +19,7 @@ enum SmallFile {
   }
 
   /// Returns the contents of `path`, or of standard input if `path` is `-`.
-  static func read(_ path: String, limit: Int) throws(Failure) -> [UInt8] {
+  package static func read(_ path: String, limit: Int) throws(Failure) -> [UInt8] {
     do {
       return try path == "-" ? Files.read(from: 0, limit: limit) : Files.read(path, limit: limit)
     } catch {

@@ -4,10 +4,10 @@ internal import Units
 
 /// Parses and formats field values. A printed value can be typed again without loss.
 extension FieldValue {
-  typealias Kind = MessageType.Field.Kind
+  package typealias Kind = MessageType.Field.Kind
 
   /// - Parameter name: the flag or field to name in an error.
-  init(_ text: String, as kind: Kind, for name: String) throws(Problem) {
+  package init(_ text: String, as kind: Kind, for name: String) throws(Problem) {
     func wrong(_ what: String, _ hint: String) -> Problem {
       Problem("\(name): invalid \(what) '\(Table.cut(text, to: 80))'", hint: hint, status: .usage)
     }
@@ -71,7 +71,7 @@ extension FieldValue {
   /// Returns `buffer-one` for `BUFFER_ONE`.
   static func word(_ name: String) -> String { name.lowercased().replacing("_", with: "-") }
 
-  func text(as kind: Kind) -> String {
+  package func text(as kind: Kind) -> String {
     switch (self, kind) {
     case (.number(let number), .bool): number == 0 ? "false" : "true"
     case (.number(let number), .size): SizeText.exact(number)
@@ -146,11 +146,11 @@ extension FieldValues {
 
 extension String {
   /// Whether this path is `parent` or names a field in it.
-  func isOrIsIn(_ parent: String) -> Bool {
+  package func isOrIsIn(_ parent: String) -> Bool {
     // The first test avoids building a string for most paths.
     hasPrefix(parent) && (self == parent || hasPrefix(parent + "."))
   }
 
   /// The first component of a path: `retry` for `retry.delay`.
-  var topLevelField: String { String(prefix { $0 != "." }) }
+  package var topLevelField: String { String(prefix { $0 != "." }) }
 }

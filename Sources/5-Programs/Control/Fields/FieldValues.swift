@@ -1,8 +1,8 @@
-internal import Messages
-internal import Units
+package import Messages
+package import Units
 
 /// The value of a field of any message.
-enum FieldValue: Hashable, Sendable {
+package enum FieldValue: Hashable, Sendable {
   /// Also holds a size, a choice, or a Boolean as 0 or 1.
   case number(UInt64)
   case text(String)
@@ -16,14 +16,16 @@ enum FieldValue: Hashable, Sendable {
 }
 
 /// The writable fields of a message, keyed by their paths in an update mask.
-typealias FieldValues = [String: FieldValue]
+package typealias FieldValues = [String: FieldValue]
 
 extension FieldValues {
-  init<Message: WireMessage>(of message: Message) {
+  package init<Message: WireMessage>(of message: Message) {
     self.init(WireView(message.encoded()), MessageType(Message.self))
   }
 
-  func message<Message: WireMessage>(_: Message.Type = Message.self) throws(Problem) -> Message {
+  package func message<Message: WireMessage>(_: Message.Type = Message.self) throws(Problem)
+    -> Message
+  {
     do throws(Failure) {
       return try Message(decoding: encoded(as: MessageType(Message.self)))
     } catch {

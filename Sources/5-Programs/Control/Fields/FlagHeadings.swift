@@ -1,5 +1,21 @@
 internal import APISchema
 
+/// A heading in the help, with the names of its flags, without dashes and in order.
+package struct FlagHeading {
+  package var title: String
+  package var flags: [String]
+
+  /// - Parameter flags: names separated by spaces.
+  init(_ title: String, _ flags: String) {
+    (self.title, self.flags) = (title, flags.split(separator: " ").map(String.init))
+  }
+}
+
+/// A command with so many flags that its help needs headings. Unlisted flags are "Other options".
+package protocol HasFlagHeadings {
+  static var headings: [FlagHeading] { get }
+}
+
 extension JobCreate: HasFlagHeadings {
   static var headings: [FlagHeading] {
     FieldGroup.allCases.map { group in

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 
 /// Rewrites an error about a field of the API so that it names the flag that the user typed.
-enum FlagNames {
+package enum FlagNames {
   /// Returns the error unchanged unless it begins with the path of a field that `command` was given.
   static func applied(to error: any Error, of command: Any) -> any Error {
     guard var problem = error as? Problem, problem.message.hasPrefix(problem.field + ": ") else {
@@ -17,6 +17,11 @@ enum FlagNames {
       return problem
     }
     return error
+  }
+
+  /// Whether a flag, given with its dashes, sets a field of a job.
+  package static func isJobSetting(_ flag: String) -> Bool {
+    JobOptions.rows.contains { "--" + $0.flag == flag }
   }
 }
 

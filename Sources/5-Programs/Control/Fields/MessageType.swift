@@ -1,11 +1,11 @@
 internal import APISchema
-internal import Messages
+package import Messages
 
 /// A view of a message of `Schema.api`: the fields that a request may set, by the kind of value that
 /// people type for them.
-struct MessageType: Sendable {
-  struct Field: Sendable {
-    enum Kind: Hashable, Sendable {
+package struct MessageType: Sendable {
+  package struct Field: Sendable {
+    package enum Kind: Hashable, Sendable {
       case bool, text, texts, json, duration, time, labels
       case number(max: UInt64)
       /// A number of bytes.
@@ -22,7 +22,7 @@ struct MessageType: Sendable {
       case other
     }
 
-    struct Choice: Hashable, Sendable {
+    package struct Choice: Hashable, Sendable {
       var name: String
       var number: UInt64
     }
@@ -30,16 +30,16 @@ struct MessageType: Sendable {
     var name: String
     var jsonName: String
     var number: Int
-    var kind: Kind
+    package var kind: Kind
     /// The index of the field's `oneof`. Such a field distinguishes zero from absent.
-    var oneof: Int?
+    package var oneof: Int?
   }
 
   /// A field that holds a value, at any depth.
-  struct Leaf: Sendable {
+  package struct Leaf: Sendable {
     /// The path as in an update mask, such as `retry.max_delay`.
-    var path: String
-    var field: Field
+    package var path: String
+    package var field: Field
   }
 
   /// The fields that are supported and not output-only.
@@ -48,7 +48,7 @@ struct MessageType: Sendable {
   /// Maps both names of each remaining field to whether it is output-only.
   private(set) var unwritable: [String: Bool] = [:]
 
-  init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
+  package init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
 
   init(named name: String) {
     guard let index = Schema.api.index(of: name) else {
@@ -76,7 +76,7 @@ struct MessageType: Sendable {
     }
   }
 
-  var leaves: [Leaf] {
+  package var leaves: [Leaf] {
     fields.flatMap { field -> [Leaf] in
       guard case .message(let name) = field.kind else {
         return [Leaf(path: field.name, field: field)]

@@ -1,8 +1,8 @@
-internal import ArgumentParser
-internal import Messages
+package import ArgumentParser
+package import Messages
 
 /// The flags `--on` and `--prefer`, both as standalone options and as rows for a flag table.
-struct PlacementFlags: ParsableArguments {
+package struct PlacementFlags: ParsableArguments {
   private static let onHelp =
     """
     Run only on this host, such as db1, or on workers that match a label or selector, such as \
@@ -14,12 +14,14 @@ struct PlacementFlags: ParsableArguments {
     capacity.
     """
 
-  @Option(help: ArgumentHelp(onHelp, valueName: "host"), completion: Completion.placements) var on:
-    [String] = []
+  @Option(help: ArgumentHelp(onHelp, valueName: "host"), completion: Completion.placements) package
+    var on: [String] = []
   @Option(help: ArgumentHelp(preferHelp, valueName: "host"), completion: Completion.placements)
   var prefer: [String] = []
 
-  func placement() throws -> Placement? {
+  package init() {}
+
+  package func placement() throws -> Placement? {
     let placement = Placement(
       required: try Self.selector(on, "on"), preferred: try Self.selector(prefer, "prefer"))
     return placement == Placement() ? nil : placement
@@ -37,7 +39,7 @@ struct PlacementFlags: ParsableArguments {
 
   /// Combines `texts` into a selector that requires all of them. Several values for one key are
   /// alternatives, because a worker has only one value for each key. A bare name means a host.
-  static func selector(_ texts: [String], _ flag: String) throws(Problem) -> String {
+  package static func selector(_ texts: [String], _ flag: String) throws(Problem) -> String {
     var groups: [(key: Substring?, terms: [String])] = []
     for text in texts.flatMap(expandingHosts) {
       guard !text.isEmpty, !text.hasSuffix("=") else {

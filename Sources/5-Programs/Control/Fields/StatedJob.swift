@@ -1,5 +1,4 @@
-internal import Messages
-internal import StateMachine
+package import Messages
 internal import Units
 
 /// Converts between a job and the settings that a user gives for it. They differ in one rule: in
@@ -11,13 +10,13 @@ enum StatedJob {
   static let waits = ["retry.backoff", "retry.delay", "retry.max_delay", jitter]
   private static let jitter = "retry.jitter_percent"
 
-  private static let defaults: FieldValues = {
-    let plain = JobDefinition()
-    var job = Job(enabled: true, queue: plain.queue, priority: UInt32(plain.priority))
+  /// The state machine's defaults. `StatedJobTests` checks that they agree.
+  static let defaults: FieldValues = {
+    var job = Job(enabled: true, queue: "default", priority: 5)
     job.retry = RetryPolicy(
-      retries: plain.attempts - 1, backoff: .exponential, delay: plain.backoff.initial,
-      maxDelay: plain.backoff.cap, jitterPercent: plain.backoff.jitterPercent)
-    job.timeouts = Timeouts(attempt: plain.timeout)
+      retries: 3, backoff: .exponential, delay: .seconds(1), maxDelay: .minutes(5),
+      jitterPercent: 20)
+    job.timeouts = Timeouts(attempt: .minutes(5))
     return FieldValues(of: job)
   }()
 
@@ -69,7 +68,7 @@ enum StatedJob {
 extension Cluster {
   /// Updates a job from a request that contains all its values. A cluster older than release 0.3.0
   /// accepts few nested paths, so the request is then repeated with the top-level fields.
-  func update(_ request: UpdateJobRequest) async throws -> Job {
+  package func update(_ request: UpdateJobRequest) async throws -> Job {
     do {
       return try await write(Methods.JobService.updateJob, request)
     } catch let problem as Problem

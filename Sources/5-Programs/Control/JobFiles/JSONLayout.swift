@@ -1,7 +1,7 @@
-internal import Units
+package import Units
 
 /// Finds positions in valid JSON text and indents it. A parsed tree has no layout.
-enum JSONLayout {
+package enum JSONLayout {
   private static let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
 
   /// Returns the line on which the value at `path` starts. If that value does not exist, returns
@@ -20,7 +20,7 @@ enum JSONLayout {
   }
 
   /// Formats JSON with one member or element per line, so that files can be compared with diff.
-  static func indented(_ text: Bytes) -> Bytes {
+  package static func indented(_ text: Bytes) -> Bytes {
     var (result, depth, isOpening) = (Bytes(), 0, false)
     func breakLine() { result += [UInt8(ascii: "\n")] + Bytes(repeating: 0x20, count: 2 * depth) }
     forEachToken(in: text) { token in

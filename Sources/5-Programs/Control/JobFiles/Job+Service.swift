@@ -1,4 +1,4 @@
-internal import Messages
+package import Messages
 
 /// Whether a job is in service, according to the codes of its warnings.
 extension Job {
@@ -6,7 +6,7 @@ extension Job {
 
   /// Whether the job has been deleted, and is listed only because it still has unfinished
   /// executions.
-  var isDeleted: Bool { hasWarning(.jobDeleted, formerly: "deleted;") }
+  package var isDeleted: Bool { hasWarning(.jobDeleted, formerly: "deleted;") }
 
   /// A job that is out of service shows no schedules, so it must not be exported or compared with a file.
   var isInService: Bool { !isModuleDisabled && !isDeleted }

@@ -1,4 +1,4 @@
-internal import Messages
+package import Messages
 
 /// Jobs and schedules as they are stored in the cluster.
 struct StoredJobs {
@@ -65,5 +65,11 @@ struct StoredJobs {
         ListSchedulesRequest(pageSize: size, pageToken: token, job: job))
       return (page.schedules, page.nextPageToken)
     }.items
+  }
+}
+
+extension Cluster {
+  package func settings() async throws -> Settings {
+    try await read(Methods.SettingsService.getSettings, GetSettingsRequest())
   }
 }

@@ -3,37 +3,38 @@ internal import Functions
 internal import Glibc
 internal import Messages
 internal import Sandbox
-internal import Units
+package import Units
 internal import YAML
 
 /// The manifest of a module on disk, with any errors in the handlers that it names. The cluster
 /// validates the rest of the manifest.
-struct ModuleManifest {
+package struct ModuleManifest {
   /// A handler that cannot be started.
-  struct Mistake {
-    var handler: String
+  package struct Mistake {
+    package var handler: String
     /// The JSON pointer to the handler in the manifest.
-    var pointer: String
-    var problem: Problem
+    package var pointer: String
+    package var problem: Problem
   }
 
   /// The name of the manifests that clusterctl writes.
-  static let fileName = "module.json"
+  package static let fileName = "module.json"
 
   /// The name of this manifest's file.
-  let fileName: String
+  package let fileName: String
   /// The path of the file, which begins with the directory as the user gave it.
-  let path: String
+  package let path: String
   let source: ManifestSource
   /// The manifest as strict JSON with a name. The values of a JSON file keep their positions.
-  var text: Bytes { source.json }
+  package var text: Bytes { source.json }
   /// The absolute path of the module's directory.
-  let root: String
+  package let root: String
   /// The handlers that are functions.
-  private(set) var functions: [(function: HandlerFunction, handler: String, pointer: String)] = []
+  package private(set) var functions:
+    [(function: HandlerFunction, handler: String, pointer: String)] = []
   /// The handlers that are scripts even though their file extension suggests a function.
-  private(set) var scripts: [String] = []
-  private(set) var mistakes: [Mistake] = []
+  package private(set) var scripts: [String] = []
+  package private(set) var mistakes: [Mistake] = []
   /// Warnings about things that look wrong but may be intended.
   private(set) var warnings: [String] = []
   private var checkedHandlers: Set<String> = []
@@ -41,7 +42,7 @@ struct ModuleManifest {
   /// Reads the manifest and checks its syntax locally, where an error can quote the line.
   ///
   /// - Throws: If the directory has no manifest, or the manifest is not valid JSON or YAML.
-  init(in root: String) throws(Problem) {
+  package init(in root: String) throws(Problem) {
     let names = ModuleManifest.fileNames(in: root)
     fileName = names.first ?? ModuleManifest.fileName
     let path = "\(root)/\(fileName)"
@@ -78,13 +79,13 @@ struct ModuleManifest {
   }
 
   /// Returns the names of the manifests in a directory, beginning with the one that is used.
-  static func fileNames(in folder: String) -> [String] {
+  package static func fileNames(in folder: String) -> [String] {
     ManifestSource.fileNames.filter { HostFiles.isFile("\(folder)/\($0)") }
   }
 
   /// Returns the start of a message about a field of a YAML manifest, such as `module.yaml, line 3: `.
   /// Returns an empty string for other fields and manifests.
-  func prefix(forField field: String) -> String {
+  package func prefix(forField field: String) -> String {
     source.position(ofField: field).map { "\(path), line \($0.line): " } ?? ""
   }
 
@@ -97,7 +98,7 @@ struct ModuleManifest {
   }
 
   /// Derives a module's name from its directory, for a manifest that has no name.
-  static func name(ofFolder absolute: String) -> String {
+  package static func name(ofFolder absolute: String) -> String {
     ManifestText.moduleName(ofFolder: String(absolute.split(separator: "/").last ?? ""))
   }
 

@@ -1,14 +1,14 @@
-internal import Messages
+package import Messages
 internal import Units
 
 /// Parses and formats the API's enum values in their command-line spelling, such as `buffer-all`.
-enum ChoiceText {
+package enum ChoiceText {
   static func name(_ value: some WireEnum) -> String {
     (value.protoName ?? "").lowercased().replacing("_", with: "-")
   }
 
   /// - Parameter noun: the name of the value in an error.
-  static func read<Value: WireEnum>(
+  package static func read<Value: WireEnum>(
     _ text: String, _ noun: String, among all: [Value] = Array(Value.allCases.dropFirst())
   ) throws(Problem) -> Value {
     let wanted = text.lowercased().replacing("_", with: "-")

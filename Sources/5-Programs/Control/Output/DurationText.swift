@@ -1,14 +1,14 @@
 internal import Messages
-internal import Units
+package import Units
 
 /// A point in time as the user typed it.
-enum Moment: Hashable {
+package enum Moment: Hashable {
   case instant(Instant)
   /// A wall clock time, stored as if it were UTC. The actual instant depends on a time zone.
   case wall(Instant)
 
   /// The instant in this machine's time zone, which tables also use.
-  var local: Instant {
+  package var local: Instant {
     switch self {
     case .instant(let time): time
     case .wall(let time): TimeText.instant(wall: time)

@@ -1,5 +1,5 @@
 /// The exit statuses of clusterctl: 0, 1, 2 and those of sysexits.
-enum ExitStatus: Int32, Sendable {
+package enum ExitStatus: Int32, Sendable {
   case done = 0
   /// The subject of the command has failed, such as an awaited execution.
   case failed = 1

@@ -2,7 +2,7 @@ internal import Glibc
 internal import Synchronization
 
 /// Tells the user what continues in the cluster when SIGINT or SIGTERM ends the program.
-enum Interruption {
+package enum Interruption {
   /// The address of a C string, or 0 for none. It is never freed, because a signal handler may be
   /// reading it.
   private static let message = Atomic<Int>(0)
@@ -31,10 +31,10 @@ enum Interruption {
   private static let wasSignalled = Atomic(false)
 
   /// Whether a signal has arrived since `observe` was called.
-  static var hasCome: Bool { wasSignalled.load(ordering: .sequentiallyConsistent) }
+  package static var hasCome: Bool { wasSignalled.load(ordering: .sequentiallyConsistent) }
 
   /// Makes the first signal only set `hasCome`. A second signal terminates the program.
-  static func observe() {
+  package static func observe() {
     for number in [SIGINT, SIGTERM] {
       signal(number) { number in
         Interruption.wasSignalled.store(true, ordering: .sequentiallyConsistent)

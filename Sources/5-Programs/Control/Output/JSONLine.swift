@@ -1,9 +1,9 @@
-internal import Messages
-internal import Units
+package import Messages
+package import Units
 
 /// Prints JSON on one line. Payloads are kept as they were sent, and may have line breaks between
 /// their tokens.
-enum JSONLine {
+package enum JSONLine {
   /// Removes white space outside strings if the text has line breaks. JSON strings cannot contain
   /// any.
   static func text(_ json: some StringProtocol) -> String {
@@ -28,7 +28,7 @@ enum JSONLine {
 
   /// Formats a payload, result or configuration on one line. If it is not JSON, its lines are
   /// joined with spaces.
-  static func payload(_ bytes: Bytes) -> String {
+  package static func payload(_ bytes: Bytes) -> String {
     let whole = String(decoding: bytes, as: UTF8.self)
     guard (try? JSON.validate(bytes)) != nil else {
       return whole.split(whereSeparator: \.isNewline).joined(separator: " ")
@@ -38,5 +38,5 @@ enum JSONLine {
 }
 
 extension WireMessage {
-  var jsonLine: String { JSONLine.text(json) }
+  package var jsonLine: String { JSONLine.text(json) }
 }

@@ -1,14 +1,14 @@
 /// The records from the pages of a list, up to a limit.
-struct Listing<Item> {
-  private(set) var items: [Item] = []
+package struct Listing<Item> {
+  package private(set) var items: [Item] = []
   private(set) var isWhole = false
 
   /// The default limit.
-  static var maximum: Int { 100_000 }
+  package static var maximum: Int { 100_000 }
 
   /// - Parameter filter: the filter that `page` uses, which is shown if the cluster rejects it.
   /// - Parameter page: reads about `size` records after a token, and returns the next token.
-  init(
+  package init(
     limit: Int = Listing.maximum, filter: String? = nil,
     page: (_ size: UInt32, _ token: String) async throws -> (items: [Item], next: String)
   ) async throws {

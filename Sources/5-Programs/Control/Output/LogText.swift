@@ -1,8 +1,8 @@
-internal import Messages
+package import Messages
 
 /// Formats log lines for a terminal.
-enum LogText {
-  static func line(_ line: LogLine) -> String {
+package enum LogText {
+  package static func line(_ line: LogLine) -> String {
     let time = line.time.map(TimeText.precise) ?? ""
     let mark = line.stream == .stderr ? "! " : line.stream == .system ? "* " : "  "
     // System messages already mention dropped bytes.

@@ -1,11 +1,11 @@
 internal import Messages
-internal import Units
+package import Units
 
 /// Parses the start or end of a time range: everything that `DurationText.moment` accepts, as well
 /// as `now`, `yesterday`, `today`, `tomorrow` and a time of day such as `06:00`.
-struct MomentText {
+package struct MomentText {
   /// Whether durations and times of day refer to the past or the future.
-  enum Direction { case past, future }
+  package enum Direction { case past, future }
 
   let direction: Direction
   let now: Instant
@@ -13,7 +13,7 @@ struct MomentText {
   let wall: Instant
 
   /// Returns a parser for this machine's time zone.
-  static func local(_ direction: Direction, now: Instant = TimeText.now()) -> MomentText {
+  package static func local(_ direction: Direction, now: Instant = TimeText.now()) -> MomentText {
     MomentText(direction: direction, now: now, wall: TimeText.wall(now))
   }
 
@@ -33,7 +33,7 @@ struct MomentText {
 
   /// - Parameter isEnd: whether the text ends a forecast, in which case `tomorrow` includes that
   ///   day. Otherwise the name of a day means the midnight at which it begins.
-  func read(_ text: String, _ flag: String, isEnd: Bool = false) throws(Problem) -> Moment {
+  package func read(_ text: String, _ flag: String, isEnd: Bool = false) throws(Problem) -> Moment {
     guard let moment = moment(text, isEnd: isEnd), MomentText.years.contains(moment.local) else {
       let duration = direction == .past ? "24h (ago), yesterday" : "12h (from now), tomorrow"
       throw Problem(

@@ -1,13 +1,15 @@
-internal import Messages
+package import Messages
 internal import YAML
 
 /// Prints results in the requested format.
-struct Printer {
+package struct Printer {
   let format: OutputFormat
+
+  package init(format: OutputFormat) { self.format = format }
 
   /// Prints a list as a table, or as JSON with one object on each line.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
-  func list<Item: WireMessage>(
+  package func list<Item: WireMessage>(
     _ items: [Item], names: (Item) -> String, footer: [String] = [],
     table: ([Item], _ wide: Bool) -> Table
   ) {
@@ -31,7 +33,7 @@ struct Printer {
   }
 
   /// Prints a single object.
-  func object<Item: WireMessage>(_ item: Item, name: String, text: () -> [String]) {
+  package func object<Item: WireMessage>(_ item: Item, name: String, text: () -> [String]) {
     switch format {
     case .table, .wide: show(text())
     case .json: Terminal.print(item.jsonLine)
@@ -41,7 +43,7 @@ struct Printer {
   }
 
   /// Prints a result that is not an API message.
-  func tree(_ tree: JSON, name: String, text: () -> [String]) {
+  package func tree(_ tree: JSON, name: String, text: () -> [String]) {
     switch format {
     case .table, .wide: show(text())
     case .json: Terminal.print(tree.encoded)

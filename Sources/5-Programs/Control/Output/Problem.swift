@@ -1,15 +1,15 @@
 /// An error of clusterctl, with a message, an optional excerpt, a hint and a code.
-struct Problem: Error, Hashable {
-  var message: String
+package struct Problem: Error, Hashable {
+  package var message: String
   /// Lines that show where the mistake is, such as an expression with a caret under it.
   var excerpt: [String] = []
-  var hint: String?
+  package var hint: String?
   /// The server's error code, such as `INVALID_ARGUMENT, CRON_OUT_OF_RANGE`. Empty for a local
   /// error.
-  var code = ""
-  var status = ExitStatus.software
+  package var code = ""
+  package var status = ExitStatus.software
   /// The path of the rejected request field, or empty if the error names none.
-  var field = ""
+  package var field = ""
   /// For a rejected filter: the position of the mistake, in Unicode scalars from 1.
   var filterPosition: Int?
   /// The name of the job that does not exist, if that is the error.
@@ -20,7 +20,7 @@ struct Problem: Error, Hashable {
   /// Whether the call may have taken effect even though no response arrived.
   var isUnanswered: Bool { isTransient || code.hasPrefix("DEADLINE_EXCEEDED") }
 
-  init(
+  package init(
     _ message: String, excerpt: [String] = [], hint: String? = nil, code: String = "",
     status: ExitStatus
   ) {
@@ -45,7 +45,7 @@ struct Problem: Error, Hashable {
   }
 
   /// The text for standard error, without a trailing line break.
-  var text: String {
+  package var text: String {
     var lines = ["error: \(message)"]
     for line in excerpt { lines.append("  \(line)") }
     if let hint { lines.append("hint: \(hint)") }

@@ -1,8 +1,8 @@
-internal import Units
+package import Units
 
 /// Shows progress in one line on standard error, which is updated in place and removed at the end.
 /// Shows nothing if standard error is not a terminal.
-struct ProgressLine {
+package struct ProgressLine {
   private let label: String
   private let isShown = Terminal.isErrorTerminal
   private let start = TimeText.now()
@@ -12,15 +12,15 @@ struct ProgressLine {
   /// The minimum time between two updates.
   static let pause = TimeSpan.milliseconds(100)
 
-  init(_ label: String) { self.label = label }
+  package init(_ label: String) { self.label = label }
 
   /// Shows the progress of a transfer in bytes.
-  mutating func show(_ done: UInt64, of all: UInt64) {
+  package mutating func show(_ done: UInt64, of all: UInt64) {
     guard isDue() else { return }
     Terminal.replaceErrorLine(ProgressLine.text(label, done, all, shown - start))
   }
 
-  mutating func show(_ text: String) {
+  package mutating func show(_ text: String) {
     guard isDue() else { return }
     // A line that wraps cannot be overwritten.
     Terminal.replaceErrorLine(Table.cut("\(label)  \(text)", to: (Terminal.width ?? 80) - 1))
@@ -34,7 +34,7 @@ struct ProgressLine {
     return true
   }
 
-  func clear() { if hasLine { Terminal.replaceErrorLine("") } }
+  package func clear() { if hasLine { Terminal.replaceErrorLine("") } }
 
   static func text(_ label: String, _ done: UInt64, _ all: UInt64, _ duration: TimeSpan) -> String {
     "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar(done, all))  \(rate(done, duration))"
@@ -49,7 +49,7 @@ struct ProgressLine {
   }
 
   /// Returns a rate such as `36 MiB/s`.
-  static func rate(_ bytes: UInt64, _ duration: TimeSpan) -> String {
+  package static func rate(_ bytes: UInt64, _ duration: TimeSpan) -> String {
     let microseconds = max(1, duration.microseconds)
     return "\(ByteCount(UInt64(Double(bytes) * 1_000_000 / Double(microseconds))))/s"
   }

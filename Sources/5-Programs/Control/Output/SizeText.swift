@@ -2,10 +2,10 @@ internal import GRPC
 internal import Units
 
 /// Parses and formats sizes in bytes.
-enum SizeText {
+package enum SizeText {
   /// Parses `500`, `500KiB`, `20 MiB` or `1G`. Returns nil for anything else, or if the size is too
   /// large.
-  static func parse(_ text: String) -> UInt64? { ByteCount(text: text)?.rawValue }
+  package static func parse(_ text: String) -> UInt64? { ByteCount(text: text)?.rawValue }
 
   /// Formats a size in the largest unit that divides it, such as `1536KiB`.
   static func exact(_ bytes: UInt64) -> String {
@@ -15,6 +15,8 @@ enum SizeText {
 }
 
 /// Checks addresses that nodes advertise to each other.
-enum ServerAddress {
-  static func isMalformed(_ text: String) -> Bool { Address(text).map { $0.port == 0 } ?? true }
+package enum ServerAddress {
+  package static func isMalformed(_ text: String) -> Bool {
+    Address(text).map { $0.port == 0 } ?? true
+  }
 }

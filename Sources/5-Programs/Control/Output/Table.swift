@@ -1,34 +1,34 @@
 /// Rows of text in columns that are as wide as their widest cell, separated by two spaces.
-struct Table {
-  enum Alignment { case left, right }
+package struct Table {
+  package enum Alignment { case left, right }
 
-  struct Column {
+  package struct Column {
     var title: String
     var alignment: Alignment
 
-    init(_ title: String, _ alignment: Alignment = .left) {
+    package init(_ title: String, _ alignment: Alignment = .left) {
       self.title = title
       self.alignment = alignment
     }
   }
 
   var columns: [Column]
-  var rows: [[String]] = []
+  package var rows: [[String]] = []
   /// The maximum width of a line, to which cells are truncated, or nil for no limit.
   var width: Int?
 
-  init(_ columns: [Column], width: Int? = nil) {
+  package init(_ columns: [Column], width: Int? = nil) {
     self.columns = columns
     self.width = width
   }
 
-  mutating func add(_ cells: [String]) {
+  package mutating func add(_ cells: [String]) {
     precondition(cells.count == columns.count, "a row has \(columns.count) cells")
     rows.append(cells.map(LogText.printable))
   }
 
   /// The lines of the table, starting with the titles and without trailing spaces.
-  var lines: [String] {
+  package var lines: [String] {
     var widths = columns.map(\.title.count)
     for row in rows {
       for (index, cell) in row.enumerated() { widths[index] = max(widths[index], cell.count) }
@@ -62,7 +62,7 @@ struct Table {
     }
   }
 
-  static func cut(_ text: String, to width: Int) -> String {
+  package static func cut(_ text: String, to width: Int) -> String {
     guard text.count > width else { return text }
     return width < 2 ? String(text.prefix(width)) : String(text.prefix(width - 1)) + "…"
   }

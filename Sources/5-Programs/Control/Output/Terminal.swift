@@ -3,12 +3,12 @@ internal import Synchronization
 
 /// Standard output and error, and the terminal behind them. Data goes to standard output,
 /// everything else to standard error.
-enum Terminal {
-  static var isOutputTerminal: Bool { isatty(1) == 1 }
-  static var isErrorTerminal: Bool { isatty(2) == 1 }
+package enum Terminal {
+  package static var isOutputTerminal: Bool { isatty(1) == 1 }
+  package static var isErrorTerminal: Bool { isatty(2) == 1 }
 
   /// The width of the terminal, or nil if standard output is not a terminal.
-  static var width: Int? {
+  package static var width: Int? {
     guard isOutputTerminal else { return nil }
     var size = winsize()
     // Fails only if the descriptor is not a terminal (ioctl_tty(2)).
@@ -16,31 +16,33 @@ enum Terminal {
     return Int(size.ws_col)
   }
 
-  static func variable(_ name: String) -> String? {
+  package static func variable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }
     return unsafe String(cString: value)
   }
 
   /// Prints a line. Control characters are escaped, so that text from elsewhere cannot control the
   /// terminal.
-  static func print(_ line: String) { write(LogText.printableLines(line) + "\n", to: 1) }
+  package static func print(_ line: String) { write(LogText.printableLines(line) + "\n", to: 1) }
   /// Overwrites the current line on standard output.
   static func replaceOutputLine(_ line: String) { write("\r\u{1B}[K" + line, to: 1) }
   /// Overwrites the current line on standard error.
   static func replaceErrorLine(_ line: String) { write("\r\u{1B}[K" + line, to: 2) }
-  static func printError(_ line: String) { write(LogText.printableLines(line) + "\n", to: 2) }
+  package static func printError(_ line: String) {
+    write(LogText.printableLines(line) + "\n", to: 2)
+  }
 
   private static let warned = Mutex<Set<String>>([])
 
   /// Prints each warning once, even if a dry run, a check and the write itself all return it.
-  static func warn(_ warnings: [String]) {
+  package static func warn(_ warnings: [String]) {
     for warning in warnings where warned.withLock({ $0.insert(warning).inserted }) {
       printError("warning: \(warning)")
     }
   }
 
   /// Writes data to standard output unchanged, and throws unless all of it is written.
-  static func printData(_ bytes: [UInt8]) throws(Problem) {
+  package static func printData(_ bytes: [UInt8]) throws(Problem) {
     if let error = write(bytes, to: 1) { throw outputProblem(error) }
   }
 
@@ -67,7 +69,7 @@ enum Terminal {
       status: .disk)
   }
 
-  static var isInputTerminal: Bool { isatty(0) == 1 }
+  package static var isInputTerminal: Bool { isatty(0) == 1 }
 
   /// Reads a line from the terminal.
   static func ask(_ question: String, isSecret: Bool = false) -> String {
@@ -124,5 +126,5 @@ enum Terminal {
   }
 
   /// Makes writing to a closed pipe an error instead of a signal.
-  static func ignoreBrokenPipes() { _ = signal(SIGPIPE, SIG_IGN) }
+  package static func ignoreBrokenPipes() { _ = signal(SIGPIPE, SIG_IGN) }
 }

@@ -1,11 +1,11 @@
 internal import Glibc
 internal import SystemClock
-internal import Units
+package import Units
 
 /// Formats times and durations.
-enum TimeText {
+package enum TimeText {
   /// Formats a duration as `0.31 s`, `12 s`, `4m`, `3h 5m` or `2d 4h`.
-  static func duration(_ duration: TimeSpan) -> String {
+  package static func duration(_ duration: TimeSpan) -> String {
     let microseconds = max(0, duration.microseconds)
     if microseconds < 1_000 { return "\(microseconds) µs" }
     if microseconds < 100_000 { return "\(microseconds / 1_000) ms" }
@@ -24,7 +24,7 @@ enum TimeText {
 
   /// Formats a local time: `10:41:07` for today, and otherwise `Mar 27 02:30`, with the year if it
   /// differs.
-  static func moment(_ time: Instant, now: Instant) -> String {
+  package static func moment(_ time: Instant, now: Instant) -> String {
     let then = local(time)
     let today = local(now)
     let clock = "\(pad(then.hour)):\(pad(then.minute))"
@@ -60,7 +60,7 @@ enum TimeText {
       + String(repeating: "0", count: 3 - String(thousandths).count) + String(thousandths)
   }
 
-  static func now() -> Instant { WallClock.now }
+  package static func now() -> Instant { WallClock.now }
 
   private static let months = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
@@ -102,9 +102,9 @@ enum TimeText {
 }
 
 /// Formats numbers and counts.
-enum NumberText {
+package enum NumberText {
   /// Formats a number as `184,202`.
-  static func grouped(_ value: UInt64) -> String {
+  package static func grouped(_ value: UInt64) -> String {
     var digits = Array(String(value))
     var index = digits.count - 3
     while index > 0 {
@@ -115,7 +115,7 @@ enum NumberText {
   }
 
   /// Returns a count with its noun, such as `1 execution` or `1,200 executions`.
-  static func count(_ value: UInt64, _ noun: String) -> String {
+  package static func count(_ value: UInt64, _ noun: String) -> String {
     "\(grouped(value)) \(noun)\(value == 1 ? "" : "s")"
   }
 

@@ -1,3 +1,4 @@
+internal import Control
 internal import Files
 internal import Recovery
 internal import Units

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Control
 
 /// A command, with the words that select it.
 struct CommandPath {
@@ -44,5 +45,19 @@ struct CommandPath {
 
   private func child(_ command: any ParsableCommand.Type) -> CommandPath {
     CommandPath(words: words + [command.configuration.commandName ?? ""], command: command)
+  }
+}
+
+extension DirectParse {
+  /// Returns the command that parsing from the root would return. Returns nil if the line needs the whole
+  /// tree of commands or is invalid, so that every error comes from the complete parser.
+  static func command(_ arguments: [String]) async -> (any ParsableCommand)? {
+    let (typed, rest) = CommandPath.resolve(arguments)
+    let path = typed.defaultChild ?? typed
+    // The parser treats `---completion` as a request from a shell if it is the first word.
+    guard !path.isGroup, rest.first != "---completion",
+      let command = path.command as? any AsyncParsableCommand.Type
+    else { return nil }
+    return await parse(rest, as: command)
   }
 }

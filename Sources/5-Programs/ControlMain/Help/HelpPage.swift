@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Control
 
 /// Renders `--help`. ArgumentParser's own renderer breaks examples at any space, lists every alias, and
 /// cannot give headings to the flags of a table.

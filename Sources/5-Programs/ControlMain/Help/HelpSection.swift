@@ -1,20 +1,5 @@
 internal import ArgumentParser
-
-/// A heading in the help, with the names of its flags, without dashes and in order.
-struct FlagHeading {
-  var title: String
-  var flags: [String]
-
-  /// - Parameter flags: names separated by spaces.
-  init(_ title: String, _ flags: String) {
-    (self.title, self.flags) = (title, flags.split(separator: " ").map(String.init))
-  }
-}
-
-/// A command with so many flags that its help needs headings. Unlisted flags are "Other options".
-protocol HasFlagHeadings {
-  static var headings: [FlagHeading] { get }
-}
+internal import Control
 
 /// The arguments under one heading of the help or the reference.
 struct HelpSection {

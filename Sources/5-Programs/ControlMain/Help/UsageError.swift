@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Control
 internal import Units
 
 /// Turns a command line that the parser has rejected into an error with a hint.
@@ -90,7 +91,7 @@ enum UsageError {
     }
     let usesJob = ["run", "trigger"].contains(path.name) || path.words.first == "schedule"
     if usesJob, path.words.first != "module",
-      JobOptions.rows.contains(where: { "--" + $0.flag == flag })
+      FlagNames.isJobSetting(flag)
     {
       let setter = flag == "--env" ? "--set-env" : flag
       return

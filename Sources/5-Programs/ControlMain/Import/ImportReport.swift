@@ -1,3 +1,4 @@
+internal import Control
 internal import JobImport
 internal import Messages
 internal import Units

@@ -1,3 +1,4 @@
+internal import Control
 internal import JSONSchema
 internal import Messages
 internal import Units

@@ -1,3 +1,4 @@
+internal import Control
 internal import Messages
 internal import StateMachine
 internal import Units

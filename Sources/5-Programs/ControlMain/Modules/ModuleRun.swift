@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Control
 internal import Functions
 internal import Messages
 internal import Units

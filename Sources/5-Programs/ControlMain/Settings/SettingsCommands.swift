@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Control
 internal import Messages
 internal import Units
 
@@ -136,10 +137,6 @@ enum SettingsText {
 }
 
 extension Cluster {
-  func settings() async throws -> Settings {
-    try await read(Methods.SettingsService.getSettings, GetSettingsRequest())
-  }
-
   /// Changes settings, and prints their values before and after.
   fileprivate func change(
     _ chosen: [Setting], masking masked: [Setting]? = nil, to values: FieldValues, _ isDryRun: Bool

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Messages
+package import Messages
 internal import Units
 
 /// The flags that select executions for a list or an operation. An execution must match all flags,
@@ -148,7 +148,7 @@ struct ExecutionSelection: ParsableArguments {
 
 extension Label {
   /// Reads the value of `--label`.
-  init(flag text: String, of name: String = "--label") throws(Problem) {
+  package init(flag text: String, of name: String = "--label") throws(Problem) {
     let scalars = text.unicodeScalars
     guard let sign = scalars.firstIndex(of: "="), sign != scalars.startIndex else {
       throw Problem(

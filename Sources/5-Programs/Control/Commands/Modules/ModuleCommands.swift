@@ -3,17 +3,6 @@ internal import Messages
 internal import Units
 internal import YAML
 
-struct ModuleCommand: AsyncParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "module",
-    abstract: "Manage modules, which are bundles of handlers with a manifest.",
-    subcommands: [
-      ModuleApply.self, ModuleList.self, ModuleGet.self, ModuleEnable.self, ModuleDisable.self,
-      ModuleRollback.self, ModuleValidate.self, ModuleDelete.self, ModuleInit.self,
-      ModuleRun.self, ModuleTypes.self, ModuleHook.self,
-    ], defaultSubcommand: ModuleList.self, aliases: ["modules"])
-}
-
 enum ModuleText {
   /// Returns the line that says who disabled a job or a module, and why.
   static func disabled(_ off: Pause) -> [String] {

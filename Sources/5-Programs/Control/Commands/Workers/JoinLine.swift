@@ -2,7 +2,7 @@ internal import Messages
 internal import Units
 
 /// The shell command that joins a host to the cluster as a worker.
-struct JoinLine {
+package struct JoinLine {
   var host: String
   var endpoints: [String]
   var labels: [Label] = []
@@ -42,7 +42,7 @@ struct JoinLine {
     return (["\(line) --credentials-stdin <<'END'"] + input + ["END"]).joined(separator: "\n")
   }
 
-  static func quoted(_ word: String) -> String {
+  package static func quoted(_ word: String) -> String {
     let isPlain = word.allSatisfy {
       $0.isASCII && ($0.isLetter || $0.isNumber || "_-./:,=@".contains($0))
     }

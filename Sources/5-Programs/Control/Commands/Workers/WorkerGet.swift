@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Messages
+package import Messages
 internal import Units
 
 struct WorkerGet: ClusterCommand {
@@ -43,5 +43,5 @@ struct WorkerGet: ClusterCommand {
 
 extension Worker {
   /// The value that `--on host=…` is compared with.
-  var hostLabel: String { labels.last { $0.key == "host" }?.value ?? host }
+  package var hostLabel: String { labels.last { $0.key == "host" }?.value ?? host }
 }

@@ -1,0 +1,49 @@
+import Foundation
+import StateMachine
+import TestKit
+import Testing
+
+/// Generates the table of key types, which lets `YAML` read manifests without importing `StateMachine`,
+/// and checks that the committed table is current.
+@Suite struct ManifestKeyTypesTests {
+  private static let command = "CARILLON_WRITE_PAGES=1 tools/test --only YAMLTests"
+
+  @Test func tableIsCurrent() throws {
+    let file = URL(filePath: Repository.path("Sources/3-IO/YAML/ManifestSource+KeyTypes.swift"))
+    if ProcessInfo.processInfo.environment["CARILLON_WRITE_PAGES"] != nil {
+      try Self.source.write(to: file, atomically: true, encoding: .utf8)
+    }
+    let isCurrent = try String(contentsOf: file, encoding: .utf8) == Self.source
+    #expect(isCurrent, "the table is stale; run: \(Self.command)")
+  }
+
+  private static var source: String {
+    let rows = ManifestPart.allCases.flatMap { part in
+      part.keys.compactMap { key in
+        keyType(of: key.value).map { "    \"\(part).\(key.name)\": \($0)," }
+      }
+    }
+    return """
+      // Generated from `ManifestPart`; do not edit. To update this file, run:
+      // \(command)
+
+      extension ManifestSource {
+        /// The types of a manifest's keys, except for numbers, durations and sizes.
+        static let keyTypes: [String: KeyType] = [
+      \(Set(rows).sorted().joined(separator: "\n"))
+        ]
+      }
+
+      """
+  }
+
+  private static func keyType(of value: ManifestKey.Value) -> String? {
+    switch value {
+    case .text, .texts, .choice, .choices, .time, .interval, .labels, .pointers: ".text"
+    case .number, .numberOrPercent, .numbers, .duration, .size: nil
+    case .flag: ".flag"
+    case .json: ".json"
+    case .object(let inner), .list(let inner): ".object(\"\(inner)\")"
+    }
+  }
+}
