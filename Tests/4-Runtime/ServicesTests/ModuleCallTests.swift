@@ -100,6 +100,14 @@ import Units
     let found: ValidateManifestResponse = try await cluster.ask(
       0, Modules.validateManifest, ValidateManifestRequest(manifest: Bytes(hidden.utf8)))
     #expect(found.problems.map(\.path) == ["/capabilities/jobs/handlers/0/name"])
+    for mistake in [#""priority":12"#, #""schedule":"61 2 * * *""#] {
+      let jobs = (0...100).map { #"{"name":"j\#($0)","handler":"a",\#(mistake)}"# }.joined(
+        separator: ",")
+      let many = #"{"name":"m","capabilities":{"jobs":{"handlers":[\#(jobs)]}}}"#
+      let cut: ValidateManifestResponse = try await cluster.ask(
+        0, Modules.validateManifest, ValidateManifestRequest(manifest: Bytes(many.utf8)))
+      #expect(cut.problems.dropFirst(100).map(\.reason) == ["PROBLEMS_OMITTED"])
+    }
     try await cluster.stop()
   }
 

@@ -4,6 +4,8 @@ import Units
 
 /// The program behind `tools/fuzz`. It runs one target, and dies of the first input that fails.
 @main enum Fuzz {
+  /// Processor time, so that a busy machine is no hang. SIGPROF then ends the process.
+  static let maxSecondsPerInput = 10
 
   static var targets: KeyValuePairs<String, () throws -> FuzzTarget> {
     [
@@ -37,7 +39,7 @@ import Units
 
   private static func run(_ target: FuzzTarget, _ input: Bytes) throws -> Verdict {
     var timer = itimerval()
-    timer.it_value.tv_sec = target.maxSecondsPerInput
+    timer.it_value.tv_sec = maxSecondsPerInput
     unsafe setitimer(numericCast(ITIMER_PROF.rawValue), &timer, nil)
     return try target.run(input)
   }

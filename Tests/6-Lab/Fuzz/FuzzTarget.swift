@@ -9,8 +9,6 @@ struct FuzzTarget {
   var words: [String] = []
   /// Whether whole JSON values are exchanged too, which keeps the text well-formed.
   var isJSON = false
-  /// This is CPU time, so that a busy machine is not mistaken for a hang. SIGPROF then ends the process.
-  var maxSecondsPerInput = 10
   /// Makes lengths and checksums right again, so that a mutation gets past them.
   var repair: (inout Bytes) -> Void = { _ in }
   /// Parses the input and checks its properties.

@@ -4,11 +4,20 @@ internal import StateMachine
 internal import Units
 
 extension Checks {
-  /// Finds every problem in a manifest, each with its position in the text.
+  /// Finds the problems in a manifest, each with its position in the text. An incomplete list ends with
+  /// a warning.
   func problems(of manifest: Bytes) -> ValidateManifestResponse {
     typealias Problem = ValidateManifestResponse.Problem
     var response = ValidateManifestResponse()
+    var omitsProblems = false
+    let omission = Problem(
+      reason: "PROBLEMS_OMITTED",
+      message: "the manifest may have more errors; fix the ones listed and validate it again",
+      warning: true)
     func add(_ pointer: String, _ reason: Reason, _ message: String) {
+      // Finding a position reads the whole text, so this also limits the work.
+      omitsProblems = response.problems.count == ManifestCheck.maximum
+      if omitsProblems { return }
       let position = JSONPosition(of: pointer, in: manifest)
       response.problems.append(
         Problem(
@@ -32,9 +41,10 @@ extension Checks {
       return response
     }
     // Report only the NUL characters, because the other messages would quote them.
-    for index in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum) {
+    for index in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum + 1) {
       add(index, .fieldInvalid, Checks.nulMessage)
     }
+    if omitsProblems { response.problems.append(omission) }
     guard response.problems.isEmpty else { return response }
     let check = ManifestCheck(manifest, at: version)
     for refusal in check.refusals {
@@ -44,7 +54,7 @@ extension Checks {
       add(pointer, refusal.reason, worded?.violations.first?.description ?? refusal.sentence)
     }
     if case .array(let handlers) = tree["capabilities"]?["jobs"]?["handlers"] {
-      for (index, handler) in handlers.prefix(ManifestCheck.maximum).enumerated() {
+      for (index, handler) in handlers.prefix(ManifestCheck.maxItems).enumerated() {
         let path = "/capabilities/jobs/handlers/\(index)"
         if let failure = schemaRefusal(of: handler, at: path), let found = failure.violations.first
         {
@@ -79,6 +89,7 @@ extension Checks {
     for found in Checks.maskingFailures(in: tree).flatMap(\.violations) {
       add(found.field, .fieldInvalid, found.description)
     }
+    if omitsProblems || !check.isComplete { response.problems.append(omission) }
     if response.problems.isEmpty { response.module = check.module }
     return response
   }

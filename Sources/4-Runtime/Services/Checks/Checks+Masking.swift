@@ -20,7 +20,7 @@ extension Checks {
         }
       }
     }
-    return Array(found.prefix(ManifestCheck.maximum))
+    return found
   }
 
   /// Skips rules that exceed the limits or are not strings, because apply rejects those.

@@ -27,7 +27,8 @@ struct LocalLease {
           "\(manifest.prefix(forField: "manifest" + pointer))\(pointer)  (\(refusal.reason.rawValue))"
       }
       throw Problem(
-        "\(manifest.path) has errors in these fields:", excerpt: places,
+        "\(manifest.path) has errors in these fields:",
+        excerpt: places + (check.isComplete ? [] : ["and possibly in others"]),
         hint: "run 'clusterctl module validate' for details", status: .data)
     }
     let names = check.definitions.map(\.name)

@@ -130,8 +130,7 @@ extension FuzzTarget {
       words: keys.map(\.name) + choices
         + tokens(
           "10m 106751992d 1.5h 4GiB 99999999999TiB @daily P1M 9999-12-31T23:59:59Z /a ../ # ** //"),
-      // Each check parses the manifest again after each of up to 100 errors.
-      isJSON: true, maxSecondsPerInput: 60
+      isJSON: true
     ) { input in
       let text = ManifestText.strict(input, name: "folder")
       // A node refuses NUL characters before it reads a manifest.

@@ -51,14 +51,7 @@ struct Manifest {
     }
     if let events = try capabilities.object("events") {
       for item in try events.objects("listeners") { subscriptions.append(try subscription(item)) }
-      for item in try events.objects("emitters") {
-        let event = try item.text("event") ?? ""
-        if let refusal = Names.refuse(event: event, item.field("event"), at: version) {
-          throw refusal
-        }
-        emitters.append(Label(event, try item.text("description") ?? ""))
-        if version.follows(.eventTypes) { declarations.append(try EmitterDeclaration(item)) }
-      }
+      for item in try events.objects("emitters") { try addEmitter(item) }
     }
     for item in try capabilities.objects("routes") {
       let route = try ModuleRoute(item)
@@ -69,6 +62,28 @@ struct Manifest {
     }
     nameListeners(since: known(name))
     try refuseDuplicateNames()
+  }
+
+  /// Parses a single job, listener, emitter or route, without the checks that involve other items.
+  init(item json: JSON, _ path: String, _ part: ManifestPart, at version: UInt32) throws(Refusal) {
+    self.version = version
+    name = "module"
+    let item = try ManifestObject(json, path, part, version)
+    switch part {
+    case .handler: handlers = [try handler(item)]
+    case .listener: subscriptions = [try subscription(item)]
+    case .emitter: try addEmitter(item)
+    default: routes = [try ModuleRoute(item)]
+    }
+  }
+
+  private mutating func addEmitter(_ item: ManifestObject) throws(Refusal) {
+    let event = try item.text("event") ?? ""
+    if let refusal = Names.refuse(event: event, item.field("event"), at: version) {
+      throw refusal
+    }
+    emitters.append(Label(event, try item.text("description") ?? ""))
+    if version.follows(.eventTypes) { declarations.append(try EmitterDeclaration(item)) }
   }
 
   private func handler(_ item: ManifestObject) throws(Refusal) -> ModuleState.Handler {

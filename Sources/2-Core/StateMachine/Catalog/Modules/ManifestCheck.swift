@@ -1,7 +1,7 @@
 public import Messages
 public import Units
 
-/// Finds all errors in a manifest that can be detected without a cluster. Only applying the
+/// Finds the errors in a manifest that can be detected without a cluster. Only applying the
 /// manifest checks whether names are taken and whether the bundle exists.
 public struct ManifestCheck: Sendable {
   /// One refusal per error, in the order in which they were found.
@@ -10,6 +10,18 @@ public struct ManifestCheck: Sendable {
   public private(set) var module: Module?
   /// The definitions of the module's jobs and listeners.
   public private(set) var definitions: [JobDefinition] = []
+  /// False if the search ended early, so that the manifest may have errors that `refusals` lacks.
+  public private(set) var isComplete = false
+  /// The number of bytes that were parsed, plus a fixed amount for each object.
+  private(set) var work = 0
+  /// The amount of work after which no further parse begins.
+  private let budget: Int
+
+  /// The lists whose items can be parsed on their own.
+  private static let lists: KeyValuePairs<String, ManifestPart> = [
+    "/capabilities/jobs/handlers": .handler, "/capabilities/events/listeners": .listener,
+    "/capabilities/events/emitters": .emitter, "/capabilities/routes": .route,
+  ]
 
   /// The maximum number of errors that are reported.
   public static let maximum = 100
@@ -36,10 +48,12 @@ public struct ManifestCheck: Sendable {
   }
 
   /// Checks a manifest. After each error, it removes the offending part and parses again to find
-  /// the next one.
+  /// the next one. The total work is linear in the manifest's size, however many errors there are.
   public init(_ manifest: Bytes, at version: UInt32 = StateMachine.newestVersion) {
+    budget = (256 << 10) + 6 * manifest.count
     var rest = manifest
-    while refusals.count < ManifestCheck.maximum {
+    var hasCheckedItems = false
+    while spend(on: rest) {
       do throws(Refusal) {
         let parsed = try Manifest(parsing: rest, at: version)
         if refusals.isEmpty {
@@ -48,22 +62,63 @@ public struct ManifestCheck: Sendable {
           module = Rendering.module(state)
           definitions = state.definitions
         }
+        isComplete = true
         return
       } catch {
-        // The same error again means that the last repair did not work.
-        if refusals.contains(error) { return }
-        refusals.append(error)
-        guard let tree = try? JSON(parsing: rest) else { return }
-        let path = ManifestCheck.pointer(error).split(separator: "/").map { String($0) }
-        guard !path.isEmpty,
-          let corrected = ManifestCheck.without(path[...], in: tree, refusals.count),
-          corrected != tree
-        else { return }
-        var writer = JSONWriter()
-        corrected.write(to: &writer)
-        rest = writer.bytes
+        guard record(error), var tree = try? JSON(parsing: rest), repair(error, in: &tree) else {
+          return
+        }
+        let pointer = Self.pointer(error)
+        if !hasCheckedItems, Self.lists.contains(where: { pointer.hasPrefix($0.key + "/") }) {
+          hasCheckedItems = true
+          checkItems(in: &tree, at: version)
+        }
+        rest = Bytes(tree.encoded.utf8)
       }
     }
+  }
+
+  /// Finds and repairs the errors within each item of `lists`, parsing only that item again.
+  private mutating func checkItems(in tree: inout JSON, at version: UInt32) {
+    for (list, part) in Self.lists {
+      guard case .array(let items)? = tree.value(at: list), items.count <= Self.maxItems else {
+        continue
+      }
+      for index in items.indices where refusals.count < Self.maximum {
+        let path = "\(list)/\(index)"
+        while let item = tree.value(at: path), spend(on: Bytes(item.encoded.utf8)) {
+          do throws(Refusal) {
+            _ = try Manifest(item: item, path, part, at: version)
+            break
+          } catch {
+            guard record(error), repair(error, in: &tree) else { break }
+          }
+        }
+      }
+    }
+  }
+
+  /// Counts a parse against the budget. Returns false if the budget is used up.
+  private mutating func spend(on text: Bytes) -> Bool {
+    guard work < budget else { return false }
+    // Even a short object is costly, because the parser looks for every key that it may have.
+    work += text.count + 128 * text.count { $0 == UInt8(ascii: "{") }
+    return true
+  }
+
+  /// Returns false if the list is full, or if the error is known, which means that its repair failed.
+  private mutating func record(_ refusal: Refusal) -> Bool {
+    guard refusals.count < Self.maximum, !refusals.contains(refusal) else { return false }
+    refusals.append(refusal)
+    return true
+  }
+
+  /// Removes the cause of a refusal. Returns false if that is not possible.
+  private func repair(_ refusal: Refusal, in tree: inout JSON) -> Bool {
+    let path = Self.pointer(refusal).split(separator: "/").map { String($0) }
+    guard let repaired = Self.without(path[...], in: tree, refusals.count) else { return false }
+    tree = repaired
+    return true
   }
 
   /// Returns `tree` without the member at `path`. A list item that would be invalid without that
