@@ -3,6 +3,7 @@
 import argparse
 import contextlib
 import http.client
+import json
 import multiprocessing
 import random
 import statistics
@@ -16,7 +17,9 @@ from datacenter import Datacenter
 from estate_case import MAX_KIBIBYTES, MAX_MILLISECONDS, STARTS, shared_estate
 from nodes import eventually, interrupt_on_signals
 
-MOST_MILLISECONDS, MOST_KIBIBYTES, MOST_FRAME, MOST_RATIO = 300, 60, 50, 1.2
+MOST_MILLISECONDS, MOST_KIBIBYTES, MOST_RATIO = 300, 60, 1.2
+# Browsers report a task of more than 50 ms as a long task, because it delays input noticeably.
+MAX_TASK_MILLISECONDS = 50
 LINES, LINES_A_SECOND, PEOPLE, ENQUEUES_A_SECOND, ROUNDS = 100_000, 10_000, 50, 200, 4
 # A page is usable once it is painted and its last script has come and run.
 COST_OF_PAGE = """async () => {
@@ -32,10 +35,12 @@ COST_OF_PAGE = """async () => {
 # log.js gives each block of lines a size when it starts.
 WATCH_LOG = """new MutationObserver(() => (window.logReady ??= performance.now()))
   .observe(document, { subtree: true, attributeFilter: ["style"] })"""
-WATCH_FRAMES = """() => {
-  window.frameTimes = [];
-  const note = (time) => frameTimes.push(time) && requestAnimationFrame(note);
-  requestAnimationFrame(note);
+TRACE_CATEGORIES = ["devtools.timeline", "disabled-by-default-devtools.timeline"]
+HAS_ENDED = "() => !document.getElementById('log-state').textContent"
+IS_REVEALED = """async () => {
+  if (document.querySelector("#lines > .passed")) return false;
+  for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+  return true;
 }"""
 # Enqueue's request, by field numbers.
 ENQUEUE = b"\x0a\x06steady"
@@ -55,22 +60,44 @@ def first_view(url, estate=None):
     return statistics.median(cost[0] for cost in costs), max(cost[1] for cost in costs) / 1024
 
 
-def frames_under_a_log(site):
-    """The milliseconds of each frame, and the lines a second that the page got."""
+def task_times(events):
+    """Returns the CPU milliseconds of each task on the page's thread. Unlike the time between frames,
+    they do not include waiting for a core that the nodes or the handler are using."""
+    thread = next((e["pid"], e["tid"]) for e in events if e["name"] == "FireAnimationFrame")
+    events = [e for e in events if (e["pid"], e["tid"]) == thread]
+    # Playwright records network traffic, which adds a long task at the end of the log's huge
+    # response. A user's browser does not do that work.
+    recorded = [
+        e["ts"]
+        for e in events
+        if e["name"] == "ResourceFinish" and e["args"]["data"]["decodedBodyLength"] > 2**20
+    ]
+    return [
+        task["tdur"] / 1000
+        for task in events
+        if task["name"] == "RunTask" and "tdur" in task
+        if not any(0 <= end - task["ts"] <= task["dur"] for end in recorded)
+    ]
+
+
+def follow_fast_log(site):
+    """Returns the CPU milliseconds of the page's tasks, and the lines that it showed per second."""
     execution, start = site.print_lines(LINES, rate=LINES_A_SECOND, width=60, stops=[0])
     with chromium().new_context(viewport=WIDE, timezone_id="Europe/Berlin") as context:
         page = context.new_page()
         page.goto(f"{site.url}/executions/{execution}")
         page.locator("#log-state", has_text="Following").wait_for()
-        page.evaluate(WATCH_FRAMES)
+        chromium().start_tracing(page=page, categories=TRACE_CATEGORIES)
         began = time.monotonic()
         start.touch()
-        # Counting lines takes the page's time, so it begins only after the last one is written.
+        # Polling takes the page's time, so it begins only after the last line is written.
         site.get(f"/executions/{execution}:await")
-        eventually("every line", lambda: count_lines(page) >= LINES, 60)
+        eventually("the end of the log", lambda: page.evaluate(HAS_ENDED), 180)
         rate = LINES / (time.monotonic() - began)
-        times = page.evaluate("() => frameTimes")
-    return [later - earlier for earlier, later in zip(times, times[1:])], rate
+        eventually("the hidden lines", lambda: page.evaluate(IS_REVEALED))
+        trace = json.loads(chromium().stop_tracing())
+        assert count_lines(page) == LINES, f"the page has {count_lines(page)} of {LINES} lines"
+    return task_times(trace["traceEvents"]), rate
 
 
 def browse(port, paths, seed, stop, statuses):
@@ -204,12 +231,12 @@ def main():
                 f"{MOST_MILLISECONDS}), {size:.1f} KiB compressed (at most {MOST_KIBIBYTES})"
             )
 
-        frames, rate = frames_under_a_log(site)
-        # Frame times are multiples of the display's 16.67 ms, give or take a rounding.
-        within += [round(max(frames)) <= MOST_FRAME, rate >= 0.9 * LINES_A_SECOND]
+        tasks, rate = follow_fast_log(site)
+        within += [max(tasks) <= MAX_TASK_MILLISECONDS, rate >= 0.9 * LINES_A_SECOND]
         print(
             f"a followed log at {rate:,.0f} lines a second (of {LINES_A_SECOND:,}): the longest of "
-            f"{len(frames)} frames took {max(frames):.0f} ms (at most {MOST_FRAME})"
+            f"{len(tasks)} tasks took {max(tasks):.0f} ms of CPU time (at most "
+            f"{MAX_TASK_MILLISECONDS}), and all took {sum(tasks) / 1000:.1f} s"
         )
 
         alone, beside, statuses = enqueues_beside_people(site, ids, seconds)
