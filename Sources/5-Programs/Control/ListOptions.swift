@@ -1,4 +1,4 @@
-internal import ArgumentParser
+package import ArgumentParser
 internal import Units
 
 /// A command that `--watch` repeats.
