@@ -31,7 +31,7 @@ struct ImportRun {
     }
     if flags.out == nil, let (cluster, version) = try await connect(&report) {
       do {
-        try await send(&report, to: cluster, hasRecords: version >= MachineVersion.v10.rawValue)
+        try await send(&report, to: cluster, hasRecords: version.follows(.importRecords))
       } catch {
         await cluster.close()
         throw error
