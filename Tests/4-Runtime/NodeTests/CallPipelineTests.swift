@@ -82,10 +82,13 @@ struct CallPipelineTests {
   /// The others are gone, so the node cannot learn how much of its log is committed.
   @Test("a node that restarts without a quorum still has access control on")
   func restart() async throws {
-    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
+    let cluster = try await NodeCluster.start(3) {
+      NodeCluster.steady(&$0)
+      $0.replica.flushAge = .hours(1)
+    }
     try await enableAccessControl(cluster)
     let applied = await cluster.onLoop(1) { $0.appliedPosition.index } ?? .zero
-    try await eventually("a flush long before its time", within: .seconds(10)) {
+    try await eventually("a flush long before its time") {
       await cluster.onLoop(1) { $0.replicaBox?.status.flushed ?? .zero } ?? .zero >= applied
     }
     await cluster.stopAll()
