@@ -1,5 +1,5 @@
 internal import CLinux
-package import Functions
+internal import Functions
 internal import Glibc
 internal import Messages
 internal import Sandbox
