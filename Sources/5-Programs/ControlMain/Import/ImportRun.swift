@@ -31,7 +31,8 @@ struct ImportRun {
     }
     if flags.out == nil, let (cluster, version) = try await connect(&report) {
       do {
-        try await send(&report, to: cluster, hasRecords: version.follows(.importRecords))
+        try await send(
+          &report, to: cluster, hasRecords: UInt32(clamping: version).follows(.importRecords))
       } catch {
         await cluster.close()
         throw error
