@@ -69,3 +69,9 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
   *time = (struct timespec){now / 1000000000, now % 1000000000};
   return 0;
 }
+
+// Valgrind 3.19 writes to the mask, and crashes because the shared libdispatch keeps it in read-only memory.
+int sigsuspend(const sigset_t *mask) {
+  sigset_t copy = *mask;
+  return (int)syscall(SYS_rt_sigsuspend, &copy, _NSIG / 8);
+}

@@ -73,10 +73,18 @@ import Units
     }
     #expect(SupervisorFixture.waitUntilGone(ProcessTable.children(of: supervisor)))
     _ = try fixture.run("true")
-    #expect(ProcessTable.children(of: supervisor).isEmpty)
-    #expect(Kernel.names(in: "/proc/\(supervisor)/fd").count == descriptors)
-    #expect(Kernel.names(in: fixture.directory + "/unreleased").isEmpty)
-    #expect(groups(of: supervisor).flatMap { Kernel.names(in: $0) }.allSatisfy { Int($0) == nil })
+    // A keeper reports the end of its run before it exits.
+    #expect(SupervisorFixture.waitUntil { ProcessTable.children(of: supervisor).isEmpty })
+    #expect(
+      SupervisorFixture.waitUntil {
+        Kernel.names(in: "/proc/\(supervisor)/fd").count == descriptors
+      })
+    #expect(
+      SupervisorFixture.waitUntil { Kernel.names(in: fixture.directory + "/unreleased").isEmpty })
+    #expect(
+      SupervisorFixture.waitUntil {
+        groups(of: supervisor).flatMap { Kernel.names(in: $0) }.allSatisfy { Int($0) == nil }
+      })
   }
 
   enum Cause: CaseIterable {

@@ -237,9 +237,11 @@ import Units
       let filler = String(repeating: "0123456789", count: 2_000)
       for _ in 0..<40 { _ = try await client.enqueue("a", "{\"f\":\"\(filler)\"}") }
       let download = try BackupDownload(path: host.path("b.carillon"), replaces: false)
-      let token = try await host.fetch(SaveSnapshotRequest(rate: 1_000_000), client, into: download)
-      {
-        $0 < 1_000
+      // The stream breaks after its header and first piece. At this rate, it cannot be complete by then.
+      var messages = 0
+      let token = try await host.fetch(SaveSnapshotRequest(rate: 1), client, into: download) { _ in
+        messages += 1
+        return messages < 2
       }
       let had = download.count
       // The backup does not contain what was written meanwhile.
