@@ -122,12 +122,12 @@ def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str,
 
 def print_table(results: dict[str, dict]) -> None:
     print(
-        f"{'work':9}{'node':9}" + "".join(f"{name:>14}{'loop':>9}{'other':>9}" for name in MEASURES)
+        f"{'work':9}{'node':9}" + "".join(f"{name:>14}{'loop':>11}{'other':>11}" for name in MEASURES)
     )
     for work, roles in results.items():
         for role, counts in roles.items():
             cells = (
-                f"{counts.get(part + name, 0):{9 if part else 14},.{digits}f}"
+                f"{counts.get(part + name, 0):{11 if part else 14},.{digits}f}"
                 for digits, name in enumerate(MEASURES)
                 for part in ("", "loop_", "other_")
             )
