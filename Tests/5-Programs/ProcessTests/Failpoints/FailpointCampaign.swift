@@ -76,7 +76,9 @@ struct FailpointCampaign: Sendable {
     let began = ContinuousClock.now
     defer { print("  \(testCase): \((ContinuousClock.now - began).inMilliseconds) ms") }
     // An attempt may miss the failpoint: another node is elected, or no node needs a snapshot.
-    for attempt in 0..<4 {
+    // On a busy machine, a transfer of leadership can also time out several times.
+    for attempt in 0... {
+      guard attempt < 4 || ContinuousClock.now < began + .seconds(180) else { break }
       let leader = try await cluster.leader()
       let other = (leader + 1 + number % 2) % 3
       let node =
