@@ -3,7 +3,7 @@ import Testing
 
 /// Checks that the directories, the dependencies and the table of versions describe the same design.
 @Suite struct DesignTests {
-  /// The directory of each target in `Sources`, such as `2-Core`. The names sort from the lowest layer up.
+  /// The directory of each target in `Sources`, such as `2-Core`. Lower layers sort first.
   let layers: [String: String]
   let table: ImportTable
 
@@ -46,7 +46,9 @@ import Testing
       text.components(after: prefix).map { String($0.prefix { $0.isLetter || $0.isNumber }) }
     }
     let rules = try Tree.read("Sources/2-Core/StateMachine/Versions/VersionRule.swift")
-    let used = Tree.files.filter { !$0.isTest }.flatMap { names(after: "follows(.", in: $0.text) }
+    let used = Tree.files.filter { !$0.isTest && $0.text.has("follows(.") }.flatMap {
+      names(after: "follows(.", in: $0.text)
+    }
     let unused = Set(names(after: "static let ", in: rules)).subtracting(used)
     #expect(!used.isEmpty && unused.isEmpty, "\(unused.sorted())")
   }

@@ -87,6 +87,9 @@ struct ImportTable {
 }
 
 extension StringProtocol {
+  /// Searches the bytes, which is much faster than `contains` over a whole source tree.
+  func has(_ text: String) -> Bool { unsafe withCString { unsafe strstr($0, text) != nil } }
+
   /// What follows each occurrence of `text`.
   func components(after text: String) -> [SubSequence] {
     var found: [SubSequence] = []

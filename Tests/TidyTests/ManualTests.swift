@@ -10,8 +10,16 @@ import Testing
     ["README.md", "CONTRIBUTING.md"] + manual
     + ["Sources", "cluster"].flatMap(Tree.paths).filter { $0.hasSuffix(".md") }
 
+  /// Each page is parsed once, although hundreds of links lead to some of them.
+  static let parsed = Dictionary(
+    uniqueKeysWithValues: pages.map { ($0, try? Markdown(Tree.read($0))) })
+
+  static func markdown(_ page: String) throws -> Markdown {
+    try parsed[page].flatMap { $0 } ?? Markdown(Tree.read(page))
+  }
+
   static func links(on page: String) throws -> [Link] {
-    try Markdown(Tree.read(page)).links.compactMap { Link($0, on: page) }
+    try markdown(page).links.compactMap { Link($0, on: page) }
   }
 
   /// Returns why the link is dead, or nil if its file and heading exist.
@@ -20,7 +28,7 @@ import Testing
       return "there is no file \(link.path)"
     }
     guard let anchor = link.anchor else { return nil }
-    let anchors = Markdown((try? Tree.read(link.path)) ?? "").anchors
+    let anchors = (try? markdown(link.path))?.anchors ?? []
     return anchors.contains(anchor) ? nil : "\(link.path) has no heading for #\(anchor)"
   }
 
@@ -73,7 +81,7 @@ import Testing
     for path in ["Sources", "cluster", "proto", "tools"].flatMap(Tree.paths) {
       // This file names a page that only the package has: see `stage_manual`.
       guard path != "cluster/package/clusterd.json" else { continue }
-      guard let text = try? Tree.read(path), text.range(of: ".md") != nil else { continue }
+      guard let text = try? Tree.read(path), text.has(".md") else { continue }
       let rests = ["docs/", "doc/carillon/"].flatMap {
         text.components(separatedBy: $0).dropFirst()
       }

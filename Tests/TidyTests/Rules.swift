@@ -46,10 +46,10 @@ struct Rules {
   static let sentenceNames = ["message", "detail", "note", "hint", "sentence", "warning", "why"]
 
   static func check(_ file: Tree.File, _ table: ImportTable) -> [String] {
-    var found = imports(file, table)
     let lines = file.lines
+    var found = imports(file, lines, table)
     // `tools/generate` writes these files and does not limit columns.
-    let isGenerated = file.path.range(of: "/Generated/") != nil
+    let isGenerated = file.path.has("/Generated/")
     if !isGenerated, lines.count - 1 > fileLength {
       found.append(
         "\(file.path): \(lines.count - 1) lines, at most \(fileLength): give a part its own file")
@@ -62,7 +62,7 @@ struct Rules {
     }
     found += words(reasoned, in: file, lines) { word, line, above in
       let (code, comment) = split(line)
-      guard code.range(of: word) != nil, comment.isEmpty, !above.trimmed.hasPrefix("//") else {
+      guard code.has(word), comment.isEmpty, !above.trimmed.hasPrefix("//") else {
         return nil
       }
       return "\(word) without a comment that says why it holds"
@@ -120,7 +120,8 @@ struct Rules {
     var found: [String] = []
     var isInText = false
     for (offset, line) in lines.enumerated() {
-      let isDelimiter = line.hasSuffix("\"\"\"") || line.trimmed.hasPrefix("\"\"\"")
+      let isDelimiter =
+        line.has("\"\"\"") && (line.hasSuffix("\"\"\"") || line.trimmed.hasPrefix("\"\"\""))
       if isDelimiter { isInText.toggle() }
       // An address cannot be broken, nor can a row of a table, nor a line of a literal.
       if line.utf8.count > lineLength, line.count > lineLength, !isInText,
@@ -136,12 +137,13 @@ struct Rules {
   /// Calls `judge` with each line that contains one of the words and with the line above it.
   /// Returns the complaints.
   private static func words(
-    _ words: [String], in file: Tree.File, _ lines: [Substring],
+    _ words: [String], in file: Tree.File, _ lines: @autoclosure () -> [Substring],
     judge: (_ word: String, _ line: Substring, _ above: Substring) -> String?
   ) -> [String] {
     var found: [String] = []
-    for word in words where file.text.range(of: word) != nil {
-      for (offset, line) in lines.enumerated() where line.range(of: word) != nil {
+    for word in words where file.text.has(word) {
+      let lines = lines()
+      for (offset, line) in lines.enumerated() where line.has(word) {
         if let complaint = judge(word, line, offset > 0 ? lines[offset - 1] : "") {
           found.append("\(file.path):\(offset + 1): \(complaint)")
         }
@@ -150,18 +152,20 @@ struct Rules {
     return found
   }
 
-  private static func imports(_ file: Tree.File, _ table: ImportTable) -> [String] {
+  private static func imports(_ file: Tree.File, _ lines: [Substring], _ table: ImportTable)
+    -> [String]
+  {
     // Its imports are those of the scripts in its strings.
     guard !file.path.hasSuffix("/Generated/AssetFiles.swift") else { return [] }
     // It belongs to no target, and is the only file that may import XCTest.
     guard file.path != "Tests/XCTMain.swift" else { return [] }
     var found: [String] = []
     var isInLiteral = false
-    for (offset, line) in file.lines.enumerated() {
+    for (offset, line) in lines.enumerated() {
       // Scripts in literals have imports of their own.
-      if line.ranges(of: "\"\"\"").count % 2 == 1 { isInLiteral.toggle() }
+      if line.has("\"\"\""), line.ranges(of: "\"\"\"").count % 2 == 1 { isInLiteral.toggle() }
       if isInLiteral || line.hasSuffix("\";") { continue }
-      guard line.range(of: "import ") != nil, let module = importedModule(line) else { continue }
+      guard line.has("import "), let module = importedModule(line) else { continue }
       guard !table.allows(module, in: file.target) else { continue }
       let isImpure =
         ImportTable.pure.contains(file.target) && ImportTable.forbiddenInPure.contains(module)
