@@ -53,11 +53,8 @@ extension Array where Element == UInt8 {
   /// Appends the little-endian bytes of `value`.
   @inlinable
   public mutating func append<Value: FixedWidthInteger>(littleEndian value: Value) {
-    var rest = value
-    for _ in 0..<(Value.bitWidth / 8) {
-      append(UInt8(truncatingIfNeeded: rest))
-      rest = Value.bitWidth == 8 ? 0 : rest >> 8
-    }
+    // The bytes are copied within the closure.
+    unsafe Swift.withUnsafeBytes(of: value.littleEndian) { unsafe append(contentsOf: $0) }
   }
 
   /// Appends the big-endian bytes of `value`. They sort like the number, as store keys must.

@@ -52,7 +52,7 @@ public struct Hash128: Hashable, Comparable, Sendable, CustomStringConvertible {
     self.init(high: hash.high, low: hash.low)
   }
 
-  /// Hashes three texts, each after its length in four little-endian bytes. Short texts need no allocation.
+  /// Hashes three texts, each after its length in four little-endian bytes, usually on the stack.
   public init(ofTexts first: String, _ second: String, _ third: String) {
     let size = 12 + first.utf8.count + second.utf8.count + third.utf8.count
     // The buffer has exactly the size of what is appended to it.

@@ -91,12 +91,12 @@ public struct CommandBatch: Sendable {
   }
 
   private mutating func appendShort(_ text: String) {
-    let length = min(255, text.utf8.count)
-    bytes.append(UInt8(length))
-    if length < text.utf8.count {
-      bytes.append(contentsOf: text.utf8.prefix(length))
-    } else if length > 0 {
-      bytes.append(contentsOf: text.utf8)
+    var text = text
+    // The bytes are copied within the closure.
+    text.withUTF8 { all in
+      let part = unsafe UnsafeBufferPointer(rebasing: all.prefix(255))
+      bytes.append(UInt8(part.count))
+      unsafe bytes.append(contentsOf: part)
     }
   }
 }
