@@ -1,6 +1,7 @@
 import Foundation
 import Raft
 import RaftScripts
+import TestKit
 import Testing
 import Units
 
@@ -37,10 +38,8 @@ import Units
 
   /// docs/internals/histories.md quotes lines of the example, which must be in its files.
   @Test func documentationQuotesExample() throws {
-    let root = JSONScriptTests.folder.deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent()
     let page = try String(
-      contentsOf: root.appending(path: "docs/internals/histories.md"), encoding: .utf8)
+      contentsOfFile: Repository.path("docs/internals/histories.md"), encoding: .utf8)
     let files = try ["core.jsonl", "core.out.jsonl", "core.trace.jsonl"].map(JSONScriptTests.read)
     let known = Set(files.flatMap { $0.split(separator: "\n").map(String.init) })
     // The page also shows lines of a history, which begin with "type".

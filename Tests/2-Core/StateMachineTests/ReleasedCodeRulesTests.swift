@@ -75,6 +75,7 @@ import Units
     let pairs = [
       (Job(), Job(keepBackground: true)), (Job(), Job(reuse: true)), (sandboxed, Job()),
       (sandboxed, Job(resources: ResourceLimits(network: true), isolation: .sandbox)),
+      (Job(approval: Approval(by: .admin, notSelf: true, expiresAfter: .seconds(1))), Job()),
       (Job(), Job(masking: MaskingPolicy(defaults: false))),
       (Job(masking: MaskingPolicy(defaults: true)), Job()),
       (Job(masking: MaskingPolicy(rules: ["a"])), Job()),
@@ -112,7 +113,6 @@ import Units
       job.resources = ResourceLimits(
         memoryBytes: 1, cpuTime: time, processes: 1, openFiles: 1, fileBytes: 1, scratchBytes: 1,
         cpuPermille: 1, network: true, strict: true)
-      job.approval = Approval(by: .admin, notSelf: true, expiresAfter: time)
       job.retention = Retention(completed: rule, failed: rule, cancelled: rule, keepLast: 1)
       job.pools = [PoolClaim(pool: "y", units: 1)]
       job.logs = LogPolicy(limitBytes: 1, overflow: .fail)
