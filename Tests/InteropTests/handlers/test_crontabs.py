@@ -58,7 +58,7 @@ class CrontabTests(NodeCase):
 
     def follow(self, answer):
         for command in answer["next"]:
-            self.ctl(*shlex.split(command)[1:], cwd=self.folder)
+            self.ctl(*shlex.split(command)[1:], "--timeout", "100s", cwd=self.folder)
 
     def jobs(self):
         return {job["command"]: job for job in self.api.ok("GET", "/jobs").get("jobs", [])}
