@@ -122,7 +122,8 @@ def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str,
 
 def print_table(results: dict[str, dict]) -> None:
     print(
-        f"{'work':9}{'node':9}" + "".join(f"{name:>14}{'loop':>11}{'other':>11}" for name in MEASURES)
+        f"{'work':9}{'node':9}"
+        + "".join(f"{name:>14}{'loop':>11}{'other':>11}" for name in MEASURES)
     )
     for work, roles in results.items():
         for role, counts in roles.items():
