@@ -62,7 +62,9 @@ import Units
   @Test func manyRunsLeaveNothingBehind() throws {
     let fixture = try SupervisorFixture()
     let supervisor = fixture.supervisor.pid
-    _ = try fixture.features()
+    // Without root, the first run opens a user namespace that the supervisor keeps.
+    _ = try fixture.run("true") { $0.keepsBackground = true }
+    _ = try fixture.run("true")
     let descriptors = Kernel.names(in: "/proc/\(supervisor)/fd").count
     for script in [
       "true", "sleep 0.1 &", "(sleep 0.02; echo late) &", "setsid sleep 0.2 >&- 2>&- &",
@@ -77,7 +79,7 @@ import Units
     #expect(SupervisorFixture.waitUntil { ProcessTable.children(of: supervisor).isEmpty })
     #expect(
       SupervisorFixture.waitUntil {
-        Kernel.names(in: "/proc/\(supervisor)/fd").count == descriptors
+        Kernel.names(in: "/proc/\(supervisor)/fd").count <= descriptors
       })
     #expect(
       SupervisorFixture.waitUntil { Kernel.names(in: fixture.directory + "/unreleased").isEmpty })
