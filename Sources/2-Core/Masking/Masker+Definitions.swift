@@ -9,17 +9,20 @@ extension Masker {
 
   /// - Parameter key: the name of the member that holds the value.
   public func mask(_ json: JSON, key: String = "") -> JSON {
+    maskByName(PasswordSchema(root: json)?.hidingDefaults() ?? json, key: key)
+  }
+
+  private func maskByName(_ json: JSON, key: String) -> JSON {
     // In a JSON Schema, `default` holds a value of the property that contains it.
     func name(of member: JSON.Member) -> String {
-      guard member.key == "default" else { return member.key }
-      return json.marksPassword ? "password" : key
+      member.key == "default" && json["enum"] == nil ? key : member.key
     }
     return switch json {
     case .string(let text): .string(mask(text, named: key))
     case .number where PasswordName(key) == .password: .string(Masker.marker)
-    case .array(let items): .array(items.map { mask($0, key: key) })
+    case .array(let items): .array(items.map { maskByName($0, key: key) })
     case .object(let members):
-      .object(members.map { JSON.Member($0.key, mask($0.value, key: name(of: $0))) })
+      .object(members.map { JSON.Member($0.key, maskByName($0.value, key: name(of: $0))) })
     default: json
     }
   }
@@ -50,12 +53,5 @@ extension Masker {
       (all.changes[index].before, all.changes[index].after) = (shown.before, shown.after)
     }
     return all
-  }
-}
-
-extension JSON {
-  /// Whether this JSON Schema describes a password.
-  package var marksPassword: Bool {
-    self["format"] == .string("password") || self["writeOnly"] == .bool(true)
   }
 }

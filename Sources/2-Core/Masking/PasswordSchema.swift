@@ -1,25 +1,29 @@
-import Masking
-import Messages
-import Units
+package import Messages
+package import Units
 
 /// A JSON Schema that marks values with `"format": "password"` or `"writeOnly": true`. When in
 /// doubt, a value is hidden: every branch and every name pattern is treated as if it applied.
-struct PasswordSchema: Sendable {
+package struct PasswordSchema: Sendable {
   /// The maximum number of keywords and properties to examine for one document. Beyond this limit,
   /// the rest of the document is hidden.
   private static let maxWork = 1_000_000
 
   private let root: JSON
   /// The keys or indices that lead to the value that the schema describes. Nil matches any key.
-  var path: [String?]
+  package var path: [String?]
 
   /// Returns nil if the schema marks no passwords.
-  init?(_ source: Bytes, under path: [String?] = []) {
-    guard let root = try? JSON(parsing: source), Self.marksAny(root) else { return nil }
+  package init?(_ source: Bytes, under path: [String?] = []) {
+    guard let root = try? JSON(parsing: source) else { return nil }
+    self.init(root: root, under: path)
+  }
+
+  init?(root: JSON, under path: [String?] = []) {
+    guard Self.marksAny(root) else { return nil }
     (self.root, self.path) = (root, path)
   }
 
-  func hiding(in json: JSON) -> JSON {
+  package func hiding(in json: JSON) -> JSON {
     var work = 0
     func follow(_ json: JSON, _ rest: ArraySlice<String?>) -> JSON {
       guard let step = rest.first else { return hiding(in: json, by: [root], &work) }
@@ -29,7 +33,25 @@ struct PasswordSchema: Sendable {
   }
 
   /// Returns whether the schema marks this property as a password.
-  func marks(_ key: String) -> Bool { hiding(in: .object([JSON.Member(key, .null)]))[key] != .null }
+  package func marks(_ key: String) -> Bool {
+    hiding(in: .object([JSON.Member(key, .null)]))[key] != .null
+  }
+
+  /// Hides the passwords in every `default` of the schema itself. A default among the choices of an
+  /// `enum` stays, because the choices are visible anyway.
+  func hidingDefaults() -> JSON {
+    var work = 0
+    func visit(_ schema: JSON) -> JSON {
+      schema.mapChildren { key, value in
+        guard key == "default", schema["enum"] == nil, value != .string("") else {
+          return visit(value)
+        }
+        // This may also be a property with the name "default".
+        return hiding(in: visit(value), by: [schema], &work)
+      }
+    }
+    return visit(root)
+  }
 
   private static func marksAny(_ schema: JSON) -> Bool {
     schema.marksPassword || schema.children.contains(where: marksAny)
@@ -84,6 +106,10 @@ struct PasswordSchema: Sendable {
 }
 
 extension JSON {
+  fileprivate var marksPassword: Bool {
+    self["format"] == .string("password") || self["writeOnly"] == .bool(true)
+  }
+
   fileprivate var children: [JSON] {
     switch self {
     case .array(let items): items

@@ -58,6 +58,34 @@ import Units
     #expect((try? text.restoring(edited, field: "payload")) == saved)
   }
 
+  @Test(arguments: [
+    ##""$ref":"#/$defs/pin""##, #""anyOf":[{"format":"password"},{"type":"null"}]"#,
+    #""writeOnly":true"#,
+  ])
+  func markedDefaultIsUsedButNeverShown(mark: String) throws {
+    let schema = """
+      {"$defs":{"pin":{"writeOnly":true}},"required":["pin"],\
+      "properties":{"pin":{"type":"string",\(mark),"default":"hunter"}}}
+      """
+    let job = Job(name: "j", payloadSchema: Bytes(schema.utf8))
+    let form = try #require(PayloadFields(schema: job.payloadSchema))
+    let shown =
+      try (JobEditor.fields(job) + form.fields).map(\.initial) + [PortableJob(job, []).file()]
+    #expect(shown.filter { $0.contains("hunter") } == [])
+    #expect(form.fields.map(\.isRequired) == [false])
+    let payload = try form.payload(
+      FormValues(fields: form.fields, input: Parameters(), isPosted: true))
+    #expect(String(decoding: payload, as: UTF8.self) == #"{"pin":"hunter"}"#)
+  }
+
+  @Test func choiceWithAPasswordsNameKeepsItsDefault() {
+    let schema = """
+      {"properties":{"USE_TOKEN":{"type":"string","enum":["yes","no"],"default":"yes","x-variable":true}}}
+      """
+    #expect(
+      Job(name: "j", payloadSchema: Bytes(schema.utf8)).shownParameters == ["USE_TOKEN=*yes|no"])
+  }
+
   @Test func jobFormHidesVariables() throws {
     var job = Job(name: "j")
     job.environment = [Label("A", "1"), Label("DB_PASSWORD", "two words")]

@@ -17,6 +17,8 @@ struct PayloadFields: Sendable {
     let field: Field
     /// Whether empty text is a value. Otherwise a parameter that the user cleared would get its default.
     var keepsEmpty = false
+    /// The value of an empty field, if the page must not contain it and the node does not apply it.
+    var hiddenDefault: JSON?
   }
 
   /// The maximum number of fields. Together with their fingerprints, they must stay below the limit
@@ -62,6 +64,7 @@ struct PayloadFields: Sendable {
     for property in properties {
       let text = values[property.field.name]
       guard property.keepsEmpty || !(property.kind == .string ? text : text.trimmed).isEmpty else {
+        if let value = property.hiddenDefault { members.append(JSON.Member(property.key, value)) }
         continue
       }
       do {
@@ -105,14 +108,18 @@ struct PayloadFields: Sendable {
     }
     if kind == .json, case .lines = control { hints.append("Enter JSON.") }
     let initial = kind == .string ? schema["default"]?.text : schema["default"]?.encoded
+    let hidesDefault = isPassword && choices == nil && initial?.isEmpty == false
+    if hidesDefault { hints.append("Leave it empty to use the default.") }
     // The field's name is the JSON pointer that a violation reports.
     let pointer = key.replacing("~", with: "~0").replacing("/", with: "~1")
     var field = Field(
-      "payload/" + pointer, schema["title"]?.text ?? key, control, initial ?? "",
+      "payload/" + pointer, schema["title"]?.text ?? key, control,
+      hidesDefault ? "" : initial ?? "",
       hint: hints.compactMap { $0 }.joined(separator: " "))
-    field.isRequired = isRequired
+    field.isRequired = isRequired && !hidesDefault
     return Property(
       key: key, kind: kind, field: field,
-      keepsEmpty: appliesDefault && kind == .string && !isPassword)
+      keepsEmpty: appliesDefault && kind == .string && !isPassword,
+      hiddenDefault: hidesDefault && !appliesDefault ? schema["default"] : nil)
   }
 }
