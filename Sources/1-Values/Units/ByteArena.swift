@@ -71,6 +71,7 @@
   public mutating func append(bigEndian value: UInt64) { append(littleEndian: value.byteSwapped) }
 
   /// Appends the value as LEB128, with seven bits in each byte and the lowest bits first.
+  @inlinable @inline(__always)
   public mutating func append(varint value: UInt64) {
     let target = unsafe reserve(10)
     var (rest, size) = (value, 0)

@@ -55,21 +55,18 @@ public struct Hash128: Hashable, Comparable, Sendable, CustomStringConvertible {
   /// Hashes three texts, each after its length in four little-endian bytes, usually on the stack.
   public init(ofTexts first: String, _ second: String, _ third: String) {
     let size = 12 + first.utf8.count + second.utf8.count + third.utf8.count
-    // The buffer has exactly the size of what is appended to it.
+    // The buffer has exactly the size of what is written to it.
     self = unsafe withUnsafeTemporaryAllocation(byteCount: size, alignment: 1) { buffer in
-      var end = 0
-      func append(_ text: consuming String) {
+      func write(_ text: consuming String, at start: Int) -> Int {
         text.withUTF8 { bytes in
           unsafe buffer.storeBytes(
-            of: UInt32(bytes.count).littleEndian, toByteOffset: end, as: UInt32.self)
-          unsafe UnsafeMutableRawBufferPointer(rebasing: buffer[(end + 4)...])
+            of: UInt32(bytes.count).littleEndian, toByteOffset: start, as: UInt32.self)
+          unsafe UnsafeMutableRawBufferPointer(rebasing: buffer[(start + 4)...])
             .copyMemory(from: UnsafeRawBufferPointer(bytes))
-          end += 4 + bytes.count
+          return start + 4 + bytes.count
         }
       }
-      append(first)
-      append(second)
-      append(third)
+      _ = write(third, at: write(second, at: write(first, at: 0)))
       return unsafe Hash128(of: UnsafeRawBufferPointer(buffer))
     }
   }

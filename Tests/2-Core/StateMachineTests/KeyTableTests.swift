@@ -63,6 +63,9 @@ extension SingleNode {
         }
         let expected = serials[fingerprint, default: []].map { $0 - floor }.filter { $0 >= 0 }
         if queue.indexes(of: fingerprint) != expected { mismatches += 1 }
+        if queue.contains(fingerprint, hash: fingerprint.hashValue) == expected.isEmpty {
+          mismatches += 1
+        }
       }
       for index in stride(from: 0, to: target, by: 37) where ids[index] != allIDs[floor + index] {
         mismatches += 1

@@ -54,6 +54,8 @@ struct BatchQueue: Sendable {
   private(set) var bytes = 0
   /// The sum of `Caller.load`.
   private(set) var load = 0
+  /// The capacity of a new batch. It follows the previous batch, because growing copies every command.
+  private var capacity = 1_024
 
   /// Whether the queue is a single open batch that contains only changes of definitions.
   var hasOnlyDefinitions: Bool {
@@ -66,7 +68,7 @@ struct BatchQueue: Sendable {
     while batches.isEmpty
       || !batches[batches.count - 1].append(command, caller, tasks, maximum: maximum)
     {
-      batches.append(Batch())
+      batches.append(Batch(commands: CommandBatch(reservingCapacity: capacity)))
     }
     bytes += command.size
     load += caller.load
@@ -81,6 +83,7 @@ struct BatchQueue: Sendable {
 
   mutating func popFirst() -> Batch? {
     guard let batch = batches.popFirst() else { return nil }
+    capacity = min(batch.commands.bytes.count + 768, 64 << 10)
     bytes -= batch.size
     load -= batch.callers.reduce(0) { $0 + $1.load }
     return batch

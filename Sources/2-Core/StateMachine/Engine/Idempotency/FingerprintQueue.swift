@@ -35,7 +35,18 @@ struct FingerprintQueue: Sendable {
 
   subscript(index: Int) -> UInt64 { elements[index].fingerprint }
 
-  func contains(_ fingerprint: UInt64) -> Bool { !indexes(of: fingerprint).isEmpty }
+  /// - Parameter hash: The fingerprint's `hashValue`. If this method computed it or allocated memory, a
+  ///   caller would first copy the queue out of its array (decision 0014).
+  @inline(__always)
+  func contains(_ fingerprint: UInt64, hash: Int) -> Bool {
+    var index = count > 0 ? newest(in: bucket(ofHash: hash)) : -1
+    while index >= 0 {
+      let element = elements[index]
+      if element.fingerprint == fingerprint { return true }
+      index = element.previous(from: index)
+    }
+    return false
+  }
 
   /// Returns the indexes of all elements that equal `fingerprint`, newest first.
   func indexes(of fingerprint: UInt64) -> [Int] {
@@ -90,8 +101,10 @@ struct FingerprintQueue: Sendable {
   // MARK: Buckets
 
   /// Uses the process's randomly seeded hash, so that clients cannot choose keys that fill one bucket.
-  private func bucket(of fingerprint: UInt64) -> Int {
-    let bucket = fingerprint.hashValue & (2 * Self.highestBit(of: bucketCount) - 1)
+  private func bucket(of fingerprint: UInt64) -> Int { bucket(ofHash: fingerprint.hashValue) }
+
+  private func bucket(ofHash hash: Int) -> Int {
+    let bucket = hash & (2 * Self.highestBit(of: bucketCount) - 1)
     return bucket < bucketCount ? bucket : Self.parent(of: bucket)
   }
 

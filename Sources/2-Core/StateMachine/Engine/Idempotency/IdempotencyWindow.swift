@@ -46,8 +46,9 @@ struct IdempotencyWindow: Sendable {
   /// Returns the records that may contain the key, oldest first. The key is in no other record.
   func candidates(for scope: Hash128) -> [RecordID] {
     var found: [RecordID] = []
+    let hash = scope.low.hashValue
     // Nearly every key is new, and `candidates` copies the whole queue (decision 0014).
-    for lane in lanes where queues[Int(lane.number)].fingerprints.contains(scope.low) {
+    for lane in lanes where queues[Int(lane.number)].fingerprints.contains(scope.low, hash: hash) {
       found += queues[Int(lane.number)].candidates(for: scope)
     }
     if found.count > 1 { found.sort() }

@@ -207,8 +207,9 @@ extension StateMachine {
       if let index = sessions.index(of: execution.session) {
         sessions[index].leases.append(execution.id)
       }
-      if execution.isSuspect { sessions.suspects.add(execution) }
-      if !execution.options.isEmpty { countRunning(execution, 1) }
+      // Passing on `execution` would make the compiler copy it for waiting executions too.
+      if execution.isSuspect { sessions.suspects.add(executions[slot]) }
+      if !execution.options.isEmpty { countRunning(executions[slot], 1) }
       setEndTimer(slot)
     } else {
       queues[execution.queue].waiting += 1
