@@ -234,15 +234,8 @@ struct FailpointCampaign: Sendable {
         await Load(cluster: cluster, job: "load").run(rate: 200, for: .seconds(4))
       }
       try await Task.sleep(for: .milliseconds(500))
-      // SIGKILL and not SIGSTOP: a stopped node would read the leader's messages from its sockets
-      // later.
-      for other in others { cluster.kill(other) }
-      try await Task.sleep(for: .milliseconds(150))
-      try await cluster.killAndWait(leader)
-      for other in others {
-        try await cluster.waitForExit(of: other)
-        try cluster.start(other)
-      }
+      try await strandEntry(at: leader, from: others, cluster)
+      for other in others { try cluster.start(other) }
       try await eventually("another leader", within: .seconds(10)) {
         others.contains(try await cluster.leader())
       }
@@ -261,6 +254,28 @@ struct FailpointCampaign: Sendable {
       coverage = cluster.coverage
     }
     return coverage
+  }
+
+  /// Kills all nodes once the leader has written an entry that the others have not.
+  private func strandEntry(at leader: Int, from others: [Int], _ cluster: LiveCluster) async throws
+  {
+    let stall = FailpointCase(point: "log.write", action: .power, hitNumber: 1)
+    for other in others { try cluster.arm(other, stall.setting) }
+    // The load may have ended, so these writes make sure that there are new entries.
+    var writes: [Task<EnqueueResponse, any Error>] = []
+    defer { for write in writes { write.cancel() } }
+    try await eventually("both followers stall before a write") {
+      writes.append(
+        Task {
+          try await cluster.write(Methods.ExecutionService.enqueue, EnqueueRequest(job: "load"))
+        })
+      try await Task.sleep(for: .milliseconds(200))
+      return others.allSatisfy { cluster.count(stall, $0) > 0 }
+    }
+    for other in others { try await cluster.killAndWait(other) }
+    // The leader began its own write before it sent the entry.
+    try await Task.sleep(for: .milliseconds(500))
+    try await cluster.killAndWait(leader)
   }
 
   /// A node fetches a damaged body from the others. Whatever fault hits the repair, the entry is
