@@ -111,7 +111,7 @@ def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str,
             for name in MEASURES:
                 counts[name] = counts[f"loop_{name}"] + counts[f"other_{name}"]
         results[work] = {
-            role: {name: round(count / (rounds * ROUND), 1) for name, count in counts.items()}
+            role: {name: round(count / (rounds * ROUND), 2) for name, count in counts.items()}
             for role, counts in sums.items()
         }
     after = cluster.control("status")
@@ -135,9 +135,13 @@ def print_table(results: dict[str, dict]) -> None:
             print(f"{work:9}{role:9}" + "".join(cells))
 
 
+def kind_of_build(fast: bool) -> str:
+    return platform.machine() + (" unoptimized" if fast else "")
+
+
 def check_or_write_budgets(results: dict[str, dict], write: bool, fast: bool) -> None:
     machines = json.loads(BUDGETS.read_text())
-    kind = platform.machine() + (" unoptimized" if fast else "")
+    kind = kind_of_build(fast)
     update = "tools/cost --write" + (" --fast" if fast else "")
     budgets = machines.setdefault(kind, {})
     counts = {
@@ -171,6 +175,10 @@ def check_or_write_budgets(results: dict[str, dict], write: bool, fast: bool) ->
 
 def main() -> None:
     options = parse()
+    kind = kind_of_build(options.fast)
+    if options.check and options.fast and kind not in json.loads(BUDGETS.read_text()):
+        print(f"tools/cost: skipped: no budgets for {kind}; run tools/cost --write --fast")
+        return
     if not shutil.which("valgrind"):
         fail("valgrind is missing: run tools/setup --cost", 69)
     if not options.bin:
