@@ -52,6 +52,19 @@ class Skips(Clone):
             ["cases.A.test_plain: needs root", "cases.A.test_prints: needs the host's cron"],
         )
 
+    def test_no_skips_holds_for_every_way_to_select_tests(self):
+        self.script("tools/swift-test", """echo '➜ Test a() skipped: "'"$4"'"'""")
+        self.write("tools/steps/steps.sh", "step_rest() { skip why; }\n")
+        for arguments, status in (
+            (["--filter", "on request", "--no-skips"], 0),
+            (["--filter", "needs root", "--no-skips"], 1),
+            (["--step", "languages", "--short", "--no-skips"], 64),
+            (["--step", "rest", "--record", "record"], 0),
+            (["--step", "rest", "--record", "record", "--no-skips"], 1),
+        ):
+            result = self.run_command("tools/test", "--no-setup", "--no-check", *arguments)
+            self.assertEqual(result.returncode, status, arguments)
+
     def test_steps_that_need_root_are_skipped_without_it(self):
         self.script("path/id", "echo 1000")
         self.write("tools/steps/steps.sh", "PATH=$PWD/path:$PATH\n")

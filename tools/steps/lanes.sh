@@ -192,5 +192,7 @@ finish() {
   read -r passed failed < <(total "$work"/*.counts)
   printf '\nthe run took %d s\n%d passed, %d failed%s\n' $((EPOCHSECONDS - started)) "$passed" "$failed" "$skipped"
   [ "$failed" -eq 0 ] || exit "${1:-1}"
+  # The record may hold skips of an earlier run that allowed them.
+  [ -z "$skipped" ] || [ "$may_skip" = yes ] || exit 1
   exit 0
 }

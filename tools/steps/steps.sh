@@ -75,7 +75,10 @@ step_build() {
   tools/build "${flags[@]}" 2>&1 >/dev/null | sed -uE '/^\[[0-9]+\/[0-9]+\] /d; /^warning: --multiroot-data-file /d'
 }
 
-step_filter() { tests tools/swift-test --bin ".build/${only:+only/$only/}debug" --filter "$filter"; }
+step_filter() {
+  tests tools/swift-test --bin ".build/${only:+only/$only/}debug" --filter "$filter"
+  sed -nE '/ skipped: "on request"$/d; s|^[^ ]+ Test (.*) skipped(: .*)?\.?$|tools/test: skipped: \1\2|p' "$output"
+}
 
 step_target() { if [ -n "$filter" ]; then step_filter; else swift_tests all; fi; }
 
@@ -273,7 +276,9 @@ describe failover slow failover "what clients see when the leader or all nodes a
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
   [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice consumer-kills)
-  if [ "$full" = yes ] && is_root; then scenarios+=(power-cut clock-jump stop-cut-off); fi
+  if [ "$full" = yes ]; then
+    if is_root; then scenarios+=(power-cut clock-jump stop-cut-off); else skip "power, clocks and partitions need root"; fi
+  fi
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 
