@@ -25,10 +25,11 @@ import Units
 
   @Test(arguments: [false, true]) func burstLeavesNoMemoryBehind(rebuilds: Bool) {
     var heap = TimerHeap()
-    let count = 100_000
+    let count = 20_000
     for number in 1...count {
       heap.insert(Instant(seconds: Int64(number)), RecordID(UInt64(number)), Int32(number))
     }
+    #expect(heap.items.chunkCounts.count > 3)
     if rebuilds {
       heap.rebuild { Int($0.slot) > count - 10 }
     } else {
