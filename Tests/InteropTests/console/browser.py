@@ -39,7 +39,8 @@ def chromium():
     names = "".join(f"MAP {host} 127.0.0.1, " for host in (FOREIGN_HOST, PROXY_HOST))
     names += "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
     browser = playwright.chromium.launch(
-        executable_path=shutil.which("chromium"),
+        # The full browser spends more time on each profile's invisible window than on our pages.
+        executable_path=shutil.which("chromium-headless-shell"),
         args=["--no-sandbox", "--no-proxy-server", f"--host-resolver-rules={names}"],
     )
     atexit.register(browser.close)
