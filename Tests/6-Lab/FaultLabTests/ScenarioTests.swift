@@ -10,6 +10,14 @@ struct ScenarioTests {
     try Scenario(parsing: text, path: "dir/some.scenario")
   }
 
+  @Test(arguments: [("40ms", 40.0), ("40ms + 4 writes", 50)])
+  func limitGrowsWithTheMedianLatency(text: String, bound: Double) throws {
+    let scenario = try parse("load enqueue 5/s\nexpect gap-p50 <= \(text)")
+    var statistics = Statistics()
+    statistics.latencyP50 = 2.5
+    #expect(scenario.limits.map { $0.bound(in: statistics) } == [bound])
+  }
+
   @Test func readsEveryKindOfStatement() throws {
     let scenario = try parse(
       """
@@ -112,6 +120,7 @@ struct ScenarioTests {
     Refusal(line: "disk ext4 1MiB", says: "too small"),
     Refusal(line: "expect gap-p98 <= 5ms", says: "did you mean 'gap-p99'"),
     Refusal(line: "expect gap-p99 = 5ms", says: "invalid operator '=' for 'gap-p99': use '<='"),
+    Refusal(line: "expect gap-p99 <= 5ms + 4", says: "use '+ 4 writes'"),
     Refusal(line: "expect gap-p99 <= 5", says: "invalid duration '5'"),
     Refusal(line: "load workers 2 dying 2s", says: "expected 'every'"),
     Refusal(line: "load workers 2 dying every 1ms", says: "must be at least 200ms"),

@@ -93,10 +93,10 @@ public struct RunReport: Sendable {
     }
     var brokenLimits: [BrokenLimit] = []
     for limit in scenario.limits {
-      let was = statistics.value(limit.statistic)
-      if was.map({ $0 > limit.maximum }) ?? true {
+      let (was, maximum) = (statistics.value(limit.statistic), limit.bound(in: statistics))
+      if was.map({ $0 > maximum }) ?? true {
         brokenLimits.append(
-          BrokenLimit(statistic: limit.statistic, maximum: limit.maximum, was: was))
+          BrokenLimit(statistic: limit.statistic, maximum: maximum, was: was))
       }
     }
     return RunReport(

@@ -108,7 +108,13 @@ public struct Scenario: Hashable, Sendable {
     public var statistic: Statistic
     /// In milliseconds if the statistic is a time, and otherwise a count.
     public var maximum: Double
+    /// How many times the run's median latency is added to `maximum`, to allow for the machine's speed.
+    public var writes = 0
     public var line: Int
+
+    func bound(in statistics: Statistics) -> Double {
+      maximum + Double(writes) * (statistics.latencyP50 ?? 0)
+    }
   }
 
   /// A value that a run measures and that a scenario may limit.

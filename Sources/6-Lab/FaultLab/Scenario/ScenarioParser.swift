@@ -160,7 +160,14 @@ extension Scenario {
       statistic.isTime
       ? Double(try line.duration().microseconds) / 1_000
       : Double(try line.number(in: 0...1_000_000_000, "occurrences"))
-    return Limit(statistic: statistic, maximum: maximum, line: line.number)
+    var writes = 0
+    if statistic.isTime, line.hasWord("+") {
+      writes = try line.number(in: 1...100, "writes")
+      guard line.hasWord("writes") else {
+        throw line.wrong("missing unit: use '+ \(writes) writes'")
+      }
+    }
+    return Limit(statistic: statistic, maximum: maximum, writes: writes, line: line.number)
   }
 
   /// Checks the rules that involve several lines.
