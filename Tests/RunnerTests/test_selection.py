@@ -10,6 +10,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PREPARATION = {"libraries", "setup", "build"}
+SIMULATE = """#!/bin/sh
+timeout 60 sh -c 'until [ -e "$AWAITED" ]; do sleep 0.05; done' && echo "$@"
+"""
 
 
 class Clone(unittest.TestCase):
@@ -148,6 +151,20 @@ class Continuation(Clone):
     def test_a_failure_in_idle_time_counts(self):
         status, ran, last = self.run_ci(simulator="sleep 1; tests false")
         self.assertEqual((status, last), (1, f"{len(ran) - 1} passed, 1 failed"))
+
+    def test_the_simulator_stops_early_only_if_ci_waits_for_it(self):
+        (self.root / "tools/simulate").write_text(SIMULATE)
+        self.write("tools/steps/steps.sh", "step_build() { :; }\n")
+        self.write("tools/steps/steps.sh", "steps=(simulator)\n")
+        for arguments, last in (["--slow"], 39), (["--step", "simulator", "--short"], 199):
+            output = self.output(
+                *("tools/test", "--no-setup", "--record", f"record{last}", *arguments),
+                CARILLON_SAMPLE="0",
+                AWAITED="record39/idle-time-ended",
+            )
+            ranges = re.findall(r"^--debug --no-build --seeds (\d+)\.\.(\d+)", output, re.M)
+            seeds = [seed for a, b in ranges for seed in range(int(a), int(b) + 1)]
+            self.assertEqual(seeds, list(range(last + 1)))
 
     def test_a_skip_fails_only_in_ci(self):
         for command, failed in (

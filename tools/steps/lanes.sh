@@ -131,7 +131,14 @@ run_idle_step() {
   run_step "$1" held
 }
 
-wait_for_idle_time() { [ -z "${idle_group:-}" ] || wait_for_lane "$idle_group" " $idle_step"; }
+wait_for_idle_time() {
+  [ -n "${idle_group:-}" ] || return 0
+  touch "$work/idle-time-ended"
+  wait_for_lane "$idle_group" " $idle_step"
+}
+
+# Succeeds once the run waits only for the step in idle time, which should then finish soon.
+has_idle_time_ended() { [ -e "$work/idle-time-ended" ]; }
 
 # Ends the run if the setup, the check or the build has failed, because the tests depend on those steps.
 stop_on_failure() {

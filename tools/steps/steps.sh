@@ -117,16 +117,20 @@ step_seeds() {
 # The slow steps
 
 # CI cannot tell which commits are new, so it runs these seeds whether or not the core logic has changed.
-describe simulator slow simulator "200 more seeds chosen by the commit hash, and equal traces under two hash seeds" \
+describe simulator slow simulator "40 to 200 more seeds chosen by the commit hash, and equal traces under two hash seeds" \
   "2,000 seeds in an optimized build, and equal traces in both builds for 24 seeds"
 step_simulator() {
   local block=$(($(sample_below 100) / 10))
-  local first=$((block * 200))
+  local first=$((block * 200)) seed
   if [ "$full" = yes ]; then
     tests tools/simulate --seeds 0..1999
     tests tools/simulate --determinism --seeds 0..23
   else
-    tests tools/simulate --debug --no-build --seeds $first..$((first + 199))
+    for ((seed = first; seed < first + 200; seed += 10)); do
+      if [ $seed -ge $((first + 40)) ] && has_idle_time_ended; then break; fi
+      tests tools/simulate --debug --no-build --seeds $seed..$((seed + 9))
+    done
+    echo "ran $((seed - first)) seeds"
     tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))
   fi
 }
