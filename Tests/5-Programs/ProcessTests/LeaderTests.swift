@@ -45,6 +45,11 @@ extension ProcessTests {
           try await Task.sleep(for: .seconds(1))
           let leader = try await cluster.leader()
           #expect(try await cluster.stop(leader, within: .seconds(8)) == 0)
+          // An election after its exit would also spare the clients, so only the log shows the handover.
+          let last = cluster.log(leader).split(separator: "\n").last {
+            $0.contains("leader changed") || $0.contains("cannot transfer leadership before")
+          }
+          #expect(last?.contains("leader=n\(leader + 1)") == false, "it exited as the leader")
           try cluster.start(leader)
           return await load.value
         }
