@@ -47,8 +47,9 @@ struct FailpointCampaign: Sendable {
           var samples: [Load.Sample] = []
           var first: UInt64 = 1
           while !isOver.withLock({ $0 }) {
-            samples += await Load(cluster: cluster, job: "load", padding: 4_096).run(
-              rate: 120, for: .seconds(1), first: first)
+            // A higher rate overloads unoptimized nodes, and transfers of leadership then time out.
+            samples += await Load(cluster: cluster, job: "load", padding: 12_288).run(
+              rate: 40, for: .seconds(1), first: first)
             first += 1_000
           }
           return samples
