@@ -86,6 +86,35 @@ import Units
       Job(name: "j", payloadSchema: Bytes(schema.utf8)).shownParameters == ["USE_TOKEN=*yes|no"])
   }
 
+  @Test(arguments: [
+    (#""type":"string""#, #""postgres://app:hunter@db""#),
+    (#""properties":{"pin":{"writeOnly":true}}"#, #"{"pin":"hunter","n":1}"#),
+  ])
+  func passwordInsideADefaultIsUsedButNeverShown(keywords: String, value: String) throws {
+    let schema = #"{"properties":{"db":{\#(keywords),"default":\#(value)}}}"#
+    let form = try #require(PayloadFields(schema: Bytes(schema.utf8)))
+    #expect(form.fields.map { $0.initial.contains("hunter") } == [false])
+    let values = FormValues(fields: form.fields, input: Parameters(), isPosted: true)
+    let payload = try form.payload(values.restoringPasswords())
+    #expect(String(decoding: payload, as: UTF8.self) == #"{"db":\#(value)}"#)
+  }
+
+  @Test(
+    arguments: [
+      ("P=*** b P=*** a", nil), ("P=*** b", nil), ("x P=*** a P=*** b", "x P=1 a P=2 b"),
+      ("P=*** x y P=*** b", "P=1 x y P=2 b"),
+    ] as [(String, String?)])
+  func linesThatLookAlikeNeverSwapTheirPasswords(edited: String, saved: String?) {
+    let text = HiddenText(stored: "P=1\na\nP=2\nb", shown: "P=***\na\nP=***\nb")
+    let restored = try? text.restoring(edited.replacing(" ", with: "\n"), field: "command")
+    #expect(restored == saved?.replacing(" ", with: "\n"))
+  }
+
+  @Test(arguments: [("a=b", true), ("a=***", false)])
+  func commandWithAHiddenValueIsNotOffered(argument: String, isOffered: Bool) {
+    #expect(CLICommand("run", "j", argument).html.isEmpty != isOffered)
+  }
+
   @Test func jobFormHidesVariables() throws {
     var job = Job(name: "j")
     job.environment = [Label("A", "1"), Label("DB_PASSWORD", "two words")]

@@ -1,3 +1,4 @@
+import Masking
 import Messages
 import Units
 
@@ -91,7 +92,8 @@ struct CLICommand: Sendable {
 
   var html: HTML {
     let text = text
-    guard text.utf8.count <= CLICommand.maxBytes else { return "" }
+    // A copied command would pass the marker in place of the password.
+    guard text.utf8.count <= CLICommand.maxBytes, !text.contains(Masker.marker) else { return "" }
     return #"<p class="hint">Equivalent command</p><pre class="command">\#(text)</pre>"#
   }
 

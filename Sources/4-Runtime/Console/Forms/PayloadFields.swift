@@ -14,7 +14,7 @@ struct PayloadFields: Sendable {
   private struct Property: Sendable {
     let key: String
     let kind: Kind
-    let field: Field
+    var field: Field
     /// Whether empty text is a value. Otherwise a parameter that the user cleared would get its default.
     var keepsEmpty = false
     /// The value of an empty field, if the page must not contain it and the node does not apply it.
@@ -52,8 +52,16 @@ struct PayloadFields: Sendable {
       guard room > 0 else { return nil }
       let isRequired = required.contains(.string(member.key))
       let isPassword = passwords?.marks(member.key) == true || PasswordName(member.key) != nil
-      properties.append(
-        PayloadFields.property(member.key, schema, isRequired: isRequired, isPassword: isPassword))
+      var property = PayloadFields.property(
+        member.key, schema, isRequired: isRequired, isPassword: isPassword)
+      // A default may also contain a password, as a URL or an object can.
+      if !isPassword, schema["enum"] == nil, schema["const"] == nil, let value = schema["default"] {
+        let payload = JSON.object([JSON.Member(member.key, value)])
+        let shown = Masker().mask(passwords?.hiding(in: payload) ?? payload)[member.key] ?? value
+        let text = property.kind == .string ? shown.text : shown.encoded
+        property.field = property.field.hiding { text ?? $0 }
+      }
+      properties.append(property)
     }
     self.properties = properties
   }

@@ -70,10 +70,15 @@ struct HiddenText: Sendable {
     if items.count == shown.count, edited.count == 1, places[items[edited[0]]] == nil {
       return try items.indices.map { try restore(items[$0], shown[$0], stored[$0]) }
     }
+    let head = zip(items, shown).prefix { $0 == $1 }.count
+    let tail = zip(items[head...].reversed(), shown[head...].reversed()).prefix { $0 == $1 }.count
+    let changed = head..<items.count - tail
     var restored = items
     for (item, indices) in Dictionary(grouping: items.indices, by: { items[$0] }) {
       let values = try places[item]?.map { stored[$0] } ?? [restore(item, nil, nil)]
-      guard values.count == indices.count || Set(values).count == 1 else { throw StrayMarker() }
+      // Items that look alike but hide different values can be told apart only if none may have moved.
+      let isInPlace = values.count == indices.count && !indices.contains { changed.contains($0) }
+      guard isInPlace || Set(values).count == 1 else { throw StrayMarker() }
       for (number, index) in indices.enumerated() {
         restored[index] = values[number % values.count]
       }
