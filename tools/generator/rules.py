@@ -79,8 +79,12 @@ class Rules:
                 resource = next(
                     other for other in message.fields if other.type_name in self.by_name
                 )
-                numbers = [other.number for other in self.by_name[resource.type_name].fields]
-                assert max(numbers) < MAX_MASKED, resource.type_name
+                last = max(self.by_name[resource.type_name].fields, key=lambda other: other.number)
+                if last.number >= MAX_MASKED:
+                    raise SystemExit(
+                        f"{resource.type_name}.{last.name} has the number {last.number}, which an "
+                        f"update mask cannot select: use a number below {MAX_MASKED}"
+                    )
                 return field.number, resource.number
         return 0, 0
 
