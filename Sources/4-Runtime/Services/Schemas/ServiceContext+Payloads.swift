@@ -34,7 +34,7 @@ extension Payloads {
     self.init(jobs: jobs, size: payload.bytes.count, list: { jobs.map { ($0, payload) } })
   }
 
-  init(_ request: EnqueueRequest, size: Int) {
+  init(_ request: borrowing EnqueueRequest, size: Int) {
     let payload = Payload(bytes: request.payload, contentType: request.contentType)
     self.init(ofJobs: .one((.nameOrID(request.job), payload)), size: payload.bytes.count)
     guard !request.children.isEmpty else { return }
