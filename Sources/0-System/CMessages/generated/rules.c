@@ -1596,8 +1596,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 35, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 231, 4, 1, 0},
+  {11, 36, 3, 0, 0},
+  {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 36, 3, 0, 0},
+  {65535, 37, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1606,7 +1608,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 37, 3, 0, 0},
+  {65535, 38, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 4, 0},
   {65535, 0, 2, 4, 0},
@@ -1644,6 +1646,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 233, 4, 1, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 1, 0},
+  {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 230, 4, 1, 0},
   {65535, 0, 1, 0, 0},
@@ -1675,7 +1678,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 38, 3, 0, 0},
+  {65535, 39, 3, 0, 0},
   {65535, 230, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1698,7 +1701,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
-  {9, 39, 3, 32, 0},
+  {9, 40, 3, 32, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1900,7 +1903,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
-  {9, 40, 3, 0, 0},
+  {9, 41, 3, 0, 0},
   {9, 260, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2069,9 +2072,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 41, 3, 0, 0},
-  {65535, 0, 0, 0, 0},
   {65535, 42, 3, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 43, 3, 0, 0},
   {65535, 0, 0, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2180,7 +2183,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 43, 3, 0, 0},
+  {10, 44, 3, 0, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
@@ -2191,7 +2194,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 44, 3, 0, 0},
+  {65535, 45, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
   {65535, 320, 4, 0, 0},
@@ -2296,7 +2299,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 45, 3, 0, 0},
+  {1, 46, 3, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2328,7 +2331,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 347, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 46, 3, 0, 0},
+  {1, 47, 3, 0, 0},
   {1, 0, 0, 1, 0},
   {1, 320, 4, 0, 0},
   {1, 320, 4, 0, 0},
@@ -2368,7 +2371,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 47, 3, 0, 0},
+  {65535, 48, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2409,7 +2412,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 48, 3, 0, 0},
+  {1, 49, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2457,7 +2460,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {10, 49, 3, 0, 0},
+  {10, 50, 3, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2569,7 +2572,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 50, 3, 0, 0},
+  {9, 51, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
@@ -2604,7 +2607,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 51, 3, 0, 0},
+  {65535, 52, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -4387,6 +4390,8 @@ const char *const carillon_field_names[] = {
   "transport",
   "console_url",
   "certificates",
+  "impairment",
+  "sync_duration",
   NULL,
   "use",
   "subject",
@@ -4435,6 +4440,7 @@ const char *const carillon_field_names[] = {
   "alerts",
   "alert_counts",
   "warning_details",
+  "stall_duration",
   NULL,
   "members",
   "configuration_index",
@@ -5814,200 +5820,200 @@ const carillon_message_rule carillon_message_rules[] = {
   {1537, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
   {1540, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
   {1544, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1547, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1594, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1599, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1603, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1610, 32, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1642, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1642, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1646, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1655, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1659, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1664, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1672, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1676, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1678, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1682, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1684, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1688, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1694, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1698, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1704, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1708, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1711, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1715, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1715, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1721, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1743, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1746, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1748, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1753, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1755, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1757, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1763, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1772, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1780, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1786, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1790, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1795, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1798, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1802, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1805, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1812, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1817, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1825, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1834, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1872, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1875, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1877, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1882, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1885, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1890, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1894, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1939, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1942, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1944, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1949, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1952, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1957, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1961, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1965, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1967, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1972, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1978, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1982, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1985, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1988, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1994, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1996, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1998, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2000, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2005, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2010, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2014, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2018, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2021, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2027, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2029, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2032, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2034, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2038, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2041, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2046, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2052, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2055, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2059, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2063, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2082, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2086, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2091, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2093, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2095, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2097, 75, 65535, 0, 0}, /* carillon.v1.Job */
-  {2172, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2185, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2193, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2197, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2200, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2203, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2208, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2211, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2214, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2217, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2219, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2226, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2231, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2239, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2244, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2268, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2273, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2276, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2279, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2287, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2292, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2297, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2300, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2304, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2316, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2322, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2324, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2330, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2335, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2338, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2342, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2356, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2361, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2363, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2370, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2374, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2376, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2379, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2385, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2391, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2393, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2395, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2398, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2403, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2426, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2434, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2441, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2445, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2458, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2463, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2471, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2473, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2478, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2487, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2489, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2494, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2498, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2501, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2505, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2510, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2514, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2517, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2520, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2527, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2534, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2559, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2581, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2611, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2611, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2616, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2619, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2621, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2624, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2627, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2632, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2636, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2642, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2645, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2648, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2650, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2652, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2654, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2675, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2678, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2680, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2685, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2688, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2693, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2697, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2699, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2701, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2705, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2709, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2714, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2717, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2721, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2726, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2728, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2732, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2777, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2777, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2782, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2785, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1547, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1596, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1601, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1605, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1612, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1645, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1645, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1649, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1658, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1662, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1667, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1675, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1679, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1681, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1685, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1687, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1691, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1697, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1701, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1707, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1711, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1714, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1718, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1718, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1724, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1746, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1749, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1751, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1756, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1758, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1760, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1766, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1775, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1783, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1789, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1793, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1798, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1801, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1805, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1808, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1815, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1820, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1828, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1837, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1875, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1878, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1880, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1885, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1888, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1893, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1897, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1942, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1945, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1947, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1952, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1955, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1960, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1964, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1968, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1970, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1975, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1981, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1985, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1988, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1991, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1997, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1999, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2001, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2003, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2008, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2013, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2017, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2021, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2024, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2030, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2032, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2035, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2037, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2041, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2044, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2049, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2055, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2058, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2062, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2066, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2085, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2089, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2094, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2096, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2098, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2100, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2175, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2188, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2196, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2200, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2203, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2206, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2211, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2214, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2217, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2220, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2222, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2229, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2234, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2242, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2247, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2271, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2276, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2279, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2282, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2290, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2295, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2300, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2303, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2307, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2319, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2325, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2327, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2333, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2338, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2341, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2345, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2359, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2364, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2366, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2373, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2377, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2379, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2382, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2388, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2394, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2396, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2398, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2401, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2406, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2429, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2437, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2444, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2448, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2461, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2466, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2474, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2476, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2481, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2490, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2492, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2497, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2501, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2504, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2508, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2513, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2517, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2520, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2523, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2530, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2537, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2562, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2584, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2614, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2614, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2619, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2622, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2624, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2627, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2630, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2635, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2639, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2645, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2648, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2651, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2653, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2655, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2657, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2678, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2681, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2683, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2688, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2691, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2696, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2700, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2702, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2704, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2708, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2712, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2717, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2720, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2724, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2729, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2731, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2735, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2780, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2780, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2785, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2788, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6080,6 +6086,9 @@ const uint16_t carillon_value_rules[] = {
   10,
   10,
   10,
+  11,
+  11,
+  11,
   0,
   1,
   1,
@@ -6299,6 +6308,12 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   0,
+  11,
+  11,
+  11,
+  11,
+  11,
+  0,
   65535,
   65535,
   65535,
@@ -6310,6 +6325,8 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   65535,
+  11,
+  11,
   0,
   65535,
   65535,
@@ -6443,6 +6460,9 @@ const char *const carillon_value_names[] = {
   "IDEMPOTENCY_KEYS_HIGH",
   "STEP_JOB_MISSING",
   "OVERLOADED",
+  "NO_PROGRESS",
+  "MEMBER_IMPAIRED",
+  "SLOW_SYNCS",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -6661,6 +6681,12 @@ const char *const carillon_value_names[] = {
   "PLAINTEXT",
   "MIXED",
   "TLS",
+  "IMPAIRMENT_UNSPECIFIED",
+  "LOG_SYNC",
+  "STATE_WRITE",
+  "STATE_READ",
+  "EVENT_LOOP",
+  "REPLICATION",
   "USE_UNSPECIFIED",
   "NODE",
   "INTERMEDIATE",
@@ -6673,6 +6699,8 @@ const char *const carillon_value_names[] = {
   "UNREACHABLE_RECIPIENT",
   "LAGGING_CONSUMER",
   "EXPIRING_TOKEN",
+  "NO_PROGRESS",
+  "IMPAIRED_NODE",
   "STEP_UNSPECIFIED",
   "EXPECTED",
   "CATCHING_UP",
@@ -6738,57 +6766,58 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 9}, /* carillon.v1.Access.Role */
-  {9, 60}, /* carillon.v1.Warning.Code */
-  {69, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {72, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {75, 7}, /* carillon.v1.Deduplication.Conflict */
-  {82, 4}, /* carillon.v1.Target.Mode */
-  {86, 3}, /* carillon.v1.Isolation.Mode */
-  {89, 9}, /* carillon.v1.NotifyPolicy.Kind */
-  {98, 6}, /* carillon.v1.JobHealth.State */
-  {104, 10}, /* carillon.v1.JobHealth.Reason */
-  {114, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {117, 11}, /* carillon.v1.Operation.Kind */
-  {128, 6}, /* carillon.v1.Operation.State */
-  {134, 10}, /* carillon.v1.Execution.State */
-  {144, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {148, 11}, /* carillon.v1.Execution.Origin */
-  {159, 21}, /* carillon.v1.Waiting.Reason */
-  {180, 5}, /* carillon.v1.Waiting.Subject */
-  {185, 9}, /* carillon.v1.Attempt.Outcome */
-  {194, 5}, /* carillon.v1.ApprovalState.Decision */
-  {199, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {206, 4}, /* carillon.v1.LogLine.Stream */
-  {210, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {215, 7}, /* carillon.v1.Schedule.Overlap */
-  {222, 4}, /* carillon.v1.Schedule.CatchUp */
-  {226, 8}, /* carillon.v1.Interval.Unit */
-  {234, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {238, 11}, /* carillon.v1.Skip.Reason */
-  {249, 5}, /* carillon.v1.Hold.Scope */
-  {254, 3}, /* carillon.v1.LogChunk.Compression */
-  {257, 3}, /* carillon.v1.CrashReport.Evidence */
-  {260, 6}, /* carillon.v1.Worker.State */
-  {266, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {271, 8}, /* carillon.v1.ClusterMember.Role */
-  {279, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {283, 4}, /* carillon.v1.ClusterMember.Transport */
-  {287, 6}, /* carillon.v1.CertificateTerm.Use */
-  {293, 6}, /* carillon.v1.Alert.Kind */
-  {299, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {303, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {307, 4}, /* carillon.v1.Consumer.Mode */
-  {311, 3}, /* carillon.v1.Host.State */
-  {314, 4}, /* carillon.v1.Host.AwayReason */
-  {318, 4}, /* carillon.v1.FlowStep.When */
-  {322, 8}, /* carillon.v1.JobRevision.Cause */
-  {330, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {334, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {339, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {343, 3}, /* carillon.v1.Module.State */
-  {346, 4}, /* carillon.v1.Module.Route.SignatureScheme */
-  {350, 3}, /* carillon.v1.NoticeChannel.Format */
-  {353, 7}, /* carillon.v1.JobNotice.State */
+  {9, 63}, /* carillon.v1.Warning.Code */
+  {72, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {75, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {78, 7}, /* carillon.v1.Deduplication.Conflict */
+  {85, 4}, /* carillon.v1.Target.Mode */
+  {89, 3}, /* carillon.v1.Isolation.Mode */
+  {92, 9}, /* carillon.v1.NotifyPolicy.Kind */
+  {101, 6}, /* carillon.v1.JobHealth.State */
+  {107, 10}, /* carillon.v1.JobHealth.Reason */
+  {117, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {120, 11}, /* carillon.v1.Operation.Kind */
+  {131, 6}, /* carillon.v1.Operation.State */
+  {137, 10}, /* carillon.v1.Execution.State */
+  {147, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {151, 11}, /* carillon.v1.Execution.Origin */
+  {162, 21}, /* carillon.v1.Waiting.Reason */
+  {183, 5}, /* carillon.v1.Waiting.Subject */
+  {188, 9}, /* carillon.v1.Attempt.Outcome */
+  {197, 5}, /* carillon.v1.ApprovalState.Decision */
+  {202, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {209, 4}, /* carillon.v1.LogLine.Stream */
+  {213, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {218, 7}, /* carillon.v1.Schedule.Overlap */
+  {225, 4}, /* carillon.v1.Schedule.CatchUp */
+  {229, 8}, /* carillon.v1.Interval.Unit */
+  {237, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {241, 11}, /* carillon.v1.Skip.Reason */
+  {252, 5}, /* carillon.v1.Hold.Scope */
+  {257, 3}, /* carillon.v1.LogChunk.Compression */
+  {260, 3}, /* carillon.v1.CrashReport.Evidence */
+  {263, 6}, /* carillon.v1.Worker.State */
+  {269, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {274, 8}, /* carillon.v1.ClusterMember.Role */
+  {282, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {286, 4}, /* carillon.v1.ClusterMember.Transport */
+  {290, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {296, 6}, /* carillon.v1.CertificateTerm.Use */
+  {302, 8}, /* carillon.v1.Alert.Kind */
+  {310, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {314, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {318, 4}, /* carillon.v1.Consumer.Mode */
+  {322, 3}, /* carillon.v1.Host.State */
+  {325, 4}, /* carillon.v1.Host.AwayReason */
+  {329, 4}, /* carillon.v1.FlowStep.When */
+  {333, 8}, /* carillon.v1.JobRevision.Cause */
+  {341, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {345, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {350, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {354, 3}, /* carillon.v1.Module.State */
+  {357, 4}, /* carillon.v1.Module.Route.SignatureScheme */
+  {361, 3}, /* carillon.v1.NoticeChannel.Format */
+  {364, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6839,37 +6868,37 @@ const char *const carillon_field_deprecations[] = {
   [1574] = "Use the node's metrics.",
   [1575] = "Use the node's metrics.",
   [1576] = "Use `log_bytes` for the size of the log.",
-  [1612] = "A cluster has no name. Use its ID in `cluster`.",
-  [1719] = "Use the time of the event `zones.updated`.",
-  [1740] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2416] = "Use `Job.isolation`.",
-  [2421] = "Use `Job.labels`.",
-  [2429] = "Use `Job.description`.",
-  [2739] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2740] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2741] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2742] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2756] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2761] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2762] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2763] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2765] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2766] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2767] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2768] = "Use `retention`.",
-  [2769] = "Use `retention`.",
-  [2773] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2788] = NULL,
+  [1614] = "A cluster has no name. Use its ID in `cluster`.",
+  [1722] = "Use the time of the event `zones.updated`.",
+  [1743] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2419] = "Use `Job.isolation`.",
+  [2424] = "Use `Job.labels`.",
+  [2432] = "Use `Job.description`.",
+  [2742] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2743] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2744] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2745] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2759] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2764] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2765] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2766] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2768] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2769] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2770] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2771] = "Use `retention`.",
+  [2772] = "Use `retention`.",
+  [2776] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2791] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [125] = "Retention runs continuously, and is not an operation.",
-  [126] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [127] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [156] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [256] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [264] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [265] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [276] = "A node that is not a member is not listed.",
-  [360] = NULL,
+  [128] = "Retention runs continuously, and is not an operation.",
+  [129] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [130] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [159] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [259] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [267] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [268] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [279] = "A node that is not a member is not listed.",
+  [371] = NULL,
 };

@@ -162,6 +162,62 @@ public struct ClusterMember: WireMessage {
     public static let allCases: [Self] = [.unspecified, .plaintext, .mixed, .tls]
   }
 
+  /// What prevents a running node from making progress.
+  public enum Impairment: WireEnum {
+    /// The node is not known to be impaired.
+    case unspecified
+    /// Syncs of the node's log do not finish in time.
+    case logSync
+    /// Writes of the node's stored state do not finish in time.
+    case stateWrite
+    /// Reads of the node's stored state do not finish in time.
+    case stateRead
+    /// The node's event loop is stalled for much of the time.
+    case eventLoop
+    /// Log entries do not get through between the node and other nodes.
+    case replication
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .logSync
+      case 2: self = .stateWrite
+      case 3: self = .stateRead
+      case 4: self = .eventLoop
+      case 5: self = .replication
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .logSync: 1
+      case .stateWrite: 2
+      case .stateRead: 3
+      case .eventLoop: 4
+      case .replication: 5
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "IMPAIRMENT_UNSPECIFIED"
+      case .logSync: "LOG_SYNC"
+      case .stateWrite: "STATE_WRITE"
+      case .stateRead: "STATE_READ"
+      case .eventLoop: "EVENT_LOOP"
+      case .replication: "REPLICATION"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .logSync, .stateWrite, .stateRead, .eventLoop, .replication]
+  }
+
   /// The name of the node, such as `n1`.
   public var name: String = ""
   /// The node's number within the cluster, which is never reused.
@@ -246,8 +302,12 @@ public struct ClusterMember: WireMessage {
   public var consoleUrl: String = ""
   /// The certificates that the node presents or trusts, ordered by expiry.
   public var certificates: [CertificateTerm] = []
+  /// What prevents the node from making progress, according to the node itself or the leader.
+  public var impairment: ClusterMember.Impairment = .unspecified
+  /// How long the recent syncs of the node's log have taken.
+  public var syncDuration: TimeSpan?
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = []) {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil) {
     self.name = name
     self.id = id
     self.role = role
@@ -289,6 +349,8 @@ public struct ClusterMember: WireMessage {
     self.transport = transport
     self.consoleUrl = consoleUrl
     self.certificates = certificates
+    self.impairment = impairment
+    self.syncDuration = syncDuration
   }
 
   public init() {}
@@ -406,6 +468,10 @@ public struct Alert: WireMessage {
     /// A token of the principal in `subject` expires soon, or has just expired. Only admins see these
     /// alerts.
     case expiringToken
+    /// The cluster completes no writes. `subject` is the leader, or `cluster` if there is no leader.
+    case noProgress
+    /// The node in `subject` is running, but cannot make progress. See `ClusterMember.impairment`.
+    case impairedNode
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -417,6 +483,8 @@ public struct Alert: WireMessage {
       case 3: self = .unreachableRecipient
       case 4: self = .laggingConsumer
       case 5: self = .expiringToken
+      case 6: self = .noProgress
+      case 7: self = .impairedNode
       default: self = .unrecognized(rawValue)
       }
     }
@@ -429,6 +497,8 @@ public struct Alert: WireMessage {
       case .unreachableRecipient: 3
       case .laggingConsumer: 4
       case .expiringToken: 5
+      case .noProgress: 6
+      case .impairedNode: 7
       case .unrecognized(let value): value
       }
     }
@@ -441,16 +511,18 @@ public struct Alert: WireMessage {
       case .unreachableRecipient: "UNREACHABLE_RECIPIENT"
       case .laggingConsumer: "LAGGING_CONSUMER"
       case .expiringToken: "EXPIRING_TOKEN"
+      case .noProgress: "NO_PROGRESS"
+      case .impairedNode: "IMPAIRED_NODE"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken]
+    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode]
   }
 
   /// The kind of problem.
   public var kind: Alert.Kind = .unspecified
-  /// The name of the job, host, recipient, consumer or principal that has the problem.
+  /// The name of the job, node, host, recipient, consumer or principal that has the problem.
   public var subject: String = ""
   /// A human-readable description of the problem.
   public var message: String = ""
@@ -491,7 +563,8 @@ public struct ClusterStatus: WireMessage {
   public var voters: UInt32 = 0
   /// The number of voters that are reachable.
   public var votersUp: UInt32 = 0
-  /// The number of additional voters that can fail before the cluster loses its quorum.
+  /// The number of additional voters that can fail before the cluster loses its quorum. Impaired
+  /// voters count as failed.
   public var tolerates: UInt32 = 0
   /// The cluster's queues.
   public var queues: [Queue] = []
@@ -540,8 +613,11 @@ public struct ClusterStatus: WireMessage {
   public var alertCounts: [Count] = []
   /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
   public var warningDetails: [Warning] = []
+  /// How long the leader has had log entries waiting without completing any of them. It is unset while the
+  /// leader makes progress, and if there is no leader.
+  public var stallDuration: TimeSpan?
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = []) {
+  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.leader = leader
@@ -573,6 +649,7 @@ public struct ClusterStatus: WireMessage {
     self.alerts = alerts
     self.alertCounts = alertCounts
     self.warningDetails = warningDetails
+    self.stallDuration = stallDuration
   }
 
   public init() {}
@@ -1056,6 +1133,8 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_certificates > 0 {
       self.certificates = try unsafe Reading.messages(c.pointee.n_certificates, c.pointee.certificates, "certificates")
     }
+    self.impairment = ClusterMember.Impairment(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.impairment.rawValue))
+    if unsafe c.pointee.sync_duration != nil { self.syncDuration = try unsafe Reading.timeout(c.pointee.sync_duration, "sync_duration") }
   }
 
   @inline(never)
@@ -1132,6 +1211,10 @@ extension ClusterMember: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_certificates = certificates.count
       unsafe c.pointee.certificates = Writing.messages(certificates)
     }
+    unsafe c.pointee.impairment = .init(rawValue: .init(truncatingIfNeeded: impairment.rawValue))
+    if let syncDuration {
+      unsafe c.pointee.sync_duration = Writing.timeout(syncDuration)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1177,6 +1260,8 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     writer.field("transport", transport)
     writer.field("consoleUrl", consoleUrl)
     writer.field("certificates", certificates)
+    writer.field("impairment", impairment)
+    writer.field("syncDuration", syncDuration)
     writer.endObject()
   }
 }
@@ -1408,6 +1493,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_warning_details > 0 {
       self.warningDetails = try unsafe Reading.messages(c.pointee.n_warning_details, c.pointee.warning_details, "warning_details")
     }
+    if unsafe c.pointee.stall_duration != nil { self.stallDuration = try unsafe Reading.timeout(c.pointee.stall_duration, "stall_duration") }
   }
 
   @inline(never)
@@ -1484,6 +1570,9 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warning_details = warningDetails.count
       unsafe c.pointee.warning_details = Writing.messages(warningDetails)
     }
+    if let stallDuration {
+      unsafe c.pointee.stall_duration = Writing.timeout(stallDuration)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1519,6 +1608,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     writer.field("alerts", alerts)
     writer.field("alertCounts", alertCounts)
     writer.field("warningDetails", warningDetails)
+    writer.field("stallDuration", stallDuration)
     writer.endObject()
   }
 }

@@ -124,6 +124,13 @@ public struct Warning: WireMessage {
     case stepJobMissing
     /// A node has recently rejected new work because it is overloaded. The subject is that node.
     case overloaded
+    /// The cluster completes no writes. The alert NO_PROGRESS reports the same problem.
+    case noProgress
+    /// A member cannot make progress. The subject is the member. The alert IMPAIRED_NODE reports the same
+    /// problem.
+    case memberImpaired
+    /// Disk syncs are slow, but they finish. The subjects are the affected members.
+    case slowSyncs
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -169,6 +176,9 @@ public struct Warning: WireMessage {
       case 57: self = .idempotencyKeysHigh
       case 58: self = .stepJobMissing
       case 59: self = .overloaded
+      case 60: self = .noProgress
+      case 61: self = .memberImpaired
+      case 62: self = .slowSyncs
       default: self = .unrecognized(rawValue)
       }
     }
@@ -215,6 +225,9 @@ public struct Warning: WireMessage {
       case .idempotencyKeysHigh: 57
       case .stepJobMissing: 58
       case .overloaded: 59
+      case .noProgress: 60
+      case .memberImpaired: 61
+      case .slowSyncs: 62
       case .unrecognized(let value): value
       }
     }
@@ -261,11 +274,14 @@ public struct Warning: WireMessage {
       case .idempotencyKeysHigh: "IDEMPOTENCY_KEYS_HIGH"
       case .stepJobMissing: "STEP_JOB_MISSING"
       case .overloaded: "OVERLOADED"
+      case .noProgress: "NO_PROGRESS"
+      case .memberImpaired: "MEMBER_IMPAIRED"
+      case .slowSyncs: "SLOW_SYNCS"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs]
   }
 
   /// The kind of warning.

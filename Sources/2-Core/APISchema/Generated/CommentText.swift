@@ -67,7 +67,7 @@ extension Comments {
     carillon.v1.Alert.kind The kind of problem.
     carillon.v1.Alert.message A human-readable description of the problem.
     carillon.v1.Alert.next_step A human-readable suggestion for fixing the problem.
-    carillon.v1.Alert.subject The name of the job, host, recipient, consumer or principal that has the problem.
+    carillon.v1.Alert.subject The name of the job, node, host, recipient, consumer or principal that has the problem.
     carillon.v1.Alert.time When the problem began, or when the token expires.
     carillon.v1.AppendLogsRequest.chunk The lines to append.
     carillon.v1.AppendLogsRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
@@ -290,6 +290,7 @@ extension Comments {
     carillon.v1.ClusterMember.first_index Use `log_bytes` for the size of the log.
     carillon.v1.ClusterMember.free_bytes The free space on the file system of the node's data directory, in bytes.
     carillon.v1.ClusterMember.id The node's number within the cluster, which is never reused.
+    carillon.v1.ClusterMember.impairment What prevents the node from making progress, according to the node itself or the leader.
     carillon.v1.ClusterMember.incarnation A random number that is chosen when the node's data directory is created.
     carillon.v1.ClusterMember.lag The number of entries by which the node is behind the leader's log.
     carillon.v1.ClusterMember.log_bytes The size of the node's log, in bytes.
@@ -307,6 +308,7 @@ extension Comments {
     carillon.v1.ClusterMember.snapshot_index Use `log_bytes` for the size of the log.
     carillon.v1.ClusterMember.snapshot_percent The progress of a snapshot that is being sent to the node, in percent.
     carillon.v1.ClusterMember.state_bytes The size of the node's stored state, in bytes.
+    carillon.v1.ClusterMember.sync_duration How long the recent syncs of the node's log have taken.
     carillon.v1.ClusterMember.sync_p99 Use the node's metrics.
     carillon.v1.ClusterMember.term The node's current Raft term.
     carillon.v1.ClusterMember.transport The kinds of connection that the node accepts.
@@ -351,9 +353,10 @@ extension Comments {
     carillon.v1.ClusterStatus.node The name of the node that responded.
     carillon.v1.ClusterStatus.queues The cluster's queues.
     carillon.v1.ClusterStatus.schedules The number of schedules.
+    carillon.v1.ClusterStatus.stall_duration How long the leader has had log entries waiting without completing any of them. It is unset while the leader makes progress, and if there is no leader.
     carillon.v1.ClusterStatus.term The current Raft term.
     carillon.v1.ClusterStatus.time The current time on the node that responded.
-    carillon.v1.ClusterStatus.tolerates The number of additional voters that can fail before the cluster loses its quorum.
+    carillon.v1.ClusterStatus.tolerates The number of additional voters that can fail before the cluster loses its quorum. Impaired voters count as failed.
     carillon.v1.ClusterStatus.voters The number of voters.
     carillon.v1.ClusterStatus.voters_up The number of voters that are reachable.
     carillon.v1.ClusterStatus.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.

@@ -11,7 +11,7 @@ extension AlertReport {
     case .unreachableRecipient: recipients.count
     case .laggingConsumer: consumers.count
     case .expiringToken: tokens.count
-    case .unspecified, .unrecognized: 0
+    case .noProgress, .impairedNode, .unspecified, .unrecognized: 0
     }
   }
 
@@ -24,7 +24,7 @@ extension AlertReport {
     case .unreachableRecipient: recipients.prefix(limit).map(alert(about:))
     case .laggingConsumer: consumers.prefix(limit).map(alert(about:))
     case .expiringToken: tokens.prefix(limit).map(alert(about:))
-    case .unspecified, .unrecognized: []
+    case .noProgress, .impairedNode, .unspecified, .unrecognized: []
     }
   }
 

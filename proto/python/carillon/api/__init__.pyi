@@ -90,6 +90,9 @@ class Warning(_Message):
     IDEMPOTENCY_KEYS_HIGH: _b.int
     STEP_JOB_MISSING: _b.int
     OVERLOADED: _b.int
+    NO_PROGRESS: _b.int
+    MEMBER_IMPAIRED: _b.int
+    SLOW_SYNCS: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -3416,6 +3419,13 @@ class ClusterMember(_Message):
     PLAINTEXT: _b.int
     MIXED: _b.int
     TLS: _b.int
+    Impairment: _Enum
+    IMPAIRMENT_UNSPECIFIED: _b.int
+    LOG_SYNC: _b.int
+    STATE_WRITE: _b.int
+    STATE_READ: _b.int
+    EVENT_LOOP: _b.int
+    REPLICATION: _b.int
     name: _b.str
     id: _b.int
     role: _b.int
@@ -3450,6 +3460,8 @@ class ClusterMember(_Message):
     transport: _b.int
     console_url: _b.str
     certificates: _containers.RepeatedCompositeFieldContainer[_api.CertificateTerm]
+    impairment: _b.int
+    sync_duration: _duration.Duration
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.int | None = ...,
@@ -3485,6 +3497,8 @@ class ClusterMember(_Message):
         transport: _b.int | _b.str | None = ...,
         console_url: _b.str | None = ...,
         certificates: _t.Iterable[_api.CertificateTerm | _b.dict[_b.str, _t.Any]] | None = ...,
+        impairment: _b.int | _b.str | None = ...,
+        sync_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class CertificateTerm(_Message):
     Use: _Enum
@@ -3521,6 +3535,8 @@ class Alert(_Message):
     UNREACHABLE_RECIPIENT: _b.int
     LAGGING_CONSUMER: _b.int
     EXPIRING_TOKEN: _b.int
+    NO_PROGRESS: _b.int
+    IMPAIRED_NODE: _b.int
     kind: _b.int
     subject: _b.str
     message: _b.str
@@ -3566,6 +3582,7 @@ class ClusterStatus(_Message):
     alerts: _containers.RepeatedCompositeFieldContainer[_api.Alert]
     alert_counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
     warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
+    stall_duration: _duration.Duration
     def __init__(_self, *,
         cluster: _b.str | None = ...,
         leader: _b.str | None = ...,
@@ -3597,6 +3614,7 @@ class ClusterStatus(_Message):
         alerts: _t.Iterable[_api.Alert | _b.dict[_b.str, _t.Any]] | None = ...,
         alert_counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
         warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
+        stall_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ListMembersRequest(_Message):
     def __init__(_self

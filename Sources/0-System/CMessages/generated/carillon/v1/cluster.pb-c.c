@@ -255,7 +255,43 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__transport__descripto
   carillon__v1__cluster_member__transport__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[41] =
+static const ProtobufCEnumValue carillon__v1__cluster_member__impairment__enum_values_by_number[6] =
+{
+  { "IMPAIRMENT_UNSPECIFIED", "CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED", 0 },
+  { "LOG_SYNC", "CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__LOG_SYNC", 1 },
+  { "STATE_WRITE", "CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__STATE_WRITE", 2 },
+  { "STATE_READ", "CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__STATE_READ", 3 },
+  { "EVENT_LOOP", "CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__EVENT_LOOP", 4 },
+  { "REPLICATION", "CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__REPLICATION", 5 },
+};
+static const ProtobufCIntRange carillon__v1__cluster_member__impairment__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex carillon__v1__cluster_member__impairment__enum_values_by_name[6] =
+{
+  { "EVENT_LOOP", 4 },
+  { "IMPAIRMENT_UNSPECIFIED", 0 },
+  { "LOG_SYNC", 1 },
+  { "REPLICATION", 5 },
+  { "STATE_READ", 3 },
+  { "STATE_WRITE", 2 },
+};
+const ProtobufCEnumDescriptor carillon__v1__cluster_member__impairment__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.ClusterMember.Impairment",
+  "Impairment",
+  "Carillon__V1__ClusterMember__Impairment",
+  "carillon.v1",
+  6,
+  carillon__v1__cluster_member__impairment__enum_values_by_number,
+  6,
+  carillon__v1__cluster_member__impairment__enum_values_by_name,
+  1,
+  carillon__v1__cluster_member__impairment__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[43] =
 {
   {
     "name",
@@ -749,6 +785,30 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "impairment",
+    47,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterMember, impairment),
+    &carillon__v1__cluster_member__impairment__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sync_duration",
+    48,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterMember, sync_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   4,   /* field[4] = address */
@@ -766,6 +826,7 @@ static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   28,   /* field[28] = first_index */
   34,   /* field[34] = free_bytes */
   1,   /* field[1] = id */
+  41,   /* field[41] = impairment */
   18,   /* field[18] = incarnation */
   11,   /* field[11] = lag */
   12,   /* field[12] = log_bytes */
@@ -783,6 +844,7 @@ static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   22,   /* field[22] = snapshot_index */
   19,   /* field[19] = snapshot_percent */
   13,   /* field[13] = state_bytes */
+  42,   /* field[42] = sync_duration */
   25,   /* field[25] = sync_p99 */
   29,   /* field[29] = term */
   38,   /* field[38] = transport */
@@ -797,7 +859,7 @@ static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[2 + 1
 {
   { 1, 0 },
   { 40, 34 },
-  { 0, 41 }
+  { 0, 43 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
 {
@@ -807,7 +869,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
   "Carillon__V1__ClusterMember",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterMember),
-  41,
+  43,
   carillon__v1__cluster_member__field_descriptors,
   carillon__v1__cluster_member__field_indices_by_name,
   2,  carillon__v1__cluster_member__number_ranges,
@@ -991,7 +1053,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[6] =
+static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[8] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED", 0 },
   { "UNHEALTHY_JOB", "CARILLON__V1__ALERT__KIND__UNHEALTHY_JOB", 1 },
@@ -999,16 +1061,20 @@ static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number
   { "UNREACHABLE_RECIPIENT", "CARILLON__V1__ALERT__KIND__UNREACHABLE_RECIPIENT", 3 },
   { "LAGGING_CONSUMER", "CARILLON__V1__ALERT__KIND__LAGGING_CONSUMER", 4 },
   { "EXPIRING_TOKEN", "CARILLON__V1__ALERT__KIND__EXPIRING_TOKEN", 5 },
+  { "NO_PROGRESS", "CARILLON__V1__ALERT__KIND__NO_PROGRESS", 6 },
+  { "IMPAIRED_NODE", "CARILLON__V1__ALERT__KIND__IMPAIRED_NODE", 7 },
 };
 static const ProtobufCIntRange carillon__v1__alert__kind__value_ranges[] = {
-{0, 0},{0, 6}
+{0, 0},{0, 8}
 };
-static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[6] =
+static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[8] =
 {
   { "ABSENT_HOST", 2 },
   { "EXPIRING_TOKEN", 5 },
+  { "IMPAIRED_NODE", 7 },
   { "KIND_UNSPECIFIED", 0 },
   { "LAGGING_CONSUMER", 4 },
+  { "NO_PROGRESS", 6 },
   { "UNHEALTHY_JOB", 1 },
   { "UNREACHABLE_RECIPIENT", 3 },
 };
@@ -1019,9 +1085,9 @@ const ProtobufCEnumDescriptor carillon__v1__alert__kind__descriptor =
   "Kind",
   "Carillon__V1__Alert__Kind",
   "carillon.v1",
-  6,
+  8,
   carillon__v1__alert__kind__enum_values_by_number,
-  6,
+  8,
   carillon__v1__alert__kind__enum_values_by_name,
   1,
   carillon__v1__alert__kind__value_ranges,
@@ -1130,7 +1196,7 @@ const ProtobufCMessageDescriptor carillon__v1__alert__descriptor =
   (ProtobufCMessageInit) carillon__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[31] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[32] =
 {
   {
     "cluster",
@@ -1504,6 +1570,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stall_duration",
+    32,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterStatus, stall_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   29,   /* field[29] = alert_counts */
@@ -1528,6 +1606,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   14,   /* field[14] = node */
   9,   /* field[9] = queues */
   22,   /* field[22] = schedules */
+  31,   /* field[31] = stall_duration */
   3,   /* field[3] = term */
   17,   /* field[17] = time */
   8,   /* field[8] = tolerates */
@@ -1541,7 +1620,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 31 }
+  { 0, 32 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1551,7 +1630,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  31,
+  32,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
   1,  carillon__v1__cluster_status__number_ranges,

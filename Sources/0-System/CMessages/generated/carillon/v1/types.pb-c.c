@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[40] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[43] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -325,11 +325,14 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "IDEMPOTENCY_KEYS_HIGH", "CARILLON__V1__WARNING__CODE__IDEMPOTENCY_KEYS_HIGH", 57 },
   { "STEP_JOB_MISSING", "CARILLON__V1__WARNING__CODE__STEP_JOB_MISSING", 58 },
   { "OVERLOADED", "CARILLON__V1__WARNING__CODE__OVERLOADED", 59 },
+  { "NO_PROGRESS", "CARILLON__V1__WARNING__CODE__NO_PROGRESS", 60 },
+  { "MEMBER_IMPAIRED", "CARILLON__V1__WARNING__CODE__MEMBER_IMPAIRED", 61 },
+  { "SLOW_SYNCS", "CARILLON__V1__WARNING__CODE__SLOW_SYNCS", 62 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{40, 20},{0, 40}
+{0, 0},{40, 20},{0, 43}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[40] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[43] =
 {
   { "ADMIN_TOKEN_EXPIRING", 31 },
   { "CERTIFICATE_FILES", 27 },
@@ -345,6 +348,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "HEARTBEAT_FAILING", 32 },
   { "IDEMPOTENCY_KEYS_HIGH", 37 },
   { "JOB_DELETED", 13 },
+  { "MEMBER_IMPAIRED", 41 },
   { "MEMBER_NOT_REPORTING", 20 },
   { "MEMBER_SILENT", 21 },
   { "MEMBER_UNREACHABLE", 22 },
@@ -354,6 +358,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "NODE_WORKER_FAILED", 30 },
   { "NOTIFICATIONS_BLOCKED", 10 },
   { "NO_MAIL_DOMAIN", 9 },
+  { "NO_PROGRESS", 40 },
   { "NO_WORKER", 11 },
   { "OVERLOADED", 39 },
   { "OWNER_CHANGED", 18 },
@@ -362,6 +367,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
   { "SECRET_KEY_UNAVAILABLE", 29 },
   { "SECRET_UNAVAILABLE", 4 },
+  { "SLOW_SYNCS", 42 },
   { "STATE_DISPUTED", 25 },
   { "STEP_JOB_MISSING", 38 },
   { "UNKNOWN_ZONE", 3 },
@@ -379,9 +385,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  40,
+  43,
   carillon__v1__warning__code__enum_values_by_number,
-  40,
+  43,
   carillon__v1__warning__code__enum_values_by_name,
   2,
   carillon__v1__warning__code__value_ranges,

@@ -74,6 +74,15 @@ typedef enum _Carillon__V1__ClusterMember__Transport {
   CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TLS = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CLUSTER_MEMBER__TRANSPORT)
 } Carillon__V1__ClusterMember__Transport;
+typedef enum _Carillon__V1__ClusterMember__Impairment {
+  CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED = 0,
+  CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__LOG_SYNC = 1,
+  CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__STATE_WRITE = 2,
+  CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__STATE_READ = 3,
+  CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__EVENT_LOOP = 4,
+  CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__REPLICATION = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT)
+} Carillon__V1__ClusterMember__Impairment;
 typedef enum _Carillon__V1__CertificateTerm__Use {
   CARILLON__V1__CERTIFICATE_TERM__USE__USE_UNSPECIFIED = 0,
   CARILLON__V1__CERTIFICATE_TERM__USE__NODE = 1,
@@ -89,7 +98,9 @@ typedef enum _Carillon__V1__Alert__Kind {
   CARILLON__V1__ALERT__KIND__ABSENT_HOST = 2,
   CARILLON__V1__ALERT__KIND__UNREACHABLE_RECIPIENT = 3,
   CARILLON__V1__ALERT__KIND__LAGGING_CONSUMER = 4,
-  CARILLON__V1__ALERT__KIND__EXPIRING_TOKEN = 5
+  CARILLON__V1__ALERT__KIND__EXPIRING_TOKEN = 5,
+  CARILLON__V1__ALERT__KIND__NO_PROGRESS = 6,
+  CARILLON__V1__ALERT__KIND__IMPAIRED_NODE = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__ALERT__KIND)
 } Carillon__V1__Alert__Kind;
 typedef enum _Carillon__V1__ReplaceMemberResponse__Step {
@@ -155,10 +166,12 @@ struct  Carillon__V1__ClusterMember
   ProtobufCBinaryData console_url;
   size_t n_certificates;
   Carillon__V1__CertificateTerm **certificates;
+  Carillon__V1__ClusterMember__Impairment impairment;
+  Google__Protobuf__Duration *sync_duration;
 };
 #define CARILLON__V1__CLUSTER_MEMBER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_member__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL }
+    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL, CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED, NULL }
 
 
 struct  Carillon__V1__CertificateTerm
@@ -243,10 +256,11 @@ struct  Carillon__V1__ClusterStatus
   Carillon__V1__Count **alert_counts;
   size_t n_warning_details;
   Carillon__V1__Warning **warning_details;
+  Google__Protobuf__Duration *stall_duration;
 };
 #define CARILLON__V1__CLUSTER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_status__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL }
 
 
 struct  Carillon__V1__ListMembersRequest
@@ -637,6 +651,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor
 extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__role__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__disk_level__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__transport__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__impairment__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__certificate_term__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__certificate_term__use__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor;
