@@ -1229,6 +1229,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 151, 4, 1, 0},
+  {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 151, 4, 1, 0},
@@ -1355,6 +1356,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 154, 4, 0, 0},
+  {65535, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -4023,6 +4025,7 @@ const char *const carillon_field_names[] = {
   "count",
   NULL,
   "held",
+  "problem",
   NULL,
   "reason",
   "returned",
@@ -4149,6 +4152,7 @@ const char *const carillon_field_names[] = {
   "process",
   "ttl",
   "capabilities",
+  "problem",
   NULL,
   "page_size",
   "page_token",
@@ -5759,261 +5763,261 @@ const carillon_message_rule carillon_message_rules[] = {
   {1198, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
   {1200, 4, 1, 0, 0}, /* carillon.v1.Extend */
   {1204, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1210, 13, 10, 0, 0}, /* carillon.v1.WorkRequest */
+  {1210, 13, 11, 0, 0}, /* carillon.v1.WorkRequest */
   {1223, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1225, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1227, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1230, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1238, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1244, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1249, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1251, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1254, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1257, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1261, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1263, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1265, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1269, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1273, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1279, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1283, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1287, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1289, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1293, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1296, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1300, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1303, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1307, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1310, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1314, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1316, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1322, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1328, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1353, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1358, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1363, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1365, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1370, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1408, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1411, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1415, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1417, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1422, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1427, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1432, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1436, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1438, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1442, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1447, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1481, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1484, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1486, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1491, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1494, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1499, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1503, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1512, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1516, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1519, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1521, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1527, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1537, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1540, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1544, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1547, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1596, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1601, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1605, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1612, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1645, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1645, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1649, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1658, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1662, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1667, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1675, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1679, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1681, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1685, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1687, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1691, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1697, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1701, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1707, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1711, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1714, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1718, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1718, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1724, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1746, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1749, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1751, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1756, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1758, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1760, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1766, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1775, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1783, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1789, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1793, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1798, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1801, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1805, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1808, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1815, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1820, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1828, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1837, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1875, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1878, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1880, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1885, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1888, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1893, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1897, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1942, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1945, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1947, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1952, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1955, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1960, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1964, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1968, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1970, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1975, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1981, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1985, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1988, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1991, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1997, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1999, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2001, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2003, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2008, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2013, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2017, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2021, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2024, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2030, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2032, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2035, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2037, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2041, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2044, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2049, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2055, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2058, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2062, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2066, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2085, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2089, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2094, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2096, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2098, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2100, 75, 65535, 0, 0}, /* carillon.v1.Job */
-  {2175, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2188, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2196, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2200, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2203, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2206, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2211, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2214, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2217, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2220, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2222, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2229, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2234, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2242, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2247, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2271, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2276, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2279, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2282, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2290, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2295, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2300, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2303, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2307, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2319, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2325, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2327, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2333, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2338, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2341, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2345, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2359, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2364, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2366, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2373, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2377, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2379, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2382, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2388, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2394, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2396, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2398, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2401, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2406, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2429, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2437, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2444, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2448, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2461, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2466, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2474, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2476, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2481, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2490, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2492, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2497, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2501, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2504, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2508, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2513, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2517, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2520, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2523, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2530, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2537, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2562, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2584, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2614, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2614, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2619, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2622, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2624, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2627, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2630, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2635, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2639, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2645, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2648, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2651, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2653, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2655, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2657, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2678, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2681, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2683, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2688, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2691, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2696, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2700, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2702, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2704, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2708, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2712, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2717, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2720, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2724, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2729, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2731, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2735, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2780, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2780, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2785, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2788, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1225, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1228, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1231, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1239, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1245, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1250, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1252, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1255, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1258, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1262, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1264, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1266, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1270, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1274, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1280, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1284, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1288, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1290, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1294, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1297, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1301, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1304, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1308, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1311, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1315, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1317, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1323, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1329, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1355, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1360, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1365, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1367, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1372, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1410, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1413, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1417, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1419, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1424, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1429, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1434, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1438, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1440, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1444, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1449, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1483, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1486, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1488, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1493, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1496, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1501, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1505, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1514, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1518, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1521, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1523, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1529, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1539, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1542, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1546, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1549, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1598, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1603, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1607, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1614, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1647, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1647, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1651, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1660, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1664, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1669, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1677, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1681, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1683, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1687, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1689, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1693, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1699, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1703, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1709, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1713, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1716, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1720, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1720, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1726, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1748, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1751, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1753, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1758, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1760, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1762, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1768, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1777, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1785, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1791, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1795, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1800, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1803, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1807, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1810, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1817, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1822, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1830, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1839, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1877, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1880, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1882, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1887, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1890, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1895, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1899, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1944, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1947, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1949, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1954, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1957, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1962, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1966, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1970, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1972, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1977, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1983, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1987, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1990, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1993, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1999, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2001, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2003, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2005, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2010, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2015, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2019, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2023, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2026, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2032, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2034, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2037, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2039, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2043, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2046, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2051, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2057, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2060, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2064, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2068, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2087, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2091, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2096, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2098, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2100, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2102, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2177, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2190, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2198, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2202, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2205, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2208, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2213, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2216, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2219, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2222, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2224, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2231, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2236, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2244, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2249, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2273, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2278, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2281, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2284, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2292, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2297, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2302, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2305, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2309, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2321, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2327, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2329, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2335, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2340, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2343, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2347, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2361, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2366, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2368, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2375, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2379, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2381, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2384, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2390, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2396, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2398, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2400, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2403, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2408, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2431, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2439, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2446, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2450, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2463, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2468, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2476, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2478, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2483, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2492, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2494, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2499, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2503, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2506, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2510, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2515, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2519, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2522, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2525, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2532, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2539, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2564, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2586, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2616, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2616, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2621, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2624, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2626, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2629, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2632, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2637, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2641, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2647, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2650, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2653, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2655, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2657, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2659, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2680, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2683, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2685, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2690, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2693, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2698, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2702, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2704, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2706, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2710, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2714, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2719, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2722, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2726, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2731, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2733, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2737, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2782, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2782, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2787, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2790, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6065,7 +6069,7 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65534,
-  65534,
+  11,
   10,
   10,
   10,
@@ -6439,7 +6443,7 @@ const char *const carillon_value_names[] = {
   NULL,
   NULL,
   NULL,
-  NULL,
+  "WORKER_FAILED",
   "MEMBER_NOT_REPORTING",
   "MEMBER_SILENT",
   "MEMBER_UNREACHABLE",
@@ -6853,42 +6857,42 @@ const char *const carillon_field_deprecations[] = {
   [1075] = "Send all requests that have no result again. None is applied twice.",
   [1078] = "Use the results of log chunks to limit the rate of logs.",
   [1111] = "Use the member `event` of the listener's payload.",
-  [1237] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1339] = "A session does not belong to any node.",
-  [1343] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1345] = "Use `create_time` and the `worker.*` events.",
-  [1348] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1372] = "Queues have no IDs. Use `name`.",
-  [1382] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1389] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1553] = "Use `address`, which also serves clients.",
-  [1570] = "Use `log_bytes` for the size of the log.",
-  [1571] = "Use Diagnose, which compares the clocks.",
-  [1573] = "Use the node's metrics.",
-  [1574] = "Use the node's metrics.",
+  [1238] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1340] = "A session does not belong to any node.",
+  [1344] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1346] = "Use `create_time` and the `worker.*` events.",
+  [1349] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1374] = "Queues have no IDs. Use `name`.",
+  [1384] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1391] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1555] = "Use `address`, which also serves clients.",
+  [1572] = "Use `log_bytes` for the size of the log.",
+  [1573] = "Use Diagnose, which compares the clocks.",
   [1575] = "Use the node's metrics.",
-  [1576] = "Use `log_bytes` for the size of the log.",
-  [1614] = "A cluster has no name. Use its ID in `cluster`.",
-  [1722] = "Use the time of the event `zones.updated`.",
-  [1743] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2419] = "Use `Job.isolation`.",
-  [2424] = "Use `Job.labels`.",
-  [2432] = "Use `Job.description`.",
-  [2742] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2743] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2744] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2745] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2759] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2764] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2765] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2766] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2768] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2769] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2770] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2771] = "Use `retention`.",
-  [2772] = "Use `retention`.",
-  [2776] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2791] = NULL,
+  [1576] = "Use the node's metrics.",
+  [1577] = "Use the node's metrics.",
+  [1578] = "Use `log_bytes` for the size of the log.",
+  [1616] = "A cluster has no name. Use its ID in `cluster`.",
+  [1724] = "Use the time of the event `zones.updated`.",
+  [1745] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2421] = "Use `Job.isolation`.",
+  [2426] = "Use `Job.labels`.",
+  [2434] = "Use `Job.description`.",
+  [2744] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2745] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2746] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2747] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2761] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2766] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2767] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2768] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2770] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2771] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2772] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2773] = "Use `retention`.",
+  [2774] = "Use `retention`.",
+  [2778] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2793] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

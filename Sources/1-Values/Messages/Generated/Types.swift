@@ -83,6 +83,8 @@ public struct Warning: WireMessage {
     case ownerChanged
     /// The response omits further warnings.
     case moreWarnings
+    /// A worker accepts no jobs because it cannot start attempts. The subject is the worker.
+    case workerFailed
     /// A connected member did not report its status. The subject is the member.
     case memberNotReporting
     /// A voter responds to clients, but the leader does not hear from it. The subject is the voter.
@@ -156,6 +158,7 @@ public struct Warning: WireMessage {
       case 17: self = .placementChanged
       case 18: self = .ownerChanged
       case 19: self = .moreWarnings
+      case 39: self = .workerFailed
       case 40: self = .memberNotReporting
       case 41: self = .memberSilent
       case 42: self = .memberUnreachable
@@ -205,6 +208,7 @@ public struct Warning: WireMessage {
       case .placementChanged: 17
       case .ownerChanged: 18
       case .moreWarnings: 19
+      case .workerFailed: 39
       case .memberNotReporting: 40
       case .memberSilent: 41
       case .memberUnreachable: 42
@@ -254,6 +258,7 @@ public struct Warning: WireMessage {
       case .placementChanged: "PLACEMENT_CHANGED"
       case .ownerChanged: "OWNER_CHANGED"
       case .moreWarnings: "MORE_WARNINGS"
+      case .workerFailed: "WORKER_FAILED"
       case .memberNotReporting: "MEMBER_NOT_REPORTING"
       case .memberSilent: "MEMBER_SILENT"
       case .memberUnreachable: "MEMBER_UNREACHABLE"
@@ -281,7 +286,7 @@ public struct Warning: WireMessage {
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs]
   }
 
   /// The kind of warning.

@@ -828,9 +828,13 @@ public struct WorkRequest: WireMessage {
   public struct Beat: WireMessage {
     /// All leases that the worker holds.
     public var held: [HeldLease] = []
+    /// Why the worker cannot start attempts, or empty if it can. This only informs operators, so also send
+    /// a credit of 0. Text beyond 512 bytes is truncated.
+    public var problem: String = ""
 
-    public init(held: [HeldLease] = []) {
+    public init(held: [HeldLease] = [], problem: String = "") {
       self.held = held
+      self.problem = problem
     }
 
     public init() {}
@@ -1452,8 +1456,11 @@ public struct Worker: WireMessage {
     set { capabilitiesBox = newValue.map { Box($0) } }
   }
   private var capabilitiesBox: Box<Capabilities>?
+  /// Why the worker cannot start attempts, according to its latest heartbeat. Only ListWorkers sets this
+  /// field.
+  public var problem: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: TimeSpan? = nil, capabilities: Capabilities? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: TimeSpan? = nil, capabilities: Capabilities? = nil, problem: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -1477,6 +1484,7 @@ public struct Worker: WireMessage {
     self.host = host
     self.process = process
     self.ttl = ttl
+    self.problem = problem
     self.capabilitiesBox = capabilities.map { Box($0) }
   }
 
@@ -3230,6 +3238,7 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_held > 0 {
       self.held = try unsafe Reading.messages(c.pointee.n_held, c.pointee.held, "held")
     }
+    if unsafe c.pointee.problem.len > 0 { self.problem = try unsafe Reading.text(c.pointee.problem, "problem") }
   }
 
   @inline(never)
@@ -3239,11 +3248,15 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_held = held.count
       unsafe c.pointee.held = Writing.messages(held)
     }
+    if !problem.isEmpty {
+      unsafe c.pointee.problem = Writing.bytes(problem)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("held", held)
+    writer.field("problem", problem)
     writer.endObject()
   }
 }
@@ -4605,6 +4618,7 @@ extension Worker: @unsafe ProtobufCBacked {
     if unsafe c.pointee.capabilities != nil {
       self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
     }
+    if unsafe c.pointee.problem.len > 0 { self.problem = try unsafe Reading.text(c.pointee.problem, "problem") }
   }
 
   @inline(never)
@@ -4677,6 +4691,9 @@ extension Worker: @unsafe ProtobufCBacked {
     if let capabilities {
       unsafe c.pointee.capabilities = Writing.message(capabilities)
     }
+    if !problem.isEmpty {
+      unsafe c.pointee.problem = Writing.bytes(problem)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4705,6 +4722,7 @@ extension Worker: @unsafe ProtobufCBacked {
     writer.field("process", process)
     writer.field("ttl", ttl)
     writer.field("capabilities", capabilities)
+    writer.field("problem", problem)
     writer.endObject()
   }
 }

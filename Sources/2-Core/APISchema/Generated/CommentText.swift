@@ -2479,6 +2479,7 @@ extension Comments {
     carillon.v1.WorkRequest A message from the worker on the Work stream.
     carillon.v1.WorkRequest.Beat A heartbeat, which renews the session.
     carillon.v1.WorkRequest.Beat.held All leases that the worker holds.
+    carillon.v1.WorkRequest.Beat.problem Why the worker cannot start attempts, or empty if it can. This only informs operators, so also send a credit of 0. Text beyond 512 bytes is truncated.
     carillon.v1.WorkRequest.Credit Tells the cluster how much work the worker can take. Each credit replaces the previous one, so the two sides cannot drift apart.
     carillon.v1.WorkRequest.Credit.count The number of leases that the worker accepts after `last_grant`.
     carillon.v1.WorkRequest.Goodbye Closes the session. Its leases return to their queues, and the attempts do not count against the retries.
@@ -2540,6 +2541,7 @@ extension Comments {
     carillon.v1.Worker.leases The leases that the worker holds.
     carillon.v1.Worker.name The name of the worker. Several sessions may have the same name.
     carillon.v1.Worker.node A session does not belong to any node.
+    carillon.v1.Worker.problem Why the worker cannot start attempts, according to its latest heartbeat. Only ListWorkers sets this field.
     carillon.v1.Worker.process The process ID of the worker.
     carillon.v1.Worker.queues The queues from which the worker takes executions.
     carillon.v1.Worker.seen_time If the worker has free capacity but is not requesting work, the time when it stopped requesting. Only ListWorkers sets this field.

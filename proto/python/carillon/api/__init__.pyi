@@ -70,6 +70,7 @@ class Warning(_Message):
     PLACEMENT_CHANGED: _b.int
     OWNER_CHANGED: _b.int
     MORE_WARNINGS: _b.int
+    WORKER_FAILED: _b.int
     MEMBER_NOT_REPORTING: _b.int
     MEMBER_SILENT: _b.int
     MEMBER_UNREACHABLE: _b.int
@@ -2731,8 +2732,10 @@ class WorkRequest(_Message):
         ) -> None: ...
     class Beat(_Message):
         held: _containers.RepeatedCompositeFieldContainer[_api.HeldLease]
+        problem: _b.str
         def __init__(_self, *,
             held: _t.Iterable[_api.HeldLease | _b.dict[_b.str, _t.Any]] | None = ...,
+            problem: _b.str | None = ...,
         ) -> None: ...
     class Goodbye(_Message):
         reason: _b.str
@@ -3018,6 +3021,7 @@ class Worker(_Message):
     process: _b.int
     ttl: _duration.Duration
     capabilities: _api.Capabilities
+    problem: _b.str
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -3039,6 +3043,7 @@ class Worker(_Message):
         process: _b.int | None = ...,
         ttl: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         capabilities: _api.Capabilities | _b.dict[_b.str, _t.Any] | None = ...,
+        problem: _b.str | None = ...,
     ) -> None: ...
 class ListWorkersRequest(_Message):
     page_size: _b.int

@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[43] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[44] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -305,6 +305,7 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "PLACEMENT_CHANGED", "CARILLON__V1__WARNING__CODE__PLACEMENT_CHANGED", 17 },
   { "OWNER_CHANGED", "CARILLON__V1__WARNING__CODE__OWNER_CHANGED", 18 },
   { "MORE_WARNINGS", "CARILLON__V1__WARNING__CODE__MORE_WARNINGS", 19 },
+  { "WORKER_FAILED", "CARILLON__V1__WARNING__CODE__WORKER_FAILED", 39 },
   { "MEMBER_NOT_REPORTING", "CARILLON__V1__WARNING__CODE__MEMBER_NOT_REPORTING", 40 },
   { "MEMBER_SILENT", "CARILLON__V1__WARNING__CODE__MEMBER_SILENT", 41 },
   { "MEMBER_UNREACHABLE", "CARILLON__V1__WARNING__CODE__MEMBER_UNREACHABLE", 42 },
@@ -330,14 +331,14 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "SLOW_SYNCS", "CARILLON__V1__WARNING__CODE__SLOW_SYNCS", 62 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{40, 20},{0, 43}
+{0, 0},{39, 20},{0, 44}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[43] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[44] =
 {
-  { "ADMIN_TOKEN_EXPIRING", 31 },
-  { "CERTIFICATE_FILES", 27 },
-  { "CERTIFICATE_VALIDITY", 26 },
-  { "CLUSTER_HELD", 23 },
+  { "ADMIN_TOKEN_EXPIRING", 32 },
+  { "CERTIFICATE_FILES", 28 },
+  { "CERTIFICATE_VALIDITY", 27 },
+  { "CLUSTER_HELD", 24 },
   { "CODE_UNSPECIFIED", 0 },
   { "ENABLED_BY_OMISSION", 15 },
   { "FIELD_WITHOUT_EFFECT", 1 },
@@ -345,38 +346,39 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "HANDLER_NOT_CALLED", 7 },
   { "HANDLER_NOT_CHECKED", 8 },
   { "HANDLER_NOT_IN_BUNDLE", 5 },
-  { "HEARTBEAT_FAILING", 32 },
-  { "IDEMPOTENCY_KEYS_HIGH", 37 },
+  { "HEARTBEAT_FAILING", 33 },
+  { "IDEMPOTENCY_KEYS_HIGH", 38 },
   { "JOB_DELETED", 13 },
-  { "MEMBER_IMPAIRED", 41 },
-  { "MEMBER_NOT_REPORTING", 20 },
-  { "MEMBER_SILENT", 21 },
-  { "MEMBER_UNREACHABLE", 22 },
+  { "MEMBER_IMPAIRED", 42 },
+  { "MEMBER_NOT_REPORTING", 21 },
+  { "MEMBER_SILENT", 22 },
+  { "MEMBER_UNREACHABLE", 23 },
   { "MODULE_DISABLED", 12 },
   { "MODULE_OUT_OF_SYNC", 14 },
   { "MORE_WARNINGS", 19 },
-  { "NODE_WORKER_FAILED", 30 },
+  { "NODE_WORKER_FAILED", 31 },
   { "NOTIFICATIONS_BLOCKED", 10 },
   { "NO_MAIL_DOMAIN", 9 },
-  { "NO_PROGRESS", 40 },
+  { "NO_PROGRESS", 41 },
   { "NO_WORKER", 11 },
-  { "OVERLOADED", 39 },
+  { "OVERLOADED", 40 },
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
-  { "PLAINTEXT_ALLOWED", 28 },
+  { "PLAINTEXT_ALLOWED", 29 },
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
-  { "SECRET_KEY_UNAVAILABLE", 29 },
+  { "SECRET_KEY_UNAVAILABLE", 30 },
   { "SECRET_UNAVAILABLE", 4 },
-  { "SLOW_SYNCS", 42 },
-  { "STATE_DISPUTED", 25 },
-  { "STEP_JOB_MISSING", 38 },
+  { "SLOW_SYNCS", 43 },
+  { "STATE_DISPUTED", 26 },
+  { "STEP_JOB_MISSING", 39 },
   { "UNKNOWN_ZONE", 3 },
-  { "UPGRADE_INCOMPLETE", 24 },
+  { "UPGRADE_INCOMPLETE", 25 },
   { "WINDOWS_LINE_ENDINGS", 2 },
-  { "WORKERS_DRAINING", 36 },
-  { "WORKERS_ON_ABSENT_HOSTS", 35 },
-  { "WORKERS_SILENT", 34 },
-  { "WORKER_IDLE", 33 },
+  { "WORKERS_DRAINING", 37 },
+  { "WORKERS_ON_ABSENT_HOSTS", 36 },
+  { "WORKERS_SILENT", 35 },
+  { "WORKER_FAILED", 20 },
+  { "WORKER_IDLE", 34 },
 };
 const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
 {
@@ -385,9 +387,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  43,
+  44,
   carillon__v1__warning__code__enum_values_by_number,
-  43,
+  44,
   carillon__v1__warning__code__enum_values_by_name,
   2,
   carillon__v1__warning__code__value_ranges,

@@ -3292,7 +3292,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_request__credit__descriptor 
   (ProtobufCMessageInit) carillon__v1__work_request__credit__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__work_request__beat__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__work_request__beat__field_descriptors[2] =
 {
   {
     "held",
@@ -3306,14 +3306,27 @@ static const ProtobufCFieldDescriptor carillon__v1__work_request__beat__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "problem",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__WorkRequest__Beat, problem),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__work_request__beat__field_indices_by_name[] = {
   0,   /* field[0] = held */
+  1,   /* field[1] = problem */
 };
 static const ProtobufCIntRange carillon__v1__work_request__beat__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__work_request__beat__descriptor =
 {
@@ -3323,7 +3336,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_request__beat__descriptor =
   "Carillon__V1__WorkRequest__Beat",
   "carillon.v1",
   sizeof(Carillon__V1__WorkRequest__Beat),
-  1,
+  2,
   carillon__v1__work_request__beat__field_descriptors,
   carillon__v1__work_request__beat__field_indices_by_name,
   1,  carillon__v1__work_request__beat__number_ranges,
@@ -5253,7 +5266,7 @@ const ProtobufCEnumDescriptor carillon__v1__worker__state__descriptor =
   carillon__v1__worker__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[24] =
+static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[25] =
 {
   {
     "name",
@@ -5543,6 +5556,18 @@ static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[24
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "problem",
+    25,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Worker, problem),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__worker__field_indices_by_name[] = {
   8,   /* field[8] = busy */
@@ -5561,6 +5586,7 @@ static const unsigned carillon__v1__worker__field_indices_by_name[] = {
   9,   /* field[9] = leases */
   0,   /* field[0] = name */
   10,   /* field[10] = node */
+  24,   /* field[24] = problem */
   21,   /* field[21] = process */
   5,   /* field[5] = queues */
   11,   /* field[11] = seen_time */
@@ -5573,7 +5599,7 @@ static const unsigned carillon__v1__worker__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__worker__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor carillon__v1__worker__descriptor =
 {
@@ -5583,7 +5609,7 @@ const ProtobufCMessageDescriptor carillon__v1__worker__descriptor =
   "Carillon__V1__Worker",
   "carillon.v1",
   sizeof(Carillon__V1__Worker),
-  24,
+  25,
   carillon__v1__worker__field_descriptors,
   carillon__v1__worker__field_indices_by_name,
   1,  carillon__v1__worker__number_ranges,

@@ -549,10 +549,11 @@ struct  Carillon__V1__WorkRequest__Beat
   ProtobufCMessage base;
   size_t n_held;
   Carillon__V1__HeldLease **held;
+  ProtobufCBinaryData problem;
 };
 #define CARILLON__V1__WORK_REQUEST__BEAT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__work_request__beat__descriptor) \
-    , 0,NULL }
+    , 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__WorkRequest__Goodbye
@@ -972,10 +973,11 @@ struct  Carillon__V1__Worker
   uint32_t process;
   Google__Protobuf__Duration *ttl;
   Carillon__V1__Capabilities *capabilities;
+  ProtobufCBinaryData problem;
 };
 #define CARILLON__V1__WORKER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__worker__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, 0, 0, 0,NULL, {0,NULL}, NULL, 0,NULL, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, 0, 0, 0,NULL, {0,NULL}, NULL, 0,NULL, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__ListWorkersRequest
