@@ -1655,6 +1655,17 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1694,7 +1705,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 246, 4, 1, 0},
+  {65535, 248, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1716,8 +1727,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 253, 4, 0, 0},
-  {1, 251, 4, 1, 0},
+  {1, 255, 4, 0, 0},
+  {1, 253, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -1754,7 +1765,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 27, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 257, 4, 1, 0},
+  {1, 259, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1780,7 +1791,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 254, 4, 1, 0},
+  {65535, 256, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -1790,13 +1801,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 260, 4, 0, 0},
+  {65535, 262, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 254, 4, 2, 1},
-  {65535, 265, 4, 2, 1},
-  {65535, 266, 4, 2, 1},
+  {65535, 256, 4, 2, 1},
+  {65535, 267, 4, 2, 1},
+  {65535, 268, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1810,14 +1821,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 269, 4, 1, 0},
+  {65535, 271, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 270, 4, 2, 1},
-  {65535, 271, 4, 2, 1},
+  {65535, 272, 4, 2, 1},
+  {65535, 273, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1836,7 +1847,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {9, 260, 4, 0, 0},
+  {9, 262, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 10, 4, 0, 0},
@@ -1880,7 +1891,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 273, 4, 0, 0},
+  {9, 275, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1890,10 +1901,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 273, 4, 1, 0},
+  {65535, 275, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 273, 4, 0, 0},
+  {9, 275, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1906,7 +1917,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 41, 3, 0, 0},
-  {9, 260, 4, 0, 0},
+  {9, 262, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -1947,7 +1958,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 0, 8, 0},
   {65535, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 280, 4, 0, 0},
+  {9, 282, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1957,10 +1968,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 280, 4, 1, 0},
+  {65535, 282, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 280, 4, 0, 0},
+  {9, 282, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1980,7 +1991,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 254, 4, 0, 0},
+  {65535, 256, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1990,66 +2001,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 290, 4, 1, 0},
-  {65535, 265, 4, 0, 0},
+  {65535, 292, 4, 1, 0},
+  {65535, 267, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 295, 4, 2, 1},
-  {65535, 296, 4, 2, 1},
   {65535, 297, 4, 2, 1},
   {65535, 298, 4, 2, 1},
+  {65535, 299, 4, 2, 1},
+  {65535, 300, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 293, 4, 1, 0},
+  {65535, 295, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 293, 4, 1, 0},
+  {65535, 295, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 290, 4, 2, 1},
-  {65535, 300, 4, 2, 1},
-  {65535, 265, 4, 2, 1},
-  {65535, 266, 4, 2, 1},
+  {65535, 292, 4, 2, 1},
+  {65535, 302, 4, 2, 1},
+  {65535, 267, 4, 2, 1},
+  {65535, 268, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 28, 4, 0, 0},
-  {65535, 293, 4, 1, 0},
+  {65535, 295, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 293, 4, 1, 0},
+  {9, 295, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 293, 4, 1, 0},
+  {9, 295, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 293, 4, 1, 0},
+  {9, 295, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 293, 4, 1, 0},
+  {9, 295, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 293, 4, 1, 0},
+  {10, 295, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {10, 293, 4, 1, 0},
+  {10, 295, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 293, 4, 1, 0},
+  {10, 295, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {10, 293, 4, 1, 0},
+  {10, 295, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 254, 4, 0, 0},
+  {65535, 256, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2060,7 +2071,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 309, 4, 1, 0},
+  {65535, 311, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2094,7 +2105,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 314, 4, 1, 0},
+  {65535, 316, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2138,7 +2149,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 327, 4, 1, 0},
+  {6, 329, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2153,8 +2164,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 122, 4, 8, 0},
-  {6, 328, 4, 8, 0},
-  {6, 328, 4, 8, 0},
+  {6, 330, 4, 8, 0},
+  {6, 330, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2165,7 +2176,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 321, 4, 1, 0},
+  {9, 323, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2199,13 +2210,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 45, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 320, 4, 0, 0},
+  {65535, 322, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 322, 4, 1, 0},
+  {65535, 324, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2222,7 +2233,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 320, 4, 0, 0},
+  {1, 322, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2234,7 +2245,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
-  {65535, 320, 4, 1, 0},
+  {65535, 322, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2247,7 +2258,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 335, 4, 1, 0},
+  {65535, 337, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2257,11 +2268,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 336, 4, 1, 0},
+  {65535, 338, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 328, 4, 0, 0},
-  {65535, 328, 4, 0, 0},
+  {65535, 330, 4, 0, 0},
+  {65535, 330, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2284,7 +2295,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 339, 4, 1, 0},
+  {65535, 341, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2295,7 +2306,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 320, 4, 0, 0},
+  {1, 322, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2324,27 +2335,27 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 322, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {10, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 347, 4, 1, 0},
+  {1, 349, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 47, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 320, 4, 0, 0},
-  {1, 320, 4, 0, 0},
+  {1, 322, 4, 0, 0},
+  {1, 322, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 351, 4, 2, 1},
-  {65535, 352, 4, 2, 1},
+  {65535, 353, 4, 2, 1},
+  {65535, 354, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2356,7 +2367,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 350, 4, 1, 0},
+  {65535, 352, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2399,7 +2410,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 358, 4, 0, 0},
+  {1, 360, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2419,10 +2430,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 365, 4, 1, 0},
-  {1, 366, 4, 1, 0},
   {1, 367, 4, 1, 0},
-  {9, 368, 4, 1, 0},
+  {1, 368, 4, 1, 0},
+  {1, 369, 4, 1, 0},
+  {9, 370, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2430,9 +2441,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 369, 4, 1, 0},
+  {3, 371, 4, 1, 0},
   {3, 122, 4, 8, 0},
-  {3, 373, 4, 9, 0},
+  {3, 375, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2477,12 +2488,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 371, 4, 0, 0},
+  {9, 373, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 0, 0},
-  {1, 373, 4, 1, 0},
+  {1, 366, 4, 0, 0},
+  {1, 375, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -2502,7 +2513,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 364, 4, 1, 0},
+  {65535, 366, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2525,8 +2536,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 383, 4, 1, 0},
-  {65535, 364, 4, 0, 0},
+  {65535, 385, 4, 1, 0},
+  {65535, 366, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2619,12 +2630,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 118, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 385, 4, 0, 0},
+  {9, 387, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 386, 4, 0, 0},
+  {9, 388, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2632,10 +2643,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 386, 4, 1, 0},
+  {65535, 388, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 386, 4, 0, 0},
+  {9, 388, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2650,7 +2661,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 387, 4, 1, 0},
+  {65535, 389, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2683,7 +2694,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 402, 4, 0, 0},
+  {9, 404, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2693,10 +2704,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 402, 4, 1, 0},
+  {65535, 404, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 402, 4, 0, 0},
+  {9, 404, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2709,8 +2720,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 412, 4, 1, 0},
-  {65535, 413, 4, 1, 0},
+  {65535, 414, 4, 1, 0},
+  {65535, 415, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2734,7 +2745,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 418, 4, 1, 0},
+  {9, 420, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2785,7 +2796,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 419, 4, 0, 0},
+  {1, 421, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2793,7 +2804,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 419, 4, 1, 0},
+  {65535, 421, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -4450,6 +4461,17 @@ const char *const carillon_field_names[] = {
   "configuration_index",
   "joint",
   NULL,
+  "known_tag",
+  "include_urls",
+  NULL,
+  "cluster",
+  "addresses",
+  "configuration_index",
+  "healthy",
+  "tag",
+  "url",
+  "urls",
+  NULL,
   "address",
   NULL,
   NULL,
@@ -5831,193 +5853,195 @@ const carillon_message_rule carillon_message_rules[] = {
   {1614, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
   {1647, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
   {1647, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1651, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1660, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1664, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1669, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1677, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1681, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1683, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1687, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1689, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1693, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1699, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1703, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1709, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1713, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1716, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1720, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1720, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1726, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1748, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1751, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1753, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1758, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1760, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1762, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1768, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1777, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1785, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1791, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1795, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1800, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1803, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1807, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1810, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1817, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1822, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1830, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1839, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1877, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1880, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1882, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1887, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1890, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1895, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1899, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1944, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1947, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1949, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1954, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1957, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1962, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1966, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1970, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1972, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1977, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1983, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1987, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1990, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1993, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1999, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2001, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2003, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2005, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2010, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2015, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2019, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2023, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2026, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2032, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2034, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2037, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2039, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2043, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2046, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2051, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2057, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2060, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2064, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2068, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2087, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2091, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2096, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2098, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2100, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2102, 75, 65535, 0, 0}, /* carillon.v1.Job */
-  {2177, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2190, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2198, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2202, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2205, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2208, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2213, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2216, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2219, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2222, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2224, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2231, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2236, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2244, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2249, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2273, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2278, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2281, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2284, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2292, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2297, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2302, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2305, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2309, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2321, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2327, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2329, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2335, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2340, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2343, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2347, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2361, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2366, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2368, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2375, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2379, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2381, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2384, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2390, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2396, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2398, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2400, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2403, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2408, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2431, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2439, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2446, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2450, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2463, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2468, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2476, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2478, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2483, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2492, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2494, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2499, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2503, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2506, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2510, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2515, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2519, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2522, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2525, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2532, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2539, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2564, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2586, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2616, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2616, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2621, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2624, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2626, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2629, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2632, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2637, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2641, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2647, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2650, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2653, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2655, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2657, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2659, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2680, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2683, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2685, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2690, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2693, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2698, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2702, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2704, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2706, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2710, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2714, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2719, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2722, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2726, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2731, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2733, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2737, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2782, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2782, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2787, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2790, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1651, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {1654, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {1662, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1671, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1675, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1680, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1688, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1692, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1694, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1698, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1700, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1704, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1710, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1714, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1720, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1724, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1727, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1731, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1731, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1737, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1759, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1762, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1764, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1769, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1771, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1773, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1779, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1788, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1796, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1802, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1806, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1811, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1814, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1818, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1821, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1828, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1833, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1841, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1850, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1888, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1891, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1893, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1898, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1901, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1906, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1910, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1955, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1958, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1960, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1965, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1968, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1973, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1977, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1981, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1983, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1988, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1994, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1998, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2001, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2004, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2010, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2012, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2014, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2016, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2021, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2026, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2030, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2034, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2037, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2043, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2045, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2048, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2050, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2054, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2057, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2062, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2068, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2071, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2075, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2079, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2098, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2102, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2107, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2109, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2111, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2113, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2188, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2201, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2209, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2213, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2216, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2219, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2224, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2227, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2230, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2233, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2235, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2242, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2247, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2255, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2260, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2284, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2289, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2292, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2295, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2303, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2308, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2313, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2316, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2320, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2332, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2338, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2340, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2346, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2351, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2354, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2358, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2372, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2377, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2379, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2386, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2390, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2392, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2395, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2401, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2407, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2409, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2411, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2414, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2419, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2442, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2450, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2457, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2461, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2474, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2479, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2487, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2489, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2494, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2503, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2505, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2510, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2514, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2517, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2521, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2526, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2530, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2533, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2536, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2543, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2550, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2575, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2597, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2627, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2627, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2632, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2635, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2637, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2640, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2643, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2648, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2652, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2658, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2661, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2664, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2666, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2668, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2670, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2691, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2694, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2696, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2701, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2704, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2709, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2713, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2715, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2717, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2721, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2725, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2730, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2733, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2737, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2742, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2744, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2748, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2793, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2793, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2798, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2801, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6873,26 +6897,26 @@ const char *const carillon_field_deprecations[] = {
   [1577] = "Use the node's metrics.",
   [1578] = "Use `log_bytes` for the size of the log.",
   [1616] = "A cluster has no name. Use its ID in `cluster`.",
-  [1724] = "Use the time of the event `zones.updated`.",
-  [1745] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2421] = "Use `Job.isolation`.",
-  [2426] = "Use `Job.labels`.",
-  [2434] = "Use `Job.description`.",
-  [2744] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2745] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2746] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2747] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2761] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2766] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2767] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2768] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2770] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2771] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2772] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2773] = "Use `retention`.",
-  [2774] = "Use `retention`.",
-  [2778] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2793] = NULL,
+  [1735] = "Use the time of the event `zones.updated`.",
+  [1756] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2432] = "Use `Job.isolation`.",
+  [2437] = "Use `Job.labels`.",
+  [2445] = "Use `Job.description`.",
+  [2755] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2756] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2757] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2758] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2772] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2777] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2778] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2779] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2781] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2782] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2783] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2784] = "Use `retention`.",
+  [2785] = "Use `retention`.",
+  [2789] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2804] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

@@ -678,6 +678,52 @@ public struct ListMembersResponse: WireMessage {
   public init() {}
 }
 
+public struct GetEndpointsRequest: WireMessage {
+  /// The `tag` of this node's previous response. If the response would be the same, the node first waits
+  /// up to 10 seconds for a change.
+  public var knownTag: String = ""
+  /// If true, the response includes `urls`.
+  public var includeUrls: Bool = false
+
+  public init(knownTag: String = "", includeUrls: Bool = false) {
+    self.knownTag = knownTag
+    self.includeUrls = includeUrls
+  }
+
+  public init() {}
+}
+
+/// The addresses of a cluster, as one of its nodes knows them.
+public struct Endpoints: WireMessage {
+  /// The ID of the cluster. Compare it before you use a learned address, which may have been reassigned.
+  public var cluster: String = ""
+  /// The gRPC addresses of the members, as `HOST:PORT`.
+  public var addresses: [String] = []
+  /// The log index of the membership configuration. Of two lists, the one with the higher index is newer.
+  public var configurationIndex: UInt64 = 0
+  /// False if clients should prefer another node, because this one is impaired or has had no leader for
+  /// several seconds.
+  public var healthy: Bool = false
+  /// An opaque value that changes whenever another field changes.
+  public var tag: String = ""
+  /// The URL of this node's console, below which it serves the REST API. It is empty without a console.
+  public var url: String = ""
+  /// The `url` of each member that has reported one, if `include_urls` is set.
+  public var urls: [String] = []
+
+  public init(cluster: String = "", addresses: [String] = [], configurationIndex: UInt64 = 0, healthy: Bool = false, tag: String = "", url: String = "", urls: [String] = []) {
+    self.cluster = cluster
+    self.addresses = addresses
+    self.configurationIndex = configurationIndex
+    self.healthy = healthy
+    self.tag = tag
+    self.url = url
+    self.urls = urls
+  }
+
+  public init() {}
+}
+
 public struct AddMemberRequest: WireMessage {
   /// The address of the new node, as `HOST:PORT`. Required.
   public var address: String = ""
@@ -1695,10 +1741,123 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
   }
 }
 
+extension GetEndpointsRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetEndpointsRequest
+  public static var typeName: String { "carillon.v1.GetEndpointsRequest" }
+  public static var rules: MessageRules { MessageRules(237) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_endpoints_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.known_tag.len > 0 { self.knownTag = try unsafe Reading.text(c.pointee.known_tag, "known_tag") }
+    self.includeUrls = unsafe c.pointee.include_urls != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_endpoints_request__init(c)
+    if !knownTag.isEmpty {
+      unsafe c.pointee.known_tag = Writing.bytes(knownTag)
+    }
+    unsafe c.pointee.include_urls = includeUrls ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("knownTag", knownTag)
+    writer.field("includeUrls", includeUrls)
+    writer.endObject()
+  }
+}
+
+extension Endpoints: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Endpoints
+  public static var typeName: String { "carillon.v1.Endpoints" }
+  public static var rules: MessageRules { MessageRules(238) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__endpoints()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.cluster.len > 0 { self.cluster = try unsafe Reading.text(c.pointee.cluster, "cluster") }
+    if unsafe c.pointee.n_addresses > 0 {
+      self.addresses = try unsafe Reading.texts(c.pointee.n_addresses, c.pointee.addresses, "addresses")
+    }
+    self.configurationIndex = unsafe c.pointee.configuration_index
+    self.healthy = unsafe c.pointee.healthy != 0
+    if unsafe c.pointee.tag.len > 0 { self.tag = try unsafe Reading.text(c.pointee.tag, "tag") }
+    if unsafe c.pointee.url.len > 0 { self.url = try unsafe Reading.text(c.pointee.url, "url") }
+    if unsafe c.pointee.n_urls > 0 {
+      self.urls = try unsafe Reading.texts(c.pointee.n_urls, c.pointee.urls, "urls")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__endpoints__init(c)
+    if !cluster.isEmpty {
+      unsafe c.pointee.cluster = Writing.bytes(cluster)
+    }
+    if !addresses.isEmpty {
+      unsafe c.pointee.n_addresses = addresses.count
+      unsafe c.pointee.addresses = Writing.all(addresses)
+    }
+    unsafe c.pointee.configuration_index = configurationIndex
+    unsafe c.pointee.healthy = healthy ? 1 : 0
+    if !tag.isEmpty {
+      unsafe c.pointee.tag = Writing.bytes(tag)
+    }
+    if !url.isEmpty {
+      unsafe c.pointee.url = Writing.bytes(url)
+    }
+    if !urls.isEmpty {
+      unsafe c.pointee.n_urls = urls.count
+      unsafe c.pointee.urls = Writing.all(urls)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("cluster", cluster)
+    writer.field("addresses", addresses)
+    writer.field("configurationIndex", configurationIndex)
+    writer.field("healthy", healthy)
+    writer.field("tag", tag)
+    writer.field("url", url)
+    writer.field("urls", urls)
+    writer.endObject()
+  }
+}
+
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(239) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1751,7 +1910,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(240) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1796,7 +1955,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(241) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1841,7 +2000,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(242) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1896,7 +2055,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1943,7 +2102,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1982,7 +2141,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -2029,7 +2188,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(244) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -2066,7 +2225,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(245) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2114,7 +2273,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(246) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2171,7 +2330,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(247) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2214,7 +2373,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(248) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2274,7 +2433,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2319,7 +2478,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2368,7 +2527,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2417,7 +2576,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2451,7 +2610,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

@@ -321,6 +321,7 @@ extension Comments {
     carillon.v1.ClusterService Reports the cluster's status, and manages its members and time zone data.
     carillon.v1.ClusterService.AddMember Announces a new node. Its name and address are reserved, and the node is admitted when it asks to join.
     carillon.v1.ClusterService.CheckConsistency Checks that all members have the same state at one log index.
+    carillon.v1.ClusterService.GetEndpoints Returns the addresses at which clients can reach the cluster, and can wait until they change. The receiving node responds from its own knowledge, even without a leader. Quotas do not apply.
     carillon.v1.ClusterService.GetStatus Returns the status of the cluster and its members.
     carillon.v1.ClusterService.GetZones Returns information about the cluster's time zone data.
     carillon.v1.ClusterService.ListMembers Lists the cluster's members.
@@ -609,6 +610,14 @@ extension Comments {
     carillon.v1.EndedExecution A reference to an execution that has ended.
     carillon.v1.EndedExecution.end_time When the execution ended.
     carillon.v1.EndedExecution.execution The ID of the execution.
+    carillon.v1.Endpoints The addresses of a cluster, as one of its nodes knows them.
+    carillon.v1.Endpoints.addresses The gRPC addresses of the members, as `HOST:PORT`.
+    carillon.v1.Endpoints.cluster The ID of the cluster. Compare it before you use a learned address, which may have been reassigned.
+    carillon.v1.Endpoints.configuration_index The log index of the membership configuration. Of two lists, the one with the higher index is newer.
+    carillon.v1.Endpoints.healthy False if clients should prefer another node, because this one is impaired or has had no leader for several seconds.
+    carillon.v1.Endpoints.tag An opaque value that changes whenever another field changes.
+    carillon.v1.Endpoints.url The URL of this node's console, below which it serves the REST API. It is empty without a console.
+    carillon.v1.Endpoints.urls The `url` of each member that has reported one, if `include_urls` is set.
     carillon.v1.EnqueueBatchRequest.requests The executions to create, at most 10,000.
     carillon.v1.EnqueueBatchResponse.responses The result for each request, in the same order.
     carillon.v1.EnqueueRequest A request to create one execution.
@@ -981,6 +990,8 @@ extension Comments {
     carillon.v1.GetBundleRequest.hash The SHA-256 hash of the bundle.
     carillon.v1.GetCalendarRequest.calendar The name or ID of the calendar.
     carillon.v1.GetConsumerRequest.consumer The name of the consumer.
+    carillon.v1.GetEndpointsRequest.include_urls If true, the response includes `urls`.
+    carillon.v1.GetEndpointsRequest.known_tag The `tag` of this node's previous response. If the response would be the same, the node first waits up to 10 seconds for a change.
     carillon.v1.GetEventRequest.event The ID of the event, or `#` followed by its offset.
     carillon.v1.GetEventTypeRequest.event_type The name of the event type.
     carillon.v1.GetExecutionChangesRequest.execution The ID of the execution.

@@ -922,6 +922,11 @@ YXRpb24YICABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb25SDXN0YWxsRHVyYXRpb24=
 IhQKEkxpc3RNZW1iZXJzUmVxdWVzdA==
 IpMBChNMaXN0TWVtYmVyc1Jlc3BvbnNlEjUKB21lbWJlcnMYASADKAsyGy5jYXJpbGxvbi5hcGkuQ2x1c3Rlck1lbWJlclIHbWVt
 YmVycxIvChNjb25maWd1cmF0aW9uX2luZGV4GAIgASgEUhJjb25maWd1cmF0aW9uSW5kZXgSFAoFam9pbnQYAyABKAhSBWpvaW50
+IlUKE0dldEVuZHBvaW50c1JlcXVlc3QSGwoJa25vd25fdGFnGAEgASgJUghrbm93blRhZxIhCgxpbmNsdWRlX3VybHMYAiABKAhS
+C2luY2x1ZGVVcmxz
+IsYBCglFbmRwb2ludHMSGAoHY2x1c3RlchgBIAEoCVIHY2x1c3RlchIcCglhZGRyZXNzZXMYAiADKAlSCWFkZHJlc3NlcxIvChNj
+b25maWd1cmF0aW9uX2luZGV4GAMgASgEUhJjb25maWd1cmF0aW9uSW5kZXgSGAoHaGVhbHRoeRgEIAEoCFIHaGVhbHRoeRIQCgN0
+YWcYBSABKAlSA3RhZxIQCgN1cmwYBiABKAlSA3VybBISCgR1cmxzGAcgAygJUgR1cmxz
 IvkBChBBZGRNZW1iZXJSZXF1ZXN0EhgKB2FkZHJlc3MYASABKAlSB2FkZHJlc3MSEgoEbmFtZRgFIAEoCVIEbmFtZRIjCg12YWxp
 ZGF0ZV9vbmx5GAYgASgIUgx2YWxpZGF0ZU9ubHkSGAoHbGVhcm5lchgHIAEoCFIHbGVhcm5lchJAChxleHBlY3RlZF9jb25maWd1
 cmF0aW9uX2luZGV4GAggASgEUhpleHBlY3RlZENvbmZpZ3VyYXRpb25JbmRleEoECAIQA0oECAMQBEoECAQQBVIOY2xpZW50X2Fk
@@ -1657,6 +1662,7 @@ class QueueService:
 class ClusterService:
     GetStatus = _Method("/carillon.v1.ClusterService/GetStatus", GetStatusRequest, ClusterStatus, needs_key=False)
     ListMembers = _Method("/carillon.v1.ClusterService/ListMembers", ListMembersRequest, ListMembersResponse, needs_key=False)
+    GetEndpoints = _Method("/carillon.v1.ClusterService/GetEndpoints", GetEndpointsRequest, Endpoints, needs_key=False)
     AddMember = _Method("/carillon.v1.ClusterService/AddMember", AddMemberRequest, ClusterMember, needs_key=True)
     PromoteMember = _Method("/carillon.v1.ClusterService/PromoteMember", PromoteMemberRequest, ClusterMember, needs_key=True)
     RemoveMember = _Method("/carillon.v1.ClusterService/RemoveMember", RemoveMemberRequest, _empty.Empty, needs_key=True)

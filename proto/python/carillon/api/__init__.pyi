@@ -3633,6 +3633,30 @@ class ListMembersResponse(_Message):
         configuration_index: _b.int | None = ...,
         joint: _b.bool | None = ...,
     ) -> None: ...
+class GetEndpointsRequest(_Message):
+    known_tag: _b.str
+    include_urls: _b.bool
+    def __init__(_self, *,
+        known_tag: _b.str | None = ...,
+        include_urls: _b.bool | None = ...,
+    ) -> None: ...
+class Endpoints(_Message):
+    cluster: _b.str
+    addresses: _containers.RepeatedScalarFieldContainer[_b.str]
+    configuration_index: _b.int
+    healthy: _b.bool
+    tag: _b.str
+    url: _b.str
+    urls: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        cluster: _b.str | None = ...,
+        addresses: _t.Iterable[_b.str] | None = ...,
+        configuration_index: _b.int | None = ...,
+        healthy: _b.bool | None = ...,
+        tag: _b.str | None = ...,
+        url: _b.str | None = ...,
+        urls: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
 class AddMemberRequest(_Message):
     address: _b.str
     name: _b.str
@@ -6247,6 +6271,7 @@ class QueueService:
 class ClusterService:
     GetStatus: _Method[GetStatusRequest, ClusterStatus]
     ListMembers: _Method[ListMembersRequest, ListMembersResponse]
+    GetEndpoints: _Method[GetEndpointsRequest, Endpoints]
     AddMember: _Method[AddMemberRequest, ClusterMember]
     PromoteMember: _Method[PromoteMemberRequest, ClusterMember]
     RemoveMember: _Method[RemoveMemberRequest, _empty.Empty]

@@ -49,6 +49,18 @@ void   carillon__v1__list_members_response__init
   static const Carillon__V1__ListMembersResponse init_value = CARILLON__V1__LIST_MEMBERS_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__get_endpoints_request__init
+                     (Carillon__V1__GetEndpointsRequest         *message)
+{
+  static const Carillon__V1__GetEndpointsRequest init_value = CARILLON__V1__GET_ENDPOINTS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__endpoints__init
+                     (Carillon__V1__Endpoints         *message)
+{
+  static const Carillon__V1__Endpoints init_value = CARILLON__V1__ENDPOINTS__INIT;
+  *message = init_value;
+}
 void   carillon__v1__add_member_request__init
                      (Carillon__V1__AddMemberRequest         *message)
 {
@@ -1717,6 +1729,173 @@ const ProtobufCMessageDescriptor carillon__v1__list_members_response__descriptor
   carillon__v1__list_members_response__field_indices_by_name,
   1,  carillon__v1__list_members_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__list_members_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_endpoints_request__field_descriptors[2] =
+{
+  {
+    "known_tag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetEndpointsRequest, known_tag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "include_urls",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetEndpointsRequest, include_urls),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_endpoints_request__field_indices_by_name[] = {
+  1,   /* field[1] = include_urls */
+  0,   /* field[0] = known_tag */
+};
+static const ProtobufCIntRange carillon__v1__get_endpoints_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_endpoints_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetEndpointsRequest",
+  "GetEndpointsRequest",
+  "Carillon__V1__GetEndpointsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetEndpointsRequest),
+  2,
+  carillon__v1__get_endpoints_request__field_descriptors,
+  carillon__v1__get_endpoints_request__field_indices_by_name,
+  1,  carillon__v1__get_endpoints_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_endpoints_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__endpoints__field_descriptors[7] =
+{
+  {
+    "cluster",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Endpoints, cluster),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "addresses",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Endpoints, n_addresses),
+    offsetof(Carillon__V1__Endpoints, addresses),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "configuration_index",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Endpoints, configuration_index),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "healthy",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Endpoints, healthy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "tag",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Endpoints, tag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "url",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Endpoints, url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "urls",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Endpoints, n_urls),
+    offsetof(Carillon__V1__Endpoints, urls),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__endpoints__field_indices_by_name[] = {
+  1,   /* field[1] = addresses */
+  0,   /* field[0] = cluster */
+  2,   /* field[2] = configuration_index */
+  3,   /* field[3] = healthy */
+  4,   /* field[4] = tag */
+  5,   /* field[5] = url */
+  6,   /* field[6] = urls */
+};
+static const ProtobufCIntRange carillon__v1__endpoints__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__endpoints__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Endpoints",
+  "Endpoints",
+  "Carillon__V1__Endpoints",
+  "carillon.v1",
+  sizeof(Carillon__V1__Endpoints),
+  7,
+  carillon__v1__endpoints__field_descriptors,
+  carillon__v1__endpoints__field_indices_by_name,
+  1,  carillon__v1__endpoints__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__endpoints__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__add_member_request__field_descriptors[5] =

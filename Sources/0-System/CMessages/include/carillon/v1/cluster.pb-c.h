@@ -28,6 +28,8 @@ typedef struct Carillon__V1__Alert Carillon__V1__Alert;
 typedef struct Carillon__V1__ClusterStatus Carillon__V1__ClusterStatus;
 typedef struct Carillon__V1__ListMembersRequest Carillon__V1__ListMembersRequest;
 typedef struct Carillon__V1__ListMembersResponse Carillon__V1__ListMembersResponse;
+typedef struct Carillon__V1__GetEndpointsRequest Carillon__V1__GetEndpointsRequest;
+typedef struct Carillon__V1__Endpoints Carillon__V1__Endpoints;
 typedef struct Carillon__V1__AddMemberRequest Carillon__V1__AddMemberRequest;
 typedef struct Carillon__V1__PromoteMemberRequest Carillon__V1__PromoteMemberRequest;
 typedef struct Carillon__V1__RemoveMemberRequest Carillon__V1__RemoveMemberRequest;
@@ -285,6 +287,35 @@ struct  Carillon__V1__ListMembersResponse
     , 0,NULL, 0, 0 }
 
 
+struct  Carillon__V1__GetEndpointsRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData known_tag;
+  protobuf_c_boolean include_urls;
+};
+#define CARILLON__V1__GET_ENDPOINTS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_endpoints_request__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__Endpoints
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData cluster;
+  size_t n_addresses;
+  ProtobufCBinaryData *addresses;
+  uint64_t configuration_index;
+  protobuf_c_boolean healthy;
+  ProtobufCBinaryData tag;
+  ProtobufCBinaryData url;
+  size_t n_urls;
+  ProtobufCBinaryData *urls;
+};
+#define CARILLON__V1__ENDPOINTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__endpoints__descriptor) \
+    , {0,NULL}, 0,NULL, 0, 0, {0,NULL}, {0,NULL}, 0,NULL }
+
+
 struct  Carillon__V1__AddMemberRequest
 {
   ProtobufCMessage base;
@@ -516,6 +547,12 @@ void   carillon__v1__list_members_request__init
 /* Carillon__V1__ListMembersResponse methods */
 void   carillon__v1__list_members_response__init
                      (Carillon__V1__ListMembersResponse         *message);
+/* Carillon__V1__GetEndpointsRequest methods */
+void   carillon__v1__get_endpoints_request__init
+                     (Carillon__V1__GetEndpointsRequest         *message);
+/* Carillon__V1__Endpoints methods */
+void   carillon__v1__endpoints__init
+                     (Carillon__V1__Endpoints         *message);
 /* Carillon__V1__AddMemberRequest methods */
 void   carillon__v1__add_member_request__init
                      (Carillon__V1__AddMemberRequest         *message);
@@ -590,6 +627,12 @@ typedef void (*Carillon__V1__ListMembersRequest_Closure)
 typedef void (*Carillon__V1__ListMembersResponse_Closure)
                  (const Carillon__V1__ListMembersResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__GetEndpointsRequest_Closure)
+                 (const Carillon__V1__GetEndpointsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Endpoints_Closure)
+                 (const Carillon__V1__Endpoints *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__AddMemberRequest_Closure)
                  (const Carillon__V1__AddMemberRequest *message,
                   void *closure_data);
@@ -660,6 +703,8 @@ extern const ProtobufCEnumDescriptor    carillon__v1__alert__kind__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_members_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_members_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_endpoints_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__endpoints__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__add_member_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__promote_member_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__remove_member_request__descriptor;
