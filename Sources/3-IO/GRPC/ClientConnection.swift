@@ -219,9 +219,11 @@ public final class ClientConnection {
     }
   }
 
-  /// Retires a connection that has used all its stream IDs. Running calls continue on it, and new
-  /// calls use the next connection.
-  private func retire(_ transport: ClientTransport) {
+  /// Replaces a ready connection that may be stuck or has used all its stream IDs. Running calls
+  /// continue on it, and new calls use the next connection.
+  public func renew() {
+    guard state == .ready, let transport else { return }
+    transport.isRetired = true
     self.transport = nil
     draining.append(transport)
     begin()
@@ -302,7 +304,7 @@ public final class ClientConnection {
     for transport in old {
       transport.now = now
       transport.tick()
-      if transport.isOpen, transport.isOutOfStreamIDs, transport.openStreams == 0 {
+      if transport.isOpen, transport.isRetired, transport.openStreams == 0 {
         transport.close()
       }
     }
@@ -469,6 +471,6 @@ public final class ClientConnection {
       return fail(stream, unavailable)
     }
     transport.wantsFlush()
-    if transport.isOutOfStreamIDs { retire(transport) }
+    if transport.isOutOfStreamIDs { renew() }
   }
 }

@@ -13,6 +13,8 @@ final class ClientTransport: Connection, SecuredConnection {
   private(set) var goAwayText = ""
   /// The number of bytes by which a header list may exceed the limit that the server announces.
   var extraHeaders = 0
+  /// Whether the connection was replaced, and is closed after its last call.
+  var isRetired = false
   /// Why TLS failed.
   private(set) var failure: TLSFailure?
 
