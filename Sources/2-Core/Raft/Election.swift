@@ -4,6 +4,8 @@ internal import Units
 struct ElectionTimer: Sendable {
   var isSet = false
   var deadline = Monotonic.distantFuture
+  /// The duration for which the timer was last set. It starts again when a vote becomes durable.
+  var timeout = TimeSpan.zero
   /// When the leader was last heard from. Nil if there is no leader or it is suspected to be dead.
   var leaderContact: Contact?
   /// This node's rank in the order of succession, from the leader's last heartbeat.
@@ -14,6 +16,21 @@ struct ElectionTimer: Sendable {
   var suspicions: Int64?
   /// Whether the leader itself requested the current election (leadership transfer).
   var isTransfer = false
+  /// The term in which this node has campaigned without a result. Its votes still count during the next
+  /// PreVote, so an election succeeds however long the voters' disks take.
+  var candidacy: Term?
+  var isImpaired = false
+  /// The number of timeouts that this node has let pass since it last had a leader.
+  var skipped = 0
+
+  /// The number of timeouts that an impaired node lets pass. It then campaigns after all, because it may
+  /// be the only node that can win.
+  static let maxSkipped = 3
+
+  mutating func start(_ timeout: TimeSpan, at now: Monotonic) {
+    self.timeout = timeout
+    deadline = now + timeout
+  }
 }
 
 extension Raft {
@@ -38,6 +55,12 @@ extension Raft {
     return now < last + limits.electionTimeout
   }
 
+  /// Whether a new term or vote is on its way to the disk. An election is then in progress, and this
+  /// node neither starts nor supports another one.
+  var isSyncingVote: Bool {
+    !persistence.isHardStateDurable && !mutations.contains(.fixedElectionTimeout)
+  }
+
   mutating func startElectionTimer() {
     election.isSet = true
     emit(.configurationChanged(configuration))
@@ -51,7 +74,7 @@ extension Raft {
   /// have given up on the old leader by the time this node campaigns.
   mutating func resetElectionTimer() {
     let jitter = 1 + generator.below(UInt64(max(1, limits.electionJitter.microseconds)))
-    election.deadline = now + limits.electionTimeout + .microseconds(Int64(jitter))
+    election.start(limits.electionTimeout + .microseconds(Int64(jitter)), at: now)
   }
 
   /// Section 3.4: a term has one leader. A message from it makes this node its follower and resets
@@ -61,6 +84,7 @@ extension Raft {
     if role != .follower || leader != from { follow(from) }
     election.leaderContact = Contact(messageAt: now)
     election.suspicions = nil
+    election.skipped = 0
     resetElectionTimer()
   }
 
@@ -77,6 +101,7 @@ extension Raft {
     let wasFollower = role == .follower
     if role == .leader { stopLeading() }
     role = .follower
+    election.candidacy = nil
     election.isTransfer = false
     if leader != newLeader {
       failForwardedReads()
@@ -96,6 +121,11 @@ extension Raft {
       }
     } else if now >= election.deadline {
       if !mayCampaign {
+        resetElectionTimer()
+      } else if isSyncingVote {
+        election.deadline = now + limits.electionTimeout
+      } else if election.isImpaired, election.skipped < ElectionTimer.maxSkipped {
+        election.skipped += 1
         resetElectionTimer()
       } else if mutations.contains(.skipsPreVote) {
         campaign(isTransfer: false)
@@ -119,7 +149,7 @@ extension Raft {
     election.suspicions = 0
     let unit = suspicionUnit
     let jitter = Int64(generator.below(UInt64(max(1, unit.microseconds))))
-    election.deadline = now + unit * Int64(election.rank) + .microseconds(jitter)
+    election.start(unit * Int64(election.rank) + .microseconds(jitter), at: now)
   }
 
   /// Not in the thesis. Time during which this node processed nothing does not count as silence of
@@ -135,8 +165,7 @@ extension Raft {
     for slot in tracker.peers.indices { tracker.peers[slot].contact?.discount(duration, at: now) }
     extendForwardedReads(busy: duration)
     // The disk's results are still unread too.
-    leaderState.stalledSince = leaderState.stalledSince.map { min(now, $0 + duration) }
-    leaderState.overloadedUntil = now + Pulse.grace
+    persistence.syncingSince = min(now, persistence.syncingSince + duration)
   }
 
   private var suspicionUnit: TimeSpan { max(limits.suspicionUnit, election.roundTrip * 2) }
@@ -153,7 +182,7 @@ extension Raft {
       return
     }
     let jitter = Int64(generator.below(UInt64(max(1, suspicionUnit.microseconds))))
-    election.deadline = now + duration + .microseconds(jitter)
+    election.start(duration + .microseconds(jitter), at: now)
   }
 
   /// Section 9.6: asks whether it could win an election before it disturbs the others with a new
@@ -165,13 +194,13 @@ extension Raft {
     election.leaderContact = nil
     election.isTransfer = false
     setRetryTimer()
-    clearVotes()
+    if mutations.contains(.fixedElectionTimeout) { election.candidacy = nil }
+    for slot in tracker.peers.indices { tracker.peers[slot].hasPreVoted = slot == tracker.own }
     let request = PreVoteRequest(candidateTerm: hardState.term.next(), last: log.last)
     for peer in tracker.peers where peer.isVoter && peer.member.id != id {
       send(.preVoteRequest(request), to: peer.member.id)
     }
-    if let own = tracker.own { tracker.peers[own].vote = true }
-    if hasVotes { campaign(isTransfer: false) }
+    if hasPreVotes { campaign(isTransfer: false) }
   }
 
   /// Section 3.4. The requests are sent, and the node's own vote counts, only once term and vote
@@ -187,7 +216,8 @@ extension Raft {
     election.leaderContact = nil
     election.isTransfer = isTransfer
     setRetryTimer()
-    clearVotes()
+    election.candidacy = hardState.term
+    for slot in tracker.peers.indices { tracker.peers[slot].hasVoted = false }
     let request = VoteRequest(last: log.last, isTransfer: isTransfer)
     for peer in tracker.peers where peer.isVoter && peer.member.id != id {
       send(.voteRequest(request), to: peer.member.id)
@@ -199,17 +229,16 @@ extension Raft {
   /// 3.8).
   mutating func countOwnVote() {
     guard let own = tracker.own else { return }
-    tracker.peers[own].vote = true
+    tracker.peers[own].hasVoted = true
     if hasVotes { becomeLeader() }
   }
 
-  var hasVotes: Bool {
+  var hasVotes: Bool { electorate.isReached { tracker.peers[$0].hasVoted } }
+  var hasPreVotes: Bool { electorate.isReached { tracker.peers[$0].hasPreVoted } }
+
+  private var electorate: Quorum {
     var quorum = tracker.quorum
     if mutations.contains(.ignoresOutgoing) { quorum.outgoing = [] }
-    return quorum.isReached { tracker.peers[$0].vote == true }
-  }
-
-  private mutating func clearVotes() {
-    for slot in tracker.peers.indices { tracker.peers[slot].vote = nil }
+    return quorum
   }
 }

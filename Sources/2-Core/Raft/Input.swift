@@ -78,6 +78,10 @@ public enum Input: Sendable {
   /// Transfer leadership to `to` or, if it is nil, to the active voter with the highest match
   /// index. Followers ignore this input.
   case transferLeadership(to: NodeID?)
+  /// Give up leadership without a successor. Followers ignore this input.
+  case stepDown
+  /// Whether this node is impaired, in which case it lets the others campaign first.
+  case impaired(Bool)
   /// The log is compacted up to and including `upTo`, which must be applied and flushed in the
   /// state.
   case logCompacted(upTo: LogIndex)

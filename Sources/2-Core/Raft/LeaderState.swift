@@ -17,10 +17,6 @@ struct LeaderState: Sendable {
   /// The size of the uncommitted entries, as `EntryHeader.weight` counts it.
   var uncommittedBytes: UInt64 = 0
   var transfer: Transfer?
-  /// The time since which the leader's own disk has been behind the commit index.
-  var stalledSince: Monotonic?
-  /// Until this time, the machine counts as overloaded because the node has reported a stall.
-  var overloadedUntil = Monotonic.zero
   /// The number of the newest round of heartbeats (section 6.4).
   var round: UInt64 = 0
   /// Reads that no round includes yet.
@@ -40,6 +36,8 @@ extension Raft {
     leader = id
     election.isTransfer = false
     election.suspicions = nil
+    election.candidacy = nil
+    election.skipped = 0
     leaderState = LeaderState()
     let next = log.last.index.next()
     for slot in tracker.peers.indices { tracker.peers[slot].reset(next: next, lastMessageAt: now) }
@@ -57,8 +55,8 @@ extension Raft {
     leaderState = LeaderState()
   }
 
-  /// Steps down without a newer term, because the leader has lost its quorum or is no longer a
-  /// voter.
+  /// Steps down without a newer term, because the leader has lost its quorum, is no longer a
+  /// voter, or makes no progress.
   mutating func stepDown() {
     becomeFollower(term: hardState.term, leader: nil)
   }
@@ -109,9 +107,6 @@ extension Raft {
     leaderState.uncommittedBytes -= min(
       leaderState.uncommittedBytes, log.weight(from: commitIndex.next(), through: agreed))
     advanceCommit(to: agreed)
-    if persistedIndex < commitIndex && leaderState.stalledSince == nil {
-      leaderState.stalledSince = now
-    }
     // Followers learn the commit index from the next append or, if none follows, from an early
     // heartbeat.
     leaderState.heartbeatAt = min(leaderState.heartbeatAt, now + limits.commitDelay)
@@ -138,7 +133,6 @@ extension Raft {
     if now >= leaderState.heartbeatAt {
       if leaderState.waiting.isEmpty || !isReady { broadcastHeartbeat() } else { startRound() }
     }
-    handOverIfStalled()
     promoteLearners()
     retryTransfer()
     replicateToAll()
@@ -150,25 +144,6 @@ extension Raft {
     let own = tracker.own
     return tracker.quorum.isReached {
       $0 == own || tracker.peers[$0].isAlive(at: now, within: limits.electionTimeout)
-    }
-  }
-
-  /// Transfers leadership (section 3.10) if the leader's own disk has been behind a quorum's for an
-  /// election timeout, because such a leader serves clients poorly. The thesis does not cover this
-  /// grey failure. On an overloaded machine, the thread that writes the log may only be waiting for a
-  /// core, so the disk gets more time.
-  private mutating func handOverIfStalled() {
-    guard persistedIndex < commitIndex else {
-      leaderState.stalledSince = nil
-      return
-    }
-    guard let since = leaderState.stalledSince else {
-      leaderState.stalledSince = now
-      return
-    }
-    let extra = now < leaderState.overloadedUntil ? Pulse.grace : .zero
-    if now > since + limits.electionTimeout + extra, leaderState.transfer == nil {
-      transferLeadership(to: nil)
     }
   }
 }

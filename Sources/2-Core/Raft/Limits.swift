@@ -16,6 +16,8 @@ public struct Limits: Hashable, Sendable {
   public var commitDelay = TimeSpan.milliseconds(5)
   /// The minimum unit of delay. A follower that suspects the leader waits one unit per rank.
   public var suspicionUnit = TimeSpan.milliseconds(5)
+  /// The maximum time by which slow syncs extend a leadership transfer.
+  public var transferSyncs = TimeSpan.seconds(5)
   /// The maximum number of append messages in flight to one follower.
   public var inflightMessages = 256
   /// The maximum payload bytes in flight to one follower. The limit is exceeded by at most one

@@ -19,6 +19,11 @@ struct Persistence: Sendable {
   private(set) var issued: UInt64 = 0
   private(set) var durable: UInt64 = 0
   private(set) var hardState: UInt64 = 0
+  /// When the disk began to work on the oldest pending effect.
+  var syncingSince = Monotonic.zero
+  /// The duration of recent syncs. It rises at once and falls gradually, because a slow disk is often
+  /// erratic.
+  private(set) var syncTime = TimeSpan.zero
   /// Messages whose term or vote is not durable yet, in order.
   var delayed: Deque<(number: UInt64, message: Message)> = []
   /// The maximum number of delayed messages. Further ones are dropped, because a node with such a
@@ -30,7 +35,8 @@ struct Persistence: Sendable {
   var isHardStateDurable: Bool { hardState <= durable }
 
   /// Assigns a number to the next effect.
-  mutating func issue(hardStateChanged: Bool, last: LogIndex?) -> UInt64 {
+  mutating func issue(hardStateChanged: Bool, last: LogIndex?, at now: Monotonic) -> UInt64 {
+    if issued == durable { syncingSince = now }
     issued += 1
     if hardStateChanged { hardState = issued }
     pending.append(Pending(number: issued, last: last))
@@ -39,7 +45,7 @@ struct Persistence: Sendable {
 
   /// Marks the effect `number` and all before it as durable. Returns the last entry that this makes
   /// durable.
-  mutating func complete(_ number: UInt64) -> LogIndex? {
+  mutating func complete(_ number: UInt64, at now: Monotonic) -> LogIndex? {
     precondition(number <= issued, "effect \(number) was never issued: the newest is \(issued)")
     var last: LogIndex?
     while let first = pending.first, first.number <= number {
@@ -48,7 +54,10 @@ struct Persistence: Sendable {
       if let index = first.last { last = index }
       pending.removeFirst()
     }
-    durable = max(durable, number)
+    if number > durable {
+      syncTime = max(now - syncingSince, .microseconds(syncTime.microseconds / 4 * 3))
+      (durable, syncingSince) = (number, now)
+    }
     return last
   }
 
@@ -77,7 +86,7 @@ extension Raft {
     else { return }
     let last = staging.entries.last
     let number = persistence.issue(
-      hardStateChanged: staging.hardStateChanged, last: last?.index)
+      hardStateChanged: staging.hardStateChanged, last: last?.index, at: now)
     var persist = Persist(
       mark: PersistMark(
         number: number,
@@ -108,7 +117,9 @@ extension Raft {
   }
 
   mutating func persisted(_ mark: PersistMark) {
-    let last = persistence.complete(mark.number)
+    let wasVoting = isSyncingVote
+    let last = persistence.complete(mark.number, at: now)
+    if wasVoting, !isSyncingVote { election.deadline = now + election.timeout }
     while let first = persistence.delayed.first, first.number <= persistence.durable {
       emit(.send(first.message))
       persistence.delayed.removeFirst()
@@ -125,7 +136,6 @@ extension Raft {
     guard index > persistence.index else { return }
     persistence.index = index
     if role == .leader {
-      leaderState.stalledSince = nil
       // The leader's own disk counts like any other voter's and need not be among the first.
       commitAgreedEntries()
     } else if let leader, matched > .zero, installing == nil {

@@ -122,6 +122,8 @@ public struct Raft: Sendable {
     case .peerUnreachable(let peer): peerUnreachable(peer)
     case .stalled(let duration): stalled(for: duration)
     case .transferLeadership(let target): transferLeadership(to: target)
+    case .stepDown: if role == .leader { stepDown() }
+    case .impaired(let isImpaired): election.isImpaired = isImpaired
     case .logCompacted(let index): logCompacted(upTo: index)
     case .snapshotReceived(let meta, let from, let term):
       snapshotReceived(meta, from: from, term: term)
@@ -246,7 +248,20 @@ extension Raft {
         match: isSelf ? persistedIndex : peer.match,
         next: isSelf ? log.last.index.next() : peer.next,
         isActive: isSelf || peer.isActive(at: now, within: limits.electionTimeout),
+        isAlive: isSelf || peer.isAlive(at: now, within: limits.electionTimeout),
         roundTrip: peer.roundTrip)
     }
+  }
+
+  /// Whether these nodes include a majority of the voters, and of both sets in a joint configuration.
+  public func isQuorum(_ nodes: [NodeID]) -> Bool {
+    tracker.quorum.isReached { nodes.contains(tracker.peers[$0].member.id) }
+  }
+
+  /// How long recent syncs of the log took.
+  public var syncTime: TimeSpan { persistence.syncTime }
+  /// How long the sync in progress has lasted, or zero if there is none.
+  public var syncWait: TimeSpan {
+    persistence.pending.isEmpty ? .zero : now - persistence.syncingSince
   }
 }

@@ -59,4 +59,8 @@ package struct RaftMutations: OptionSet, Sendable {
   package static let leavesLearners = RaftMutations(rawValue: 1 << 25)
   /// A follower's pulse confirms the leader's reads, although it may have been sent before they began.
   package static let readsByPulse = RaftMutations(rawValue: 1 << 26)
+  /// A leader stays in office although its entries do not reach its followers.
+  package static let ignoresStuckCommits = RaftMutations(rawValue: 1 << 27)
+  /// An election is abandoned at its timeout, however long the votes take to become durable.
+  package static let fixedElectionTimeout = RaftMutations(rawValue: 1 << 28)
 }

@@ -52,8 +52,7 @@ public struct Replica: Sendable {
   /// The leader's state, or `.none` while this node is not the leader.
   var leadership = Leadership.none
   var alarms = Alarms()
-  /// Until this time, the node counts as starved because it has had a long stall.
-  var starvedUntil = Monotonic.zero
+  var progress = ProgressWatch()
   var output = ApplyOutput()
   /// The largest command that was applied and that `popLargestCommand` has not yet returned.
   var maxCommand: (kind: CommandKind, size: Int)?
@@ -139,7 +138,7 @@ public struct Replica: Sendable {
     case .query(let call, let query, let consistency): receiveQuery(call, query, consistency)
     case .connectionLost(let peer): raftStep(.connectionLost(peer))
     case .peerUnreachable(let peer): raftStep(.peerUnreachable(peer))
-    case .stalled(let duration): stalled(for: duration)
+    case .stalled(let duration, let isBlocked): stalled(for: duration, isBlocked: isBlocked)
     case .pulse(let pulse): receive(pulse)
     case .peerVersion(let peer, let version): recordVersion(version, of: peer)
     case .entriesWanted(let from, let positions): entriesWanted(positions, by: from)
@@ -165,7 +164,7 @@ public struct Replica: Sendable {
       renew(session, id, lastGrant: lastGrant, held: held)
     case .join(let call, let request): join(call, request)
     case .changeMembers(let call, let change): changeMembers(call, change)
-    case .transferLeadership(let target): raftStep(.transferLeadership(to: target))
+    case .transferLeadership(let target): transferLeadership(to: target)
     case .backup(let id): snapshots.backups.append(id)
     case .checkpointMade(let id, let isMade): checkpointMade(id, isMade)
     case .snapshotSent(let peer, let position): snapshotSent(to: peer, position)
@@ -186,6 +185,8 @@ public struct Replica: Sendable {
     if digests.divergence == nil {
       applyCommitted()
       guard !hasUnknownEntry else { return }
+      if now >= progress.nextSampleAt { sampleProgress() }
+      if isLeader { handOverIfSlow() }
       if isLeader { lead() }
       propose()
       startReads()
@@ -261,7 +262,8 @@ extension Replica {
       clockOffset: isLeader ? read(&clock)?.offset : nil, waitingCalls: waitingCalls,
       overlayChanges: overlay.total, attachedSessions: leadership.sessions.attached,
       damaged: raft.damaged.count, firstDamaged: raft.firstDamaged,
-      peers: raft.peers, isDisputed: digests.isDisputed)
+      peers: raft.peers, isDisputed: digests.isDisputed, impairment: impairment,
+      peerImpairments: peerImpairments, syncTime: progress.health.syncTime)
   }
 
   /// The state is durable up to this index.

@@ -38,6 +38,10 @@ package struct ReplicaMutations: OptionSet, Sendable {
   package static let schedulesAhead = ReplicaMutations(rawValue: 1 << 13)
   /// The machine version is raised without checking which versions the other members support.
   package static let raisesEarly = ReplicaMutations(rawValue: 1 << 14)
+  /// A leader stays in office although its event loop hardly runs.
+  package static let ignoresSlowLoop = ReplicaMutations(rawValue: 1 << 15)
+  /// A leader stays in office although reads or writes of its state hang.
+  package static let ignoresSlowStore = ReplicaMutations(rawValue: 1 << 16)
 }
 
 extension Replica {

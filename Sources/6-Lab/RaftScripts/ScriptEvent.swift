@@ -110,6 +110,8 @@ extension Input {
     case .peerUnreachable(let peer): "\(peer) unreachable"
     case .stalled: "stalled"
     case .transferLeadership: "transfer"
+    case .stepDown: "step down"
+    case .impaired: "impaired"
     case .logCompacted: "compact"
     case .snapshotReceived(_, let from, _): "snapshot from \(from)"
     case .snapshotInstalled: "snapshot installed"

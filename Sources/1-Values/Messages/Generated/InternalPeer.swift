@@ -282,14 +282,17 @@ extension Internal {
     /// The longest smoothed round-trip time from the leader to an active voter.
     public var roundTripMicroseconds: Int64 = 0
     public var epoch: UInt32 = 0
+    /// Whether entries that reach a majority do not reach the receiver.
+    public var isCutOff: Bool = false
 
-    public init(commit: UInt64 = 0, round: UInt64 = 0, sentAt: UInt64 = 0, rank: UInt32 = 0, roundTripMicroseconds: Int64 = 0, epoch: UInt32 = 0) {
+    public init(commit: UInt64 = 0, round: UInt64 = 0, sentAt: UInt64 = 0, rank: UInt32 = 0, roundTripMicroseconds: Int64 = 0, epoch: UInt32 = 0, isCutOff: Bool = false) {
       self.commit = commit
       self.round = round
       self.sentAt = sentAt
       self.rank = rank
       self.roundTripMicroseconds = roundTripMicroseconds
       self.epoch = epoch
+      self.isCutOff = isCutOff
     }
 
     public init() {}
@@ -307,8 +310,15 @@ extension Internal {
     public var damagedFrom: UInt64 = 0
     /// How full the sender's disk is: 0 is normal, 1 is low on space, and 2 is critical.
     public var disk: UInt32 = 0
+    /// What keeps the sender from making progress: 0 is nothing, 1 its log, 2 writes of its state, 3 reads of
+    /// its state, 4 its event loop, and 5 replication.
+    public var impairment: UInt32 = 0
+    /// Whether the sender could lead: 0 is yes, 1 is yes although it was slow recently, and 2 is no.
+    public var fitness: UInt32 = 0
+    /// How long the syncs of the sender's log take.
+    public var syncMilliseconds: UInt32 = 0
 
-    public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0) {
+    public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0, impairment: UInt32 = 0, fitness: UInt32 = 0, syncMilliseconds: UInt32 = 0) {
       self.round = round
       self.sentAt = sentAt
       self.persisted = persisted
@@ -317,6 +327,9 @@ extension Internal {
       self.epoch = epoch
       self.damagedFrom = damagedFrom
       self.disk = disk
+      self.impairment = impairment
+      self.fitness = fitness
+      self.syncMilliseconds = syncMilliseconds
     }
 
     public init() {}
@@ -1445,6 +1458,7 @@ extension Internal.Heartbeat: @unsafe ProtobufCBacked {
     self.rank = unsafe c.pointee.rank
     self.roundTripMicroseconds = unsafe c.pointee.round_trip_microseconds
     self.epoch = unsafe c.pointee.epoch
+    self.isCutOff = unsafe c.pointee.is_cut_off != 0
   }
 
   @inline(never)
@@ -1456,6 +1470,7 @@ extension Internal.Heartbeat: @unsafe ProtobufCBacked {
     unsafe c.pointee.rank = rank
     unsafe c.pointee.round_trip_microseconds = roundTripMicroseconds
     unsafe c.pointee.epoch = epoch
+    unsafe c.pointee.is_cut_off = isCutOff ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1466,6 +1481,7 @@ extension Internal.Heartbeat: @unsafe ProtobufCBacked {
     writer.field("rank", rank)
     writer.field("roundTripMicroseconds", roundTripMicroseconds)
     writer.field("epoch", epoch)
+    writer.field("isCutOff", isCutOff)
     writer.endObject()
   }
 }
@@ -1498,6 +1514,9 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     self.epoch = unsafe c.pointee.epoch
     self.damagedFrom = unsafe c.pointee.damaged_from
     self.disk = unsafe c.pointee.disk
+    self.impairment = unsafe c.pointee.impairment
+    self.fitness = unsafe c.pointee.fitness
+    self.syncMilliseconds = unsafe c.pointee.sync_milliseconds
   }
 
   @inline(never)
@@ -1511,6 +1530,9 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.epoch = epoch
     unsafe c.pointee.damaged_from = damagedFrom
     unsafe c.pointee.disk = disk
+    unsafe c.pointee.impairment = impairment
+    unsafe c.pointee.fitness = fitness
+    unsafe c.pointee.sync_milliseconds = syncMilliseconds
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1523,6 +1545,9 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     writer.field("epoch", epoch)
     writer.field("damagedFrom", damagedFrom)
     writer.field("disk", disk)
+    writer.field("impairment", impairment)
+    writer.field("fitness", fitness)
+    writer.field("syncMilliseconds", syncMilliseconds)
     writer.endObject()
   }
 }

@@ -17,6 +17,8 @@ public struct Heartbeat: Hashable, Sendable {
   public var roundTrip: TimeSpan
   /// As in `AppendRequest`.
   public var epoch: UInt32
+  /// Whether entries that reach a majority do not reach the receiver. The replica sets and reads it.
+  public var isCutOff = false
 
   public init(
     commit: LogIndex, round: UInt64, sentAt: Monotonic, rank: UInt16, roundTrip: TimeSpan,
@@ -42,6 +44,7 @@ public struct HeartbeatResponse: Hashable, Sendable {
   public var clock: Instant
   /// How full the follower's disk is; also set and read by the replica.
   public var disk: DiskLevel
+  public var health = NodeHealth()
   public var report: FollowerReport
 
   public init(

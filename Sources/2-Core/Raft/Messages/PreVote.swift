@@ -29,7 +29,7 @@ extension Raft {
   /// term.
   mutating func receive(_ request: PreVoteRequest, from peer: NodeID) {
     let granted =
-      !hasLiveLeader && request.candidateTerm > hardState.term
+      !hasLiveLeader && !isSyncingVote && request.candidateTerm > hardState.term
       && (request.last.isUpToDate(with: log.last) || mutations.contains(.votesForShortLogs))
     let response = PreVoteResponse(candidateTerm: request.candidateTerm, granted: granted)
     send(.preVoteResponse(response), to: peer)
@@ -44,7 +44,7 @@ extension Raft {
     guard role == .preCandidate, let slot, response.candidateTerm == hardState.term.next() else {
       return
     }
-    tracker.peers[slot].vote = response.granted
-    if hasVotes { campaign(isTransfer: false) }
+    tracker.peers[slot].hasPreVoted = response.granted
+    if hasPreVotes { campaign(isTransfer: false) }
   }
 }

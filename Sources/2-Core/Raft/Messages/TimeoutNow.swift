@@ -26,8 +26,11 @@ extension Raft {
     guard let target = wanted ?? successor, let slot = tracker.slot(of: target),
       tracker.peers[slot].isVoter
     else { return }
+    // The successor needs up to two syncs to catch up, and one for its vote. An entry that was accepted
+    // in that time would cost it the election.
+    let syncs = min(persistence.syncTime * 3, limits.transferSyncs)
     leaderState.transfer = LeaderState.Transfer(
-      target: target, deadline: now + limits.electionTimeout)
+      target: target, deadline: now + limits.electionTimeout + syncs)
     retryTransfer()
     replicate(to: target)
   }

@@ -39,8 +39,8 @@ extension Raft {
   }
 
   mutating func receive(_ response: VoteResponse, at slot: Int?) {
-    guard role == .candidate, let slot else { return }
-    tracker.peers[slot].vote = response.granted
+    guard election.candidacy == hardState.term, let slot else { return }
+    tracker.peers[slot].hasVoted = response.granted
     if hasVotes { becomeLeader() }
   }
 }

@@ -42,8 +42,9 @@ struct Peer: Sendable {
   /// When the newest heartbeat with a measured response was sent, so that a duplicated response is
   /// not measured.
   var measuredAt = Monotonic.zero
-  /// The member's response in the current election.
-  var vote: Bool?
+  /// Whether the member has granted this node's latest vote request, and (below) PreVote request.
+  var hasVoted = false
+  var hasPreVoted = false
 
   init(_ member: Member, isVoter: Bool, next: LogIndex) {
     self.member = member
@@ -139,5 +140,7 @@ public struct PeerStatus: Hashable, Sendable {
   public var match: LogIndex
   public var next: LogIndex
   public var isActive: Bool
+  /// Like `isActive`, but pulses count too.
+  public var isAlive: Bool
   public var roundTrip: TimeSpan?
 }

@@ -19,7 +19,8 @@ public enum ReplicaInput: Sendable {
   /// Messages to the peer may have been dropped.
   case peerUnreachable(NodeID)
   /// A turn of the event loop took this long, and this node received no messages meanwhile.
-  case stalled(TimeSpan)
+  /// `isBlocked` means that the loop hardly ran, as opposed to having had much work.
+  case stalled(TimeSpan, isBlocked: Bool = false)
   /// A peer's sign of life. It has no effects, and needs no `endOfTurn`.
   case pulse(Pulse)
   /// The newest machine version that the peer's build supports, as declared by its connection. It

@@ -90,6 +90,10 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var digestInterval: UInt64 = 1_024
 
   public init() {}
+
+  /// How long an operation may wait before its node counts as impaired. Together with an election, this
+  /// stays well below the two thirds of the default session TTL after which workers stop their attempts.
+  public var progressTimeout: TimeSpan { max(.milliseconds(2_500), raft.electionTimeout * 2) }
 }
 
 /// A replica's state, for status reports.
@@ -128,4 +132,9 @@ public struct ReplicaStatus: Hashable, Sendable {
   /// Whether no majority of the voters agrees on a digest, in which case no more writes are
   /// accepted.
   public var isDisputed: Bool
+  /// The reason why this node makes no progress, and (below) what a leader knows of the others.
+  public var impairment: Impairment?
+  public var peerImpairments: [NodeID: Impairment]
+  /// How long the syncs of this node's log take.
+  public var syncTime: TimeSpan
 }

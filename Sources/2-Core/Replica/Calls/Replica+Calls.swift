@@ -222,7 +222,12 @@ extension Replica {
   mutating func stopProposing(leader: NodeID?) {
     dropQueue(.notLeader(leader))
     answerHeld(all: true)
-    while let last = proposals.proposed.last, last.position.index > committed.index {
+    abandonProposed(after: committed.index)
+  }
+
+  /// Tells the callers of the entries after `index` that their outcome is unknown.
+  mutating func abandonProposed(after index: LogIndex) {
+    while let last = proposals.proposed.last, last.position.index > index {
       proposals.proposed.removeLast()
       reportLost(last.callers)
     }

@@ -6,7 +6,12 @@ struct StoreReads: Sendable {
   private var activeLarge = 0
   private var queued: Deque<StoreRun> = []
   private var queuedLarge: Deque<StoreRun> = []
-  private var last: UInt64 = 0
+  private(set) var last: UInt64 = 0
+
+  /// No run up to this number waits for the store. A run that is being evaluated only needs the CPU.
+  var lastFinished: UInt64 {
+    active.reduce(last) { $1.key > $0 || $1.value.open.isEmpty ? $0 : $1.key - 1 }
+  }
 
   /// Starts the run and returns its id. If there is no free capacity, queues the run and returns
   /// nil.

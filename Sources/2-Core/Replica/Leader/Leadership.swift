@@ -13,6 +13,7 @@ struct Leadership: Sendable {
   private(set) var since = Monotonic.zero
   /// Whether the first entry of the term is applied.
   var isReady = false
+  var progress = LeaderProgress()
 
   // Time.
   var clock = LeaderClock()
@@ -147,6 +148,8 @@ struct Leadership: Sendable {
     guard isLeading else { return }
     others[index(of: node)].pause = SnapshotBackoff()
   }
+
+  func hasSnapshotFailed(to node: NodeID) -> Bool { nextSnapshot(to: node) > .zero }
 
   /// When a snapshot may be sent to the node again.
   func nextSnapshot(to node: NodeID) -> Monotonic { other(node)?.pause.end ?? .zero }

@@ -102,12 +102,6 @@ extension Replica {
     push()
   }
 
-  /// Whether a voter could take over, because it is responding and has caught up.
-  func mayTakeOver(_ peer: PeerStatus) -> Bool {
-    peer.isVoter && peer.isActive && peer.id != identity.node
-      && peer.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
-  }
-
   /// Runs the scheduler for scheduled times, delays and deadlines.
   private mutating func runScheduler() {
     guard isLeader,

@@ -32,7 +32,7 @@ struct LogPayloads: Sendable {
   var delayed: [DelayedAppends] = []
   /// The reads in progress. There are only a few: one for apply and one for each peer.
   private var readers: [(id: LogReadID, reader: Reader)] = []
-  private var lastRead: UInt64 = 0
+  private(set) var lastRead: UInt64 = 0
 
   init(next: LogIndex) { window = PayloadWindow(next: next) }
 
@@ -41,6 +41,9 @@ struct LogPayloads: Sendable {
     readers.append((LogReadID(lastRead), reader))
     return LogReadID(lastRead)
   }
+
+  /// No read up to this number is in progress.
+  var lastFinishedRead: UInt64 { readers.first.map { $0.id.rawValue - 1 } ?? lastRead }
 
   func isReading(_ reader: Reader) -> Bool { readers.contains { $0.reader == reader } }
 

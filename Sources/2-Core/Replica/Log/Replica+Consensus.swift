@@ -34,11 +34,14 @@ extension Replica {
       if message.term == raft.term, isLeader {
         leadership.recordDiskLevel(response.disk, of: message.from)
         leadership.recordAnswer(from: message.from, sentAt: response.sentAt)
+        leadership.progress.followers[message.from, default: .init()].record(response)
       }
       if response.clock != .epoch, message.term == raft.term {
         leadership.clock.record(
           response.clock, of: message.from, sentAt: response.sentAt, now: now)
       }
+    case .heartbeat(let heartbeat) where message.term >= raft.term:
+      progress.cutOffIn = heartbeat.isCutOff ? message.term : nil
     case .appendRequest(let request):
       guard request.entries.count == payloads.count,
         zip(request.entries, payloads).allSatisfy({ Int($0.size) == $1.count })
@@ -87,8 +90,14 @@ extension Replica {
     case .heartbeatResponse(var response):
       response.clock = clock
       response.disk = space.level
+      response.health = progress.health
       var message = message
       message.body = .heartbeatResponse(response)
+      effects.append(.send(message, payloads: []))
+    case .heartbeat(var heartbeat) where !leadership.progress.cutOff.isEmpty:
+      heartbeat.isCutOff = leadership.progress.cutOff.contains(message.to)
+      var message = message
+      message.body = .heartbeat(heartbeat)
       effects.append(.send(message, payloads: []))
     case .appendRequest(let request) where !request.entries.isEmpty:
       let isBehind = log.delayed.contains { $0.peer == message.to }

@@ -56,9 +56,13 @@ extension Node {
           "slow turns": "\(turnStatistics.causes[cause]?.count ?? 0)",
         ])
     }
+    // The pulse thread watches the loop only while it has somebody to send pulses to.
+    let isBlocked =
+      peers.pulses.activity.takeWork() * 4 < duration && options.usesPulses
+      && peers.links.contains(where: \.acceptsPulses)
     // Messages that arrived during the stall are still unread, so that time must not count as
     // silence.
-    step(.stalled(duration))
+    step(.stalled(duration, isBlocked: isBlocked))
   }
 
   /// A turn that takes longer than this makes the other nodes miss a heartbeat.

@@ -67,8 +67,8 @@ extension Node {
   }
 
   /// Transfers leadership to `target`, or by default to the voter with the most recent log. Call
-  /// this on the leader. Completes when another node is the leader, or fails after two seconds or
-  /// two election timeouts, whichever is longer.
+  /// this on the leader. Completes when another node is the leader, or fails after two seconds, two
+  /// election timeouts or five syncs of the log, whichever is longest.
   public func transferLeadership(to target: NodeID?, completion: @escaping NodeCompletion) {
     if target == id, isLeading {
       if let transfer = leadership.transfer {
@@ -89,7 +89,8 @@ extension Node {
     let began = term
     leadership.transfer = Transfer(completion: completion, startTerm: began)
     step(.transferLeadership(to: target))
-    let timeout = max(.seconds(2), options.electionTimeout * 2)
+    let syncTime = min(replicaBox?.read { $0.status.syncTime } ?? .zero, .seconds(2))
+    let timeout = max(.seconds(2), options.electionTimeout * 2, syncTime * 5)
     turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(timeout.microseconds)) {
       [weak self] in
       // The timeout does not apply to a transfer of a later term.

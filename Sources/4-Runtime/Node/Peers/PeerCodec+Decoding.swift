@@ -190,22 +190,29 @@ extension PeerMessage {
   }
 
   private static func heartbeat(_ message: FieldReader) -> Heartbeat {
-    let values = numbers(message, 6)
-    return Heartbeat(
+    let values = numbers(message, 7)
+    var heartbeat = Heartbeat(
       commit: LogIndex(values[0]), round: values[1], sentAt: Monotonic(nanoseconds: values[2]),
       rank: UInt16(clamping: values[3]),
       roundTrip: TimeSpan(microseconds: Int64(bitPattern: values[4])),
       epoch: UInt32(clamping: values[5]))
+    heartbeat.isCutOff = values[6] != 0
+    return heartbeat
   }
 
   private static func heartbeatResponse(_ message: FieldReader) -> HeartbeatResponse {
-    let values = numbers(message, 8)
-    return HeartbeatResponse(
+    let values = numbers(message, 11)
+    var response = HeartbeatResponse(
       round: values[0], sentAt: Monotonic(nanoseconds: values[1]), persisted: LogIndex(values[2]),
       matched: LogIndex(values[3]), clock: Instant(microseconds: Int64(bitPattern: values[4])),
       // An unknown level counts as the worst one.
       disk: DiskLevel(rawValue: UInt8(clamping: values[7])) ?? .critical,
       report: FollowerReport(epoch: UInt32(clamping: values[5]), damagedFrom: LogIndex(values[6])))
+    response.health = NodeHealth(
+      impairment: Impairment(rawValue: UInt8(clamping: values[8])),
+      fitness: NodeHealth.Fitness(rawValue: UInt8(clamping: values[9])) ?? .unfit,
+      syncTime: .milliseconds(Int64(UInt32(clamping: values[10]))))
+    return response
   }
 
   private static func readIndexResponse(_ message: FieldReader) -> ReadIndexResponse {

@@ -155,6 +155,7 @@ extension PeerMessage {
         writer.number(4, UInt64(heartbeat.rank))
         writer.number(5, UInt64(bitPattern: heartbeat.roundTrip.microseconds))
         writer.number(6, UInt64(heartbeat.epoch))
+        writer.number(7, heartbeat.isCutOff ? 1 : 0)
       }
     case .heartbeatResponse(let response):
       writer.small(9) { writer in
@@ -166,6 +167,9 @@ extension PeerMessage {
         writer.number(6, UInt64(response.report.epoch))
         writer.number(7, response.report.damagedFrom.rawValue)
         writer.number(8, UInt64(response.disk.rawValue))
+        writer.number(9, UInt64(response.health.impairment?.rawValue ?? 0))
+        writer.number(10, UInt64(response.health.fitness.rawValue))
+        writer.number(11, UInt64(UInt32(clamping: response.health.syncTime.milliseconds)))
       }
     case .readIndexRequest(let request): writer.small(10) { $0.number(1, request.number) }
     case .readIndexResponse(let response):

@@ -7,6 +7,7 @@ import Units
 final class LoopActivity: Sendable {
   private let turnEnd = Atomic<UInt64>(0)
   private let progress = Atomic<UInt64>(0)
+  private let work = Atomic<Int64>(0)
   private let cpuClock: clockid_t?
 
   /// Must be called on the event loop.
@@ -27,6 +28,11 @@ final class LoopActivity: Sendable {
   }
 
   func recordProgress(at now: Monotonic) { progress.store(now.nanoseconds, ordering: .relaxed) }
+
+  func recordWork(_ duration: TimeSpan) { work.add(duration.microseconds, ordering: .relaxed) }
+
+  /// Returns the time for which the loop was seen working in long turns since the last call.
+  func takeWork() -> TimeSpan { .microseconds(work.exchange(0, ordering: .relaxed)) }
 
   func recordTurnEnd(at now: Monotonic) {
     turnEnd.store(now.nanoseconds, ordering: .relaxed)

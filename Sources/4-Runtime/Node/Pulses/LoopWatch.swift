@@ -13,6 +13,15 @@ struct LoopWatch {
 
   private var progress = (at: Monotonic.zero, cpuTime: TimeSpan.zero)
   private var ran = (at: Monotonic.zero, cpuTime: TimeSpan.zero)
+  private var sample = (at: Monotonic.zero, cpuTime: TimeSpan.zero)
+
+  /// Returns the time since the last call if the loop spent it working on one turn, with at least 1% of
+  /// a core. Otherwise returns zero.
+  mutating func work(turnEndedAt: Monotonic, cpuTime: TimeSpan, now: Monotonic) -> TimeSpan {
+    defer { sample = (now, cpuTime) }
+    let elapsed = now - sample.at
+    return turnEndedAt < sample.at && (cpuTime - sample.cpuTime) * 100 >= elapsed ? elapsed : .zero
+  }
 
   /// Call this at short intervals.
   ///

@@ -58,8 +58,9 @@ final class PulseSender {
 
   private func send() {
     let (turnEndedAt, progressAt) = (activity.turnEndedAt, activity.progressAt)
-    let now = Clock.monotonic
-    guard watch.isAlive(progressAt: progressAt, cpuTime: activity.cpuTime, now: now), let role
+    let (now, cpuTime) = (Clock.monotonic, activity.cpuTime)
+    activity.recordWork(watch.work(turnEndedAt: turnEndedAt, cpuTime: cpuTime, now: now))
+    guard watch.isAlive(progressAt: progressAt, cpuTime: cpuTime, now: now), let role
     else {
       return
     }

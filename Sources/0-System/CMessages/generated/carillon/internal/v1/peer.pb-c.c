@@ -1361,7 +1361,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__append_response__descri
   (ProtobufCMessageInit) carillon__internal__v1__append_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat__field_descriptors[7] =
 {
   {
     "commit",
@@ -1435,10 +1435,23 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_cut_off",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__Heartbeat, is_cut_off),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__internal__v1__heartbeat__field_indices_by_name[] = {
   0,   /* field[0] = commit */
   5,   /* field[5] = epoch */
+  6,   /* field[6] = is_cut_off */
   3,   /* field[3] = rank */
   1,   /* field[1] = round */
   4,   /* field[4] = round_trip_microseconds */
@@ -1447,7 +1460,7 @@ static const unsigned carillon__internal__v1__heartbeat__field_indices_by_name[]
 static const ProtobufCIntRange carillon__internal__v1__heartbeat__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat__descriptor =
 {
@@ -1457,14 +1470,14 @@ const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat__descriptor =
   "Carillon__Internal__V1__Heartbeat",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__Heartbeat),
-  6,
+  7,
   carillon__internal__v1__heartbeat__field_descriptors,
   carillon__internal__v1__heartbeat__field_indices_by_name,
   1,  carillon__internal__v1__heartbeat__number_ranges,
   (ProtobufCMessageInit) carillon__internal__v1__heartbeat__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat_response__field_descriptors[8] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat_response__field_descriptors[11] =
 {
   {
     "round",
@@ -1562,21 +1575,60 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat_response
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "impairment",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__HeartbeatResponse, impairment),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fitness",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__HeartbeatResponse, fitness),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sync_milliseconds",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__HeartbeatResponse, sync_milliseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__internal__v1__heartbeat_response__field_indices_by_name[] = {
   4,   /* field[4] = clock_microseconds */
   6,   /* field[6] = damaged_from */
   7,   /* field[7] = disk */
   5,   /* field[5] = epoch */
+  9,   /* field[9] = fitness */
+  8,   /* field[8] = impairment */
   3,   /* field[3] = matched */
   2,   /* field[2] = persisted */
   0,   /* field[0] = round */
   1,   /* field[1] = sent_at */
+  10,   /* field[10] = sync_milliseconds */
 };
 static const ProtobufCIntRange carillon__internal__v1__heartbeat_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat_response__descriptor =
 {
@@ -1586,7 +1638,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat_response__des
   "Carillon__Internal__V1__HeartbeatResponse",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__HeartbeatResponse),
-  8,
+  11,
   carillon__internal__v1__heartbeat_response__field_descriptors,
   carillon__internal__v1__heartbeat_response__field_indices_by_name,
   1,  carillon__internal__v1__heartbeat_response__number_ranges,

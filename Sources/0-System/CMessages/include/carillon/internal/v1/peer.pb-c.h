@@ -290,10 +290,11 @@ struct  Carillon__Internal__V1__Heartbeat
   uint32_t rank;
   int64_t round_trip_microseconds;
   uint32_t epoch;
+  protobuf_c_boolean is_cut_off;
 };
 #define CARILLON__INTERNAL__V1__HEARTBEAT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__heartbeat__descriptor) \
-    , 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Carillon__Internal__V1__HeartbeatResponse
@@ -307,10 +308,13 @@ struct  Carillon__Internal__V1__HeartbeatResponse
   uint32_t epoch;
   uint64_t damaged_from;
   uint32_t disk;
+  uint32_t impairment;
+  uint32_t fitness;
+  uint32_t sync_milliseconds;
 };
 #define CARILLON__INTERNAL__V1__HEARTBEAT_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__heartbeat_response__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Carillon__Internal__V1__ReadIndexRequest

@@ -1,0 +1,120 @@
+import Raft
+import Units
+
+/// A leader watches replication, and gives up its office if a healthier voter can lead.
+extension Replica {
+  /// The impairments of the members that are in contact with this leader.
+  var peerImpairments: [NodeID: Impairment] {
+    var found: [NodeID: Impairment] = [:]
+    for (node, follower) in leadership.progress.followers
+    where leadership.silence(of: node, at: now) < limits.progressTimeout * 2 {
+      let isCutOff = leadership.progress.cutOff.contains(node)
+      found[node] = follower.health?.impairment ?? (isCutOff ? .replication : nil)
+    }
+    return found
+  }
+
+  private func health(of peer: PeerStatus) -> NodeHealth? {
+    leadership.progress.followers[peer.id]?.health
+  }
+
+  /// Whether a voter could take over, because it is responding, unimpaired and has caught up.
+  func mayTakeOver(_ peer: PeerStatus) -> Bool {
+    peer.isVoter && peer.isActive && peer.id != identity.node && health(of: peer)?.impairment == nil
+      && peer.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
+      && !leadership.progress.cutOff.contains(peer.id)
+  }
+
+  /// Without a target, this passes over impaired voters if there are others.
+  mutating func transferLeadership(to target: NodeID?) {
+    let others = peerImpairments.isEmpty ? [] : raft.peers.filter(mayTakeOver)
+    raftStep(.transferLeadership(to: target ?? others.max { $0.match < $1.match }?.id))
+  }
+
+  /// Whether the member would acknowledge entries if they reached it. If it would not, another leader
+  /// could do no better.
+  private func awaitsEntries(_ peer: PeerStatus) -> Bool {
+    guard peer.isAlive, let follower = leadership.progress.followers[peer.id] else { return false }
+    return follower.health?.fitness != .unfit && !follower.isBusy && follower.received <= peer.match
+      && leadership.level(of: peer.id) != .critical
+      && (peer.replication != .snapshot || leadership.hasSnapshotFailed(to: peer.id))
+  }
+
+  mutating func sampleReplication(after elapsed: TimeSpan) {
+    let commit = raft.commitIndex
+    var willing = raft.persistedIndex > commit ? [identity.node] : []
+    var isCatchingUp = false
+    leadership.progress.cutOff = []
+    for peer in raft.peers where peer.id != identity.node {
+      var follower = leadership.progress.followers[peer.id] ?? LeaderProgress.Follower()
+      let awaits = awaitsEntries(peer)
+      if awaits { willing.append(peer.id) }
+      if peer.isVoter, follower.match < peer.match, peer.match < max(commit, leadership.noop) {
+        isCatchingUp = true
+      }
+      follower.match = peer.match
+      follower.replication.sample(peer.match, toward: commit, after: awaits ? elapsed : .zero)
+      if peer.replication == .snapshot { follower.replication = Probe() }
+      if follower.replication.age >= limits.progressTimeout {
+        leadership.progress.cutOff.append(peer.id)
+      }
+      leadership.progress.followers[peer.id] = follower
+    }
+    leadership.progress.ownLog.sample(raft.persistedIndex, toward: commit, after: elapsed)
+    leadership.progress.commit.sample(
+      done: commit.rawValue, next: raft.last.index.rawValue,
+      after: commit < raft.last.index && raft.isQuorum(willing) ? elapsed : .zero)
+    if isCatchingUp || raft.mutations.contains(.ignoresStuckCommits) {
+      leadership.progress.commit = Probe()
+    }
+  }
+
+  /// Called in every turn of a leader, because a limping loop has few of them.
+  mutating func handOverIfSlow() {
+    guard let cause = progress.health.impairment else {
+      leadership.progress.impairedSince = nil
+      if leadership.progress.ownLog.age > .zero { handOverToFasterDisk() }
+      return
+    }
+    let since = leadership.progress.impairedSince ?? now
+    leadership.progress.impairedSince = since
+    guard cause != .replication else {
+      // A request to take over would be stuck like the entries.
+      let isStuck = leadership.progress.commit.age >= limits.progressTimeout
+      if isStuck, raft.isQuorum(raft.peers.filter(awaitsEntries).map(\.id)) { raftStep(.stepDown) }
+      return
+    }
+    // Older reports do not count, because the fault may have struck all nodes. Recovering nodes are the
+    // second choice, so that a load that overwhelms any leader does not keep moving the office.
+    let healthy = raft.peers.filter { peer in
+      guard peer.isActive, leadership.hasAnswered(peer.id, since: since) else { return false }
+      let fitness = health(of: peer)?.fitness
+      return fitness == .fit || fitness == .recovering && now >= since + limits.progressTimeout
+    }
+    handOver(toOneOf: healthy)
+    // A transfer spares the clients an election, but needs a leader that still works a little.
+    if now >= since + limits.raft.electionTimeout, raft.isQuorum(healthy.map(\.id)) {
+      raftStep(.stepDown)
+    }
+  }
+
+  /// A log that is far slower than a follower's is a reason to hand over long before it is overdue. On an
+  /// overloaded machine, however, its thread may only be waiting for a core.
+  private mutating func handOverToFasterDisk() {
+    let lag = leadership.progress.ownLog.age - limits.raft.electionTimeout
+    guard lag >= .zero, now >= progress.overloadedUntil else { return }
+    handOver(
+      toOneOf: raft.peers.filter { peer in
+        health(of: peer).map { $0.fitness != .unfit && $0.syncTime * 4 <= lag } ?? false
+      })
+  }
+
+  /// Proposals wait during a transfer, so one that fails is not repeated at once.
+  private mutating func handOver(toOneOf peers: [PeerStatus]) {
+    guard now >= leadership.progress.nextTransferAt,
+      let successor = peers.filter(mayTakeOver).max(by: { $0.match < $1.match })
+    else { return }
+    leadership.progress.nextTransferAt = now + limits.progressTimeout
+    raftStep(.transferLeadership(to: successor.id))
+  }
+}

@@ -1,0 +1,113 @@
+public import Raft
+import StateMachine
+import Units
+
+/// Judges this node by its progress (docs/internals/decisions/0061-progress.md).
+extension Replica {
+  /// The reason why this node cannot commit, apply or read in time, or nil if it can.
+  public var impairment: Impairment? {
+    progress.health.impairment ?? (progress.cutOffIn == raft.term ? .replication : nil)
+  }
+
+  mutating func stalled(for duration: TimeSpan, isBlocked: Bool) {
+    let ttl = machine.settings.ttl
+    // Workers give up their streams after half the TTL. They get time to reconnect, as they would after
+    // an election.
+    if isLeader, duration * 2 >= ttl { leadership.sessions.expiryResumesAt = now + ttl }
+    leadership.clock.stalled(for: duration, tolerance: limits.clockTolerance)
+    raftStep(.stalled(duration))
+    progress.overloadedUntil = now + limits.progressTimeout
+    if duration * 10 >= ttl { progress.recoversAt = now + ProgressWatch.recovery }
+    sampleProgress(stall: duration, lost: timeLost(in: duration, isBlocked: isBlocked))
+  }
+
+  /// A turn that is long because of its work would probably be as long on another leader. It counts
+  /// only if it endangers running attempts, and only by half.
+  private func timeLost(in stall: TimeSpan, isBlocked: Bool) -> TimeSpan {
+    guard stall >= limits.raft.electionTimeout, !mutations.contains(.ignoresSlowLoop) else {
+      return .zero
+    }
+    if isBlocked { return stall }
+    let endangersAttempts =
+      machine.counts.running > 0 && stall * 10 >= max(machine.settings.ttl, .seconds(10))
+    return endangersAttempts ? .microseconds(stall.microseconds / 2) : .zero
+  }
+
+  /// A leader cannot judge itself in the middle of a turn, and a worker stops its attempts if its
+  /// renewals go unconfirmed for two thirds of the session TTL. A follower gives up a busy leader in time
+  /// to prevent that, unless it would do no better.
+  mutating func receive(_ pulse: Pulse) {
+    if !pulse.isLeader {
+      leadership.progress.followers[pulse.from]?.isBusy = pulse.busy > limits.raft.heartbeat * 2
+    }
+    let endangersAttempts =
+      pulse.isLeader && pulse.busy * 2 > machine.settings.ttl && machine.counts.running > 0
+    if !endangersAttempts || now < progress.recoversAt { raftStep(.pulse(pulse)) }
+  }
+
+  /// - Parameters:
+  ///   - stall: The stall that has just ended. Disks and peers are not to blame for it, because their
+  ///     results are still unread.
+  ///   - lost: The part of the stall that counts against the loop.
+  mutating func sampleProgress(stall: TimeSpan = .zero, lost: TimeSpan = .zero) {
+    let elapsed = min(max(.zero, now - progress.sampledAt - stall), .seconds(1))
+    (progress.sampledAt, progress.nextSampleAt) = (now, now + ProgressWatch.interval)
+    progress.loop.sample(ran: elapsed, thenLost: lost, maximum: limits.progressTimeout)
+    sampleDisk(after: elapsed)
+    if isLeader { sampleReplication(after: elapsed) }
+    updateHealth()
+    guard !isLeader, progress.apply.age >= limits.progressTimeout else { return }
+    // A former leader answers committed commands when it applies them, which may now be never.
+    abandonProposed(after: .zero)
+  }
+
+  private mutating func sampleDisk(after elapsed: TimeSpan) {
+    progress.logRead.sample(done: log.lastFinishedRead, next: log.lastRead, after: elapsed)
+    guard !mutations.contains(.ignoresSlowStore) else { return }
+    progress.stateRead.sample(
+      done: reads.store.lastFinished, next: reads.store.last, after: elapsed)
+    let (writing, flushing) = (store.writing, store.flushing?.number)
+    progress.stateWrite.sample(done: (writing ?? .max) - 1, next: writing ?? 0, after: elapsed)
+    progress.flush.sample(done: (flushing ?? .max) - 1, next: flushing ?? 0, after: elapsed)
+    progress.apply.sample(machine.index, toward: committed.index, after: elapsed)
+    if isOutOfService { progress.apply = Probe() }
+  }
+
+  /// Whether apply waits for a reason that has its own remedy and its own report.
+  private var isOutOfService: Bool {
+    raft.isInstalling || raft.firstDamaged != nil || digests.divergence != nil
+  }
+
+  /// Returns the kind of operation that has waited for `timeout`. Operations that sync get more time on
+  /// a disk whose syncs are slow but do finish.
+  private func overdueOperation(after timeout: TimeSpan) -> Impairment? {
+    let syncTimeout = timeout + min(raft.syncTime, limits.progressTimeout) * 3
+    if max(raft.syncWait, progress.logRead.age) >= syncTimeout { return .log }
+    if progress.stateRead.age >= timeout { return .stateRead }
+    // A large flush takes seconds on a good disk, and does no harm while apply continues.
+    if progress.apply.age >= syncTimeout
+      || max(progress.stateWrite.age, progress.flush.age) >= syncTimeout * 8
+    {
+      return .stateWrite
+    }
+    return leadership.progress.commit.age >= timeout ? .replication : nil
+  }
+
+  private mutating func updateHealth() {
+    let timeout = limits.progressTimeout
+    let half = TimeSpan.microseconds(timeout.microseconds / 2)
+    let isSlow = overdueOperation(after: half) != nil
+    if isSlow, let cause = overdueOperation(after: timeout) {
+      progress.overdue = (cause, now + half)
+    }
+    var cause = progress.overdue.flatMap { now < $0.until ? $0.cause : nil }
+    // One stall may have been a pause that is over, but a leader cannot afford to wait for a second one.
+    if progress.loop.debt >= half, progress.loop.isRepeated || isLeader { cause = .loop }
+    if cause != nil { progress.recoversAt = now + ProgressWatch.recovery }
+    if cause != progress.health.impairment { raftStep(.impaired(cause != nil)) }
+    let isUnfit = cause != nil || isSlow || progress.loop.debt * 2 >= half || isOutOfService
+    progress.health = NodeHealth(
+      impairment: cause, fitness: isUnfit ? .unfit : now < progress.recoversAt ? .recovering : .fit,
+      syncTime: max(raft.syncTime, raft.syncWait))
+  }
+}
