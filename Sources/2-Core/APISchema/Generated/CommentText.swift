@@ -308,7 +308,7 @@ extension Comments {
     carillon.v1.ClusterMember.snapshot_index Use `log_bytes` for the size of the log.
     carillon.v1.ClusterMember.snapshot_percent The progress of a snapshot that is being sent to the node, in percent.
     carillon.v1.ClusterMember.state_bytes The size of the node's stored state, in bytes.
-    carillon.v1.ClusterMember.sync_duration How long the recent syncs of the node's log have taken.
+    carillon.v1.ClusterMember.sync_duration How long the recent syncs of the node's log have taken, if that is more than 250 ms.
     carillon.v1.ClusterMember.sync_p99 Use the node's metrics.
     carillon.v1.ClusterMember.term The node's current Raft term.
     carillon.v1.ClusterMember.transport The kinds of connection that the node accepts.
