@@ -11,6 +11,7 @@
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
+#include <sys/ptrace.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -131,6 +132,12 @@ int32_t carillon_lab_enter(void) {
   return error != 0 ? error : EPERM;
 }
 
+static void close_from(int first) {
+  if (syscall(SYS_close_range, (unsigned)first, ~0U, 0U) == 0) return;
+  // close_range is not available before Linux 5.9.
+  for (int descriptor = getdtablesize() - 1; descriptor >= first; descriptor--) close(descriptor);
+}
+
 // Runs between fork and execve, so it may only make async-signal-safe calls.
 static void exec_program(const carillon_lab_spawn_t *spawn, int channel) {
   struct sigaction defaults;
@@ -153,10 +160,7 @@ static void exec_program(const carillon_lab_spawn_t *spawn, int channel) {
   if (dup2(input, 0) < 0 || dup2(output, 1) < 0 || dup2(output, 2) < 0) goto failed;
   if (dup3(channel, 3, O_CLOEXEC) < 0) goto failed;
   channel = 3;
-  if (syscall(SYS_close_range, 4U, ~0U, 0U) != 0) {
-    // close_range is not available before Linux 5.9.
-    for (int descriptor = getdtablesize() - 1; descriptor >= 4; descriptor--) close(descriptor);
-  }
+  close_from(4);
   execve(spawn->path, spawn->arguments, spawn->environment);
 failed:;
   int32_t error = errno;
@@ -191,6 +195,25 @@ pid_t carillon_lab_spawn(const carillon_lab_spawn_t *spawn) {
   waitpid(pid, &status, 0);
   errno = error != 0 ? error : EIO;
   return -1;
+}
+
+pid_t carillon_lab_limp(pid_t thread, uint32_t stopped, uint32_t running, int32_t record) {
+  pid_t pid = fork();
+  if (pid != 0) return pid;
+  // Inherited descriptors would keep the clients' connections open.
+  if (dup2(record, 0) < 0) _exit(1);
+  close_from(1);
+  for (;;) {
+    int status = 0;
+    if (ptrace(PTRACE_SEIZE, thread, NULL, NULL) != 0) _exit(1);
+    if (ptrace(PTRACE_INTERRUPT, thread, NULL, NULL) != 0) _exit(1);
+    if (waitpid(thread, &status, __WALL) != thread || write(0, "x", 1) != 1) _exit(1);
+    usleep(stopped);
+    // If a signal stopped the thread before the interrupt did, the signal must still be delivered.
+    intptr_t pending = status >> 16 == 0 ? WSTOPSIG(status) : 0;
+    if (ptrace(PTRACE_DETACH, thread, NULL, (void *)pending) != 0) _exit(1);
+    usleep(running);
+  }
 }
 
 int32_t carillon_lab_power_cut(const char *path) {

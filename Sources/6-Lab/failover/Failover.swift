@@ -103,7 +103,7 @@ struct RunCommand: ParsableCommand {
   var endpoint: String?
   @Flag(help: "With --endpoint: skip faults that cannot be injected from outside.")
   var loadOnly = false
-  @Option(help: "Also measure another system under the same kill -9. Only etcd is supported.")
+  @Option(help: "Also measure another system under the same faults. Only etcd is supported.")
   var peer: String?
   @Flag(help: "Keep the nodes' data and logs after the run.") var keep = false
   @Flag(help: "Do not print progress.") var quiet = false

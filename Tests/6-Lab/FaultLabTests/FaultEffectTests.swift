@@ -68,8 +68,8 @@ struct FaultEffectTests {
     #expect(!Meter.packets([one]).overlaps(.proxied(.delay, [one])))
     #expect(Meter.proxied(.delay, [one]).overlaps(.proxied(.delay, [one])))
     #expect(!Meter.proxied(.delay, [one]).overlaps(.proxied(.stall, [one])))
-    #expect(Meter.syncs(1).overlaps(.syncs(1)))
-    #expect(!Meter.syncs(1).overlaps(.syncs(2)))
+    #expect(Meter.diskCalls(1).overlaps(.diskCalls(1)))
+    #expect(!Meter.diskCalls(1).overlaps(.diskCalls(2)))
   }
 
   @Test func damageChangesOnlyItsOwnPlace() throws {

@@ -29,6 +29,11 @@ typedef struct carillon_lab_spawn_t {
 // Starts a process in its own session. Returns its pid once execve has succeeded, or -1 with errno.
 pid_t carillon_lab_spawn(const carillon_lab_spawn_t *spawn);
 
+// Starts a process that repeatedly stops `thread` with ptrace for `stopped` microseconds, and then lets
+// it run for `running` microseconds. The process writes one byte to `record` for each stop. Killing it
+// releases the thread. Returns its pid, or -1 with errno.
+pid_t carillon_lab_limp(pid_t thread, uint32_t stopped, uint32_t running, int32_t record);
+
 // Simulates a power cut of the ext4 file system that holds `path`: nothing more reaches the disk,
 // not even the end of the journal, and every later write and sync fails. Returns 0, or -1 with
 // errno.

@@ -1,3 +1,4 @@
+internal import CFaultLab
 internal import GRPC
 internal import Glibc
 internal import NIOCore
@@ -52,7 +53,8 @@ final class Lab {
   private(set) var members: Set<Int> = []
   /// Nil if the nodes do not use TLS.
   private(set) var certificates: LabCertificates?
-  private var burners: [Int32] = []
+  /// The processes of `burn` and `limp`.
+  private var faultProcesses: [Int32] = []
   private var isFounded = false
   private var usesFakeClock = false
   private var usesSlowDisk = false
@@ -106,8 +108,11 @@ final class Lab {
       try System.write(Lab.rightClock, to: clockFile(index))
     }
     if options.usesTLS { certificates = try LabCertificates(of: nodes, in: folder + "/pki") }
+    let disk = scenario.flushInterval.map {
+      ", \"disk\": {\"flushMilliseconds\": \($0.milliseconds)}"
+    }
     try System.write(
-      "{\"log\": {\"level\": \"info\"}, \"drain\": {\"seconds\": 2}}\n",
+      "{\"log\": {\"level\": \"info\"}, \"drain\": {\"seconds\": 2}\(disk ?? "")}\n",
       to: folder + "/clusterd.json")
   }
 
@@ -184,6 +189,7 @@ final class Lab {
   }
 
   private func diskFaultFile(_ index: Int) -> String { "\(folder)/n\(index + 1).disk" }
+  private func stopsFile(_ index: Int) -> String { "\(folder)/n\(index + 1).stops" }
   private func clockFile(_ index: Int) -> String { "\(folder)/n\(index + 1).clock" }
 
   /// The addresses that clients connect to. These are the proxies if there are any, so that client
@@ -203,8 +209,9 @@ final class Lab {
     var arguments = [
       "--config", folder + "/clusterd.json", "--name", node.name, "--listen",
       node.listen.description, "--data", node.data, "--join",
-      nodes.map(\.advertised.description).joined(separator: ","), "--workers", "0",
+      nodes.map(\.advertised.description).joined(separator: ","),
     ]
+    arguments += scenario.workerNodes.contains(index) ? CommandLoad.flags : ["--workers", "0"]
     if node.advertised != node.listen { arguments += ["--advertise", node.advertised.description] }
     var needsPlaintext = network != nil
     if let certificates {
@@ -228,6 +235,7 @@ final class Lab {
     if usesSlowDisk {
       preloads.append(Layout.slowDisk(beside: options.programs))
       environment["CARILLON_SLOW_DISK"] = diskFaultFile(index)
+      environment["CARILLON_SLOW_DISK_DATA"] = node.data
     }
     if !preloads.isEmpty { environment["LD_PRELOAD"] = preloads.joined(separator: ":") }
     // libfaketime changes the environment of the first program that it is loaded into, after which
@@ -290,13 +298,31 @@ final class Lab {
 
   func burn(_ count: Int) throws {
     for _ in 0..<count {
-      let pid = try System.spawn(["/bin/sh", "-c", "while :; do :; done"])
-      burners.append(pid)
-      if !namespaces.isOwn, let time = System.startTime(of: pid) {
-        try ledger.willMake(.process(pid, started: time))
-      }
+      try addFaultProcess(System.spawn(["/bin/sh", "-c", "while :; do :; done"]))
     }
   }
+
+  private func addFaultProcess(_ pid: Int32) throws {
+    faultProcesses.append(pid)
+    if !namespaces.isOwn, let time = System.startTime(of: pid) {
+      try ledger.willMake(.process(pid, started: time))
+    }
+  }
+
+  func limp(_ index: Int, stopped: TimeSpan, running: TimeSpan) throws {
+    guard let thread = nodes[index].loopThread else {
+      throw LabError(.unavailable, "\(nodes[index].name) has not started its event loop")
+    }
+    let record = try System.log(stopsFile(index))
+    defer { System.closeDescriptor(record) }
+    let pid = carillon_lab_limp(
+      thread, UInt32(stopped.microseconds), UInt32(running.microseconds), record)
+    guard pid > 0 else { throw LabError(.system, "cannot start a process: \(System.lastError)") }
+    try addFaultProcess(pid)
+  }
+
+  /// Returns how many times `limp` has stopped the node's event loop so far.
+  func loopStops(_ index: Int) -> Int { System.read(stopsFile(index))?.count ?? 0 }
 
   func setClock(_ index: Int, offset: TimeSpan, permille: Int = 1_000) throws {
     let seconds = offset.microseconds / 1_000_000
@@ -322,14 +348,19 @@ final class Lab {
     slow.insert(index)
   }
 
+  func hangDisk(_ index: Int, _ calls: Action.HungCalls) throws {
+    try System.write("hang \(calls.rawValue)", to: diskFaultFile(index))
+    slow.insert(index)
+  }
+
   func failDisk(_ index: Int, once: Bool) throws {
     try System.write(once ? "error once" : "error", to: diskFaultFile(index))
     slow.insert(index)
     if !once { failing.insert(index) }
   }
 
-  /// Returns how many of the node's syncs have been delayed or have failed so far.
-  func faultySyncs(_ index: Int) -> Int {
+  /// Returns how many of the node's disk calls were delayed, hung or failed so far.
+  func faultyDiskCalls(_ index: Int) -> Int {
     System.text(diskFaultFile(index) + ".struck", limit: 64 << 20)?.utf8.count ?? 0
   }
 
@@ -408,43 +439,28 @@ final class Lab {
     }
     clocks = []
     for index in full.sorted() { try freeDisk(index) }
-    for pid in burners {
+    for pid in faultProcesses {
       System.signal(pid, SIGKILL)
       while System.reap(pid) == nil { System.pause(.milliseconds(1)) }
     }
-    burners = []
+    faultProcesses = []
   }
 
   /// Ends all processes and removes proxies, networks and mounts.
   nonisolated(nonsending) func close() async {
     try? await undo()
+    // A worker removes its control groups only if it stops in an orderly way.
+    for index in scenario.workerNodes { terminate(index) }
+    let last = System.now + .seconds(10)
+    for node in scenario.workerNodes.map({ nodes[$0] }) {
+      while node.pid != nil, node.reap() == nil, System.now < last {
+        System.pause(.milliseconds(5))
+      }
+    }
     for index in nodes.indices { kill(index) }
     await proxies?.close()
     try? await proxyThread?.shutdownGracefully()
     network?.remove()
     for node in nodes { node.disk.unmount() }
-  }
-}
-
-/// Finds out which process owns a socket.
-enum SocketTable {
-  /// Returns the inode of the connected socket that is bound to this local port of 127.0.0.1.
-  static func inode(ofLocalPort port: Int) -> String? {
-    guard let table = System.text("/proc/net/tcp") else { return nil }
-    let hex = String(port, radix: 16, uppercase: true)
-    let end = ":" + String(repeating: "0", count: max(0, 4 - hex.count)) + hex
-    for line in table.split(separator: "\n").dropFirst() {
-      let fields = line.split(separator: " ")
-      if fields.count > 9, fields[1].hasSuffix(end), fields[9] != "0" { return String(fields[9]) }
-    }
-    return nil
-  }
-
-  static func holds(_ pid: Int32, _ inode: String?) -> Bool {
-    guard let inode else { return false }
-    let folder = "/proc/\(pid)/fd"
-    return System.list(folder).contains {
-      System.target(of: "\(folder)/\($0)") == "socket:[\(inode)]"
-    }
   }
 }

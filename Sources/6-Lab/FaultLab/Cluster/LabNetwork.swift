@@ -25,6 +25,7 @@ final class LabNetwork {
   private(set) var namespaces: [Int32] = []
   private var cuts: Set<Link> = []
   private var losses: [Link: Int] = [:]
+  private var mtus: [Link: Int] = [:]
   private var rules: [Int: String] = [:]
   /// The dropped packets as of the last reading. `isCounting` is true if more may have been dropped
   /// since.
@@ -97,7 +98,7 @@ final class LabNetwork {
   /// Heals these links, and leaves the others unchanged.
   func heal(_ links: [Link]) throws(LabError) {
     cuts.subtract(links)
-    for link in links { losses[link] = nil }
+    for link in links { (losses[link], mtus[link]) = (nil, nil) }
     try apply()
   }
 
@@ -106,16 +107,22 @@ final class LabNetwork {
     try apply()
   }
 
+  func dropPackets(above bytes: Int, _ links: [Link]) throws(LabError) {
+    for link in links { mtus[link] = bytes }
+    try apply()
+  }
+
   func heal() throws(LabError) {
     cuts = []
     losses = [:]
+    mtus = [:]
     try apply()
     // Read the counters now and not when the next fault begins, because reading takes longer than
     // applying a rule.
     if isCounting { try count() }
   }
 
-  var isHealthy: Bool { cuts.isEmpty && losses.isEmpty }
+  var isHealthy: Bool { cuts.isEmpty && losses.isEmpty && mtus.isEmpty }
 
   /// Returns the rules of one node's namespace, each with a counter of the packets that it drops.
   /// The counters outlive the rules, since flushing a table removes only its rules.
@@ -134,6 +141,7 @@ final class LabNetwork {
       }
     }
     for link in cuts.sorted() { add(link, "") }
+    for link in mtus.keys.sorted() { add(link, "meta length > \(mtus[link] ?? 0) ") }
     for link in losses.keys.sorted() {
       // nft does not accept a share of 100 out of 100, so a rule that drops everything has no
       // condition.

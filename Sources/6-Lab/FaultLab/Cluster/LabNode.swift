@@ -45,6 +45,14 @@ final class LabNode {
 
   var data: String { disk.folder + "/data" }
 
+  /// The thread that runs the replica, which is the first event loop that the process creates.
+  var loopThread: Int32? {
+    guard let pid else { return nil }
+    return System.list("/proc/\(pid)/task").filter {
+      System.text("/proc/\(pid)/task/\($0)/comm")?.hasPrefix("NIO-ELT") ?? false
+    }.compactMap { Int32($0) }.min()
+  }
+
   /// Arms a failpoint that must fire after the next start.
   func arm(failpoint arming: String) {
     if mustEndByFailpoint, let failpoint { missed.append(failpoint) }

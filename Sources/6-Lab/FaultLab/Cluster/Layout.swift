@@ -17,9 +17,15 @@ public struct Layout: Sendable, Equatable {
   }
 
   /// Returns the path of the library that slows down a disk. It is next to the programs in a build,
-  /// and under `lib` in a package.
+  /// and under `lib` in a package. The library of `failover`'s own build is preferred, because that
+  /// of an earlier release lacks some faults.
   static func slowDisk(beside programs: String) -> String {
-    let installed = System.absolute(programs) + "/../lib/carillon/libSlowDisk.so"
-    return System.exists(installed) ? installed : System.absolute(programs) + "/libSlowDisk.so"
+    let executable = System.target(of: "/proc/self/exe") ?? ""
+    let suffix = "/failover"
+    let own = executable.hasSuffix(suffix) ? [String(executable.dropLast(suffix.count))] : []
+    let paths = (own + [System.absolute(programs)]).flatMap {
+      [$0 + "/../lib/carillon/libSlowDisk.so", $0 + "/libSlowDisk.so"]
+    }
+    return paths.first(where: System.exists) ?? System.absolute(programs) + "/libSlowDisk.so"
   }
 }

@@ -161,10 +161,16 @@ private final class CallHandle {
 
 /// A unique number that identifies a payload.
 enum Marker {
-  static func bytes(_ marker: UInt64) -> Bytes { Bytes("{\"m\":\(marker)}".utf8) }
+  static func bytes(_ marker: UInt64, paddedTo size: Int = 0) -> Bytes {
+    let text = "{\"m\":\(marker)}"
+    guard size > text.utf8.count else { return Bytes(text.utf8) }
+    return Bytes(text.utf8) + padding.prefix(size - text.utf8.count)
+  }
+
+  private static let padding = Bytes(repeating: UInt8(ascii: " "), count: 1 << 20)
 
   static func read(_ bytes: Bytes) -> UInt64? {
-    let text = String(decoding: bytes, as: UTF8.self)
+    let text = String(decoding: bytes.prefix { $0 != UInt8(ascii: " ") }, as: UTF8.self)
     guard text.hasPrefix("{\"m\":"), text.hasSuffix("}") else { return nil }
     return UInt64(text.dropFirst(5).dropLast())
   }

@@ -34,12 +34,12 @@ final class ClientLoads {
   func start(_ loads: [Scenario.Load]) {
     for load in loads {
       switch load {
-      case .enqueue(let rate): enqueue(rate)
+      case .enqueue(let rate, let bytes, let delay): enqueue(rate, bytes: bytes, delay: delay)
       case .closed(let clients): for _ in 0..<clients { closed() }
       case .define(let rate): define(rate)
       case .read(let rate): read(rate)
       case .publish(let rate): publish(rate)
-      case .stock, .workers, .schedule, .consumers: break
+      case .stock, .workers, .schedule, .commands, .consumers: break
       }
     }
   }
@@ -78,10 +78,12 @@ final class ClientLoads {
 
   // MARK: Enqueue
 
-  private func enqueue(_ rate: Int) {
+  private func enqueue(_ rate: Int, bytes: Int, delay: TimeSpan) {
     let caller = caller()
     let process = recorder.process()
-    open(rate) { [self] due in enqueue(caller, process, due: due) { _ in } }
+    open(rate) { [self] due in
+      enqueue(caller, process, due: due, bytes: bytes, delay: delay) { _ in }
+    }
   }
 
   private func closed() {
@@ -95,13 +97,16 @@ final class ClientLoads {
   }
 
   private func enqueue(
-    _ caller: Caller, _ process: UInt32, due: Monotonic,
+    _ caller: Caller, _ process: UInt32, due: Monotonic, bytes: Int = 0, delay: TimeSpan = .zero,
     then: @escaping (History.Outcome<Answer>) -> Void
   ) {
     let marker = recorder.marker()
     var message = EnqueueRequest()
     message.job = names.job
-    message.payload = Marker.bytes(marker)
+    message.payload = Marker.bytes(marker, paddedTo: bytes)
+    // Checking large JSON payloads would overload an unoptimized node.
+    if bytes > 0 { message.contentType = "application/octet-stream" }
+    if delay > .zero { message.delay = delay }
     var request = Caller.Request(
       method: Methods.ExecutionService.enqueue, bytes: message.encoded(),
       operation: .enqueue(marker: marker, job: names.job, dedup: ""), process: process, due: due)

@@ -16,6 +16,8 @@ actor RunLoad {
     /// The executions of the load's job and of the schedule's job.
     var finals: [History.Final] = []
     var ticks: [Tick] = []
+    /// Nil without `load commands`.
+    var commands: CommandLoad.Outcome?
     /// When the schedule was active, by the machine's clock. Nil if the nodes have different
     /// clocks.
     var schedulePeriod: ClosedRange<Instant>?
@@ -30,7 +32,7 @@ actor RunLoad {
 
     /// Whether no client made a call, no schedule fired and no worker got a lease.
     var isEmpty: Bool {
-      samples.isEmpty && ticks.isEmpty
+      samples.isEmpty && ticks.isEmpty && commands == nil
         && !recording.observations.contains {
           if case .grant = $0.observation { true } else { false }
         }

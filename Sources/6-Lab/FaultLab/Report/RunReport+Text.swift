@@ -26,6 +26,7 @@ extension RunReport {
         "\(RunReport.number(statistics.lost)), \(RunReport.number(statistics.doubled))"
       ),
     ]
+    if let gap = statistics.startGap { rows.append(("start gap", "\(RunReport.text(gap)) ms")) }
     if statistics.leases > 0 {
       rows.append(
         ("leases", "\(statistics.leases), \(RunReport.number(statistics.leasesLost)) lost"))
@@ -113,6 +114,7 @@ extension RunReport {
     writer.add("gap_p50_ms", number: statistics.value(.gapP50))
     writer.add("gap_p99_ms", number: statistics.value(.gapP99))
     writer.add("gap_max_ms", number: statistics.value(.gapMax))
+    writer.add("start_gap_ms", number: statistics.startGap)
     writer.add("client_errors", number: Double(statistics.clientErrors))
     writer.add("lost", number: statistics.lost.map(Double.init))
     writer.add("doubled", number: statistics.doubled.map(Double.init))

@@ -223,12 +223,27 @@ public struct RunReport: Sendable {
     statistics.latencyP50 = Statistics.percentile(latencies, 50)
     statistics.latencyP99 = Statistics.percentile(latencies, 99)
     leases(finalState, into: &statistics)
+    if let outcome = finalState.commands { commands(outcome, tries, into: &statistics) }
     if finalState.isRead {
       count(finalState, into: &statistics)
       schedule(finalState, into: &statistics)
     }
     leaders(tries, changes, into: &statistics)
     return statistics
+  }
+
+  /// Measures each job separately, because jobs that keep starting would hide one that is stuck.
+  private static func commands(
+    _ outcome: CommandLoad.Outcome, _ tries: [Run.Try], into statistics: inout Statistics
+  ) {
+    let gaps = tries.flatMap { pass in
+      outcome.starts.compactMap {
+        Gaps.longest(from: pass.fault ?? pass.began, since: pass.began, to: pass.ended, $0)
+      }
+    }
+    statistics.startGap = gaps.map { Double($0.duration.microseconds) / 1_000 }.max()
+    statistics.leases += 1
+    statistics.leasesLost = (statistics.leasesLost ?? 0) + (outcome.keptAttempt ? 0 : 1)
   }
 
   /// Counts lost and duplicated executions by their markers alone, which is simpler than any

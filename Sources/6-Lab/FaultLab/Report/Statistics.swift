@@ -10,6 +10,8 @@ public struct Statistics: Hashable, Sendable {
   public var gaps: [Double] = []
   /// When each gap began, in milliseconds after the try's first fault.
   public var gapStarts: [Double] = []
+  /// The longest time in any try for which one scheduled command did not start, in milliseconds.
+  public var startGap: Double?
   public var clientErrors = 0
   /// The number of acknowledged executions that are missing. This statistic and the following ones
   /// are nil if the cluster could not be read at the end.
@@ -45,6 +47,7 @@ public struct Statistics: Hashable, Sendable {
     case .gapP50: Statistics.percentile(gaps, 50)
     case .gapP99: Statistics.percentile(gaps, 99)
     case .gapMax: gaps.max()
+    case .startGap: startGap
     case .errors: Double(clientErrors)
     case .lost: lost.map(Double.init)
     case .doubled: doubled.map(Double.init)

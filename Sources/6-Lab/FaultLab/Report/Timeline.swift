@@ -89,6 +89,7 @@ struct Timeline {
         }.joined(separator: ", ")
       ),
     ]
+    if let gap = statistics.startGap { rows.append(("start gap", "\(RunReport.text(gap)) ms")) }
     if !report.draws.isEmpty { rows.append(("random faults", report.drawn)) }
     for note in report.notes { rows.append(("note", Timeline.escaped(note))) }
     for error in report.errors {

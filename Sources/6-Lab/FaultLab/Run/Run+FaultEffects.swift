@@ -7,8 +7,10 @@ enum Meter: Hashable {
   case packets([LabNetwork.Link])
   /// Bytes or connections of these links that a proxy applied the fault to.
   case proxied(ProxyFault.Kind, [LabNetwork.Link])
-  /// Syncs of the node that were delayed or failed.
-  case syncs(Int)
+  /// Disk calls of the node that were delayed, hung or failed.
+  case diskCalls(Int)
+  /// Stops of the node's event loop.
+  case loopStops(Int)
 }
 
 /// Checks that injected faults took effect. A run that passes without its faults would prove
@@ -38,7 +40,8 @@ extension Run {
     switch meter {
     case .packets(let links): try lab?.network?.dropped(links) ?? 0
     case .proxied(let kind, let links): try await lab?.proxies?.appliedCount(kind, links) ?? 0
-    case .syncs(let index): lab?.faultySyncs(index) ?? 0
+    case .diskCalls(let index): lab?.faultyDiskCalls(index) ?? 0
+    case .loopStops(let index): lab?.loopStops(index) ?? 0
     }
   }
 
@@ -96,7 +99,7 @@ extension Meter {
   var affectsLinks: Bool {
     switch self {
     case .packets, .proxied: true
-    case .syncs: false
+    case .diskCalls, .loopStops: false
     }
   }
 
@@ -106,8 +109,7 @@ extension Meter {
     case (.packets(let own), .packets(let others)): !Set(own).isDisjoint(with: others)
     case (.proxied(let kind, let own), .proxied(let other, let others)):
       kind == other && !Set(own).isDisjoint(with: others)
-    case (.syncs(let own), .syncs(let other)): own == other
-    default: false
+    default: self == other
     }
   }
 
@@ -118,7 +120,8 @@ extension Meter {
     case .proxied(.swallow, _): "no new connections"
     case .proxied(.reset, _): "no connections"
     case .proxied(_, _): "no bytes"
-    case .syncs: "no syncs"
+    case .diskCalls: "no disk calls"
+    case .loopStops: "no thread (ptrace may require root)"
     }
   }
 }

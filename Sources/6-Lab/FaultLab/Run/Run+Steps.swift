@@ -92,6 +92,11 @@ extension Run {
       }
     case .resume(let nodes):
       for index in recordStep(text, try await nodeIndexes(nodes)) { lab.resume(index) }
+    case .limp(let nodes, let stopped, let runningTime):
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        try await watch(text, .loopStops(index))
+        try lab.limp(index, stopped: stopped, running: runningTime)
+      }
     case .failpoint(let nodes, let arming):
       for index in recordStep(text, try await nodeIndexes(nodes)) {
         lab.nodes[index].arm(failpoint: arming)
@@ -128,6 +133,11 @@ extension Run {
       try await watch(text, .packets(found))
       mark(text, found)
       try lab.network?.lose(percent: percent, found)
+    case .mtu(let bytes, let from, let to, let bothWays):
+      let found = try await links(from, to, bothWays: bothWays)
+      try await watch(text, .packets(found))
+      mark(text, found)
+      try lab.network?.dropPackets(above: bytes, found)
     case .flap(let from, let to, let bothWays, let duration):
       let found = try await links(from, to, bothWays: bothWays)
       try await watch(text, .packets(found))
@@ -163,13 +173,18 @@ extension Run {
       for index in recordStep(text, try await nodeIndexes(nodes)) { try lab.freeDisk(index) }
     case .slowDisk(let nodes, let duration):
       for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
-        try await watch(text, .syncs(index))
+        try await watch(text, .diskCalls(index))
         try lab.slowDisk(index, duration)
+      }
+    case .hangDisk(let nodes, let calls):
+      for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
+        try await watch(text, .diskCalls(index))
+        try lab.hangDisk(index, calls)
       }
     case .failDisk(let nodes, let isOnce):
       for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
         lab.nodes[index].mayEnd(with: [LabNode.Status.diskFailed])
-        try await watch(text, .syncs(index), ending: index)
+        try await watch(text, .diskCalls(index), ending: index)
         try lab.failDisk(index, once: isOnce)
       }
     case .powerCut(let nodes):

@@ -141,6 +141,10 @@ public actor Run {
   /// Rejects faults that cannot be injected into an existing cluster, because a run that passes
   /// without its faults would prove nothing.
   private func checkFaultsArePossible() throws {
+    guard scenario.workerNodes.isEmpty else {
+      throw LabError(
+        .usage, "\(scenario.path): 'load commands' needs the run's own nodes: omit --endpoint")
+    }
     guard !options.isLoadOnly else { return }
     for step in scenario.steps where step.action.isFault && !step.action.worksFromOutside {
       throw LabError(
@@ -262,6 +266,8 @@ public actor Run {
       }
     }
     defer { ledger.setSignalCleanup(nil) }
+    let commands = scenario.workerNodes.isEmpty ? nil : folder.map { CommandLoad(folder: $0) }
+    try await commands?.start(client)
     let loads: RunLoad
     let watch: LeaderWatch
     do {
@@ -283,7 +289,9 @@ public actor Run {
     let watching = Task { await watch.run() }
     let hasRecovered = await runTries(client)
     if hasRecovered { mark(.note, "the load ends") }
-    let finalState = await loads.stop(client, setUp, failed: !hasRecovered, isOwn: lab != nil)
+    let outcome = await commands?.stop(client)
+    var finalState = await loads.stop(client, setUp, failed: !hasRecovered, isOwn: lab != nil)
+    finalState.commands = outcome
     if let failure = finalState.failure {
       fail("cannot read the cluster's final state: \(failure)")
     }
@@ -342,7 +350,7 @@ public actor Run {
     let allStepsDone = await runSteps(client, &pass)
     var hasRecovered = false
     do {
-      if allStepsDone { try await sleep(until: pass.began + scenario.length) }
+      if allStepsDone { try await System.sleep(until: pass.began + scenario.length) }
       checkEndedNodes()
       await checkFaultsTookEffect()
       pass.undone = System.now
@@ -388,7 +396,7 @@ public actor Run {
     }
     for (step, next) in zip(scenario.steps, scenario.steps.dropFirst().map(Optional.init) + [nil]) {
       do {
-        try await sleep(until: pass.began + step.time)
+        try await System.sleep(until: pass.began + step.time)
         guard lab != nil || step.action.worksFromOutside else {
           skip(step.text)
           continue
@@ -409,11 +417,6 @@ public actor Run {
       }
     }
     return true
-  }
-
-  private func sleep(until time: Monotonic) async throws {
-    let left = time - System.now
-    if left > .zero { try await Task.sleep(for: .microseconds(left.microseconds)) }
   }
 
   func undo() async throws {
@@ -455,10 +458,10 @@ extension Action {
   }
 
   /// Whether the action may change the leader. Transfers are excluded, since they are counted where
-  /// they are made. A busy processor must not change the leader.
+  /// they are made. A fault that slows all nodes equally must not change the leader.
   var mayChangeLeader: Bool {
     switch self {
-    case .burn, .transfer: false
+    case .burn, .slowDisk(.all, _), .transfer: false
     default: isFault
     }
   }

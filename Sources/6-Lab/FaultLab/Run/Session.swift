@@ -82,17 +82,15 @@ public struct Session: Sendable {
   private func runPeer(_ scenarios: [Scenario], namespaces: Namespaces, ledger: CleanupLedger)
     async throws
   {
-    var rate = 500
-    for case .enqueue(let own) in scenarios.first?.loads ?? [] { rate = own }
-    for tuning in EtcdPeer.Tuning.allCases {
+    for plan in EtcdPlan.plans(for: scenarios) {
       let peer = EtcdPeer(
-        tuning, rate: rate, tries: options.tries ?? scenarios.first?.tries ?? 10,
-        options: options, namespaces: namespaces, ledger: ledger, printProgress: printProgress)
+        plan, options: options, namespaces: namespaces, ledger: ledger, printProgress: printProgress
+      )
       let statistics = try await peer.run()
       let gaps = [Scenario.Statistic.gapP50, .gapP99, .gapMax].map { statistics.value($0) }
       if output == .json {
         var writer = JSONObject()
-        writer.add("scenario", text: "etcd \(tuning.rawValue), kill -9 of the leader")
+        writer.add("scenario", text: plan.title)
         writer.add("tries", number: Double(statistics.tries))
         writer.add("gap_p50_ms", number: gaps[0])
         writer.add("gap_p99_ms", number: gaps[1])
@@ -102,8 +100,7 @@ public struct Session: Sendable {
         System.printOutput(writer.text)
       } else {
         System.printOutput(
-          "etcd \(tuning.rawValue), kill -9 of the leader, \(statistics.tries) tries at \(rate)/s: "
-            + "write gap "
+          "\(plan.title), \(statistics.tries) tries at \(plan.rate)/s: write gap "
             + "p50 \(RunReport.text(gaps[0])) ms, p99 \(RunReport.text(gaps[1])) ms, max "
             + "\(RunReport.text(gaps[2])) ms, \(statistics.clientErrors) client errors")
       }

@@ -8,7 +8,7 @@ extension Action {
     "rolling-upgrade", "burn", "cut", "isolate", "lose", "flap", "delay", "throttle", "stall",
     "swallow", "reset", "corrupt-bytes", "heal", "clock", "drift", "fill-disk", "free-disk",
     "slow-disk", "fail-disk", "power-cut", "corrupt", "wipe", "transfer", "remove", "add", "undo",
-    "whole", "led", "random",
+    "whole", "led", "random", "limp", "mtu", "hang-disk",
   ]
 
   init(_ line: inout ScenarioLine) throws(LabError) {
@@ -20,6 +20,12 @@ extension Action {
     case "restart": self = .restart(try line.selector())
     case "pause": self = .pause(try line.selector())
     case "resume": self = .resume(try line.selector())
+    case "limp":
+      let (nodes, stopped, running) = try (line.selector(), line.duration(), line.duration())
+      guard min(stopped, running) >= .milliseconds(1), max(stopped, running) <= .seconds(60) else {
+        throw line.wrong("the durations of 'limp' must be between 1ms and 1m")
+      }
+      self = .limp(nodes, stopped: stopped, running: running)
     case "failpoint": self = .failpoint(try line.selector(), try Action.failpoint(&line))
     case "rolling-restart": self = .rollingRestart
     case "rolling-upgrade": self = .rollingUpgrade
@@ -32,6 +38,10 @@ extension Action {
       let percent = try Action.percent(&line)
       let link = try line.link()
       self = .lose(percent: percent, link.0, link.1, bothWays: link.bothWays)
+    case "mtu":
+      let bytes = try line.number(in: 68...1_499, "bytes")
+      let link = try line.link()
+      self = .mtu(bytes: bytes, link.0, link.1, bothWays: link.bothWays)
     case "flap":
       let link = try line.link()
       guard line.next() == "every" else {
@@ -62,6 +72,9 @@ extension Action {
     case "fill-disk": self = .fillDisk(try line.selector())
     case "free-disk": self = .freeDisk(try line.selector())
     case "slow-disk": self = .slowDisk(try line.selector(), try line.duration())
+    case "hang-disk":
+      let choices = HungCalls.allCases.map { ($0.rawValue, $0) }
+      self = .hangDisk(try line.selector(), try line.choice(choices, "a kind of disk call"))
     case "fail-disk":
       let nodes = try line.selector()
       self = .failDisk(nodes, isOnce: line.hasWord("once"))
@@ -226,7 +239,7 @@ extension Action {
   /// The network and the disk that the action needs.
   var needs: (network: Scenario.Network?, disk: DiskNeed?) {
     switch self {
-    case .cut, .isolate, .lose, .flap: (.namespaces, nil)
+    case .cut, .isolate, .lose, .mtu, .flap: (.namespaces, nil)
     case .proxy: (.proxies, nil)
     case .fillDisk, .freeDisk: (nil, .memory)
     case .powerCut: (nil, .ext4)
@@ -253,7 +266,7 @@ extension Action {
   /// Whether `libSlowDisk.so` must be loaded from the start.
   var needsSlowDisk: Bool {
     switch self {
-    case .slowDisk, .failDisk: true
+    case .slowDisk, .hangDisk, .failDisk: true
     case .random(let mix): mix.kinds.contains(.slow) || mix.kinds.contains(.failDisk)
     default: false
     }
@@ -263,12 +276,12 @@ extension Action {
     switch self {
     case .kill(let nodes), .stop(let nodes), .start(let nodes), .restart(let nodes),
       .pause(let nodes), .resume(let nodes), .failpoint(let nodes, _), .restartArmed(let nodes, _),
-      .isolate(let nodes),
+      .isolate(let nodes), .limp(let nodes, _, _), .hangDisk(let nodes, _),
       .clock(let nodes, _), .drift(let nodes, _), .fillDisk(let nodes), .freeDisk(let nodes),
       .slowDisk(let nodes, _), .failDisk(let nodes, _), .powerCut(let nodes),
       .corrupt(let nodes, _, _), .wipe(let nodes), .remove(let nodes):
       [nodes]
-    case .cut(let from, let to, _), .lose(_, let from, let to, _),
+    case .cut(let from, let to, _), .lose(_, let from, let to, _), .mtu(_, let from, let to, _),
       .flap(let from, let to, _, _), .proxy(_, let from, let to, _):
       [from, to]
     case .transfer(let target?): [target]

@@ -20,6 +20,8 @@ public struct Scenario: Hashable, Sendable {
   public var length = TimeSpan.seconds(2)
   /// How long the cluster may take to recover after a try.
   public var recovery = TimeSpan.seconds(30)
+  /// How often the nodes flush their state, or nil for their default.
+  public var flushInterval: TimeSpan?
   public var loads: [Load] = []
   /// How long the load's attempts may continue without contact after their session has expired.
   public var withoutContact = TimeSpan.zero
@@ -38,6 +40,11 @@ public struct Scenario: Hashable, Sendable {
 
   /// Whether nodes get their own clocks, which differ from this machine's.
   var setsClocks: Bool { steps.contains { $0.action.setsClocks } }
+
+  /// The indexes of the nodes that run a worker for `load commands`.
+  var workerNodes: [Int] {
+    loads.flatMap { load -> [Int] in if case .commands(let nodes) = load { nodes } else { [] } }
+  }
 
   /// How nodes reach each other.
   public enum Network: String, Hashable, Sendable, CaseIterable {
@@ -62,7 +69,8 @@ public struct Scenario: Hashable, Sendable {
   /// Clients and workers that use the cluster during the whole run.
   public enum Load: Hashable, Sendable {
     /// Enqueues through Carillon's client in an open loop. All rates are per second.
-    case enqueue(rate: Int)
+    /// Payloads are padded to `bytes`, and each execution waits for `delay` before it may start.
+    case enqueue(rate: Int, bytes: Int = 0, delay: TimeSpan = .zero)
     /// Carillon clients in a closed loop: each sends its next enqueue after the previous response.
     case closed(clients: Int)
     /// Enqueues through stock Python gRPC in an open loop.
@@ -73,6 +81,8 @@ public struct Scenario: Hashable, Sendable {
     case workers(Int, holding: TimeSpan, dying: TimeSpan)
     /// A schedule that fires every second.
     case schedule
+    /// Shell commands, which the real workers of these nodes run.
+    case commands(nodes: [Int])
     /// Compare-and-set on job definitions.
     case define(rate: Int)
     /// Linearizable reads, at this rate at every node.
@@ -89,7 +99,7 @@ public struct Scenario: Hashable, Sendable {
     var writes: Bool {
       switch self {
       case .enqueue, .closed, .define, .publish: true
-      case .stock, .workers, .schedule, .read, .consumers: false
+      case .stock, .workers, .schedule, .commands, .read, .consumers: false
       }
     }
   }
@@ -110,6 +120,8 @@ public struct Scenario: Hashable, Sendable {
     public var maximum: Double
     /// How many times the run's median latency is added to `maximum`, to allow for the machine's speed.
     public var writes = 0
+    /// How many times `maximum` includes the longest delay of the scenario's `slow-disk` steps.
+    public var syncs = 0
     public var line: Int
 
     func bound(in statistics: Statistics) -> Double {
@@ -122,6 +134,8 @@ public struct Scenario: Hashable, Sendable {
     case gapP50 = "gap-p50"
     case gapP99 = "gap-p99"
     case gapMax = "gap-max"
+    /// The longest time between two starts of one scheduled job of `load commands`.
+    case startGap = "start-gap"
     case errors
     case lost
     case doubled
@@ -138,7 +152,7 @@ public struct Scenario: Hashable, Sendable {
 
     public var isTime: Bool {
       switch self {
-      case .gapP50, .gapP99, .gapMax, .lateP99, .leaderMax, .slowest: true
+      case .gapP50, .gapP99, .gapMax, .startGap, .lateP99, .leaderMax, .slowest: true
       case .errors, .lost, .doubled, .leasesLost, .missed, .leaderChanges: false
       }
     }
@@ -184,6 +198,8 @@ public enum Action: Hashable, Sendable {
   case restart(Selector)
   case pause(Selector)
   case resume(Selector)
+  /// Alternately stops the thread of the node's event loop and lets it run.
+  case limp(Selector, stopped: TimeSpan, running: TimeSpan)
   case failpoint(Selector, String)
   /// Restarts the node with a failpoint armed. Only random faults use it.
   case restartArmed(Selector, String)
@@ -195,6 +211,8 @@ public enum Action: Hashable, Sendable {
   case cut(Selector, Selector, bothWays: Bool)
   case isolate(Selector)
   case lose(percent: Int, Selector, Selector, bothWays: Bool)
+  /// Silently drops the packets that are larger than `bytes`.
+  case mtu(bytes: Int, Selector, Selector, bothWays: Bool)
   case flap(Selector, Selector, bothWays: Bool, every: TimeSpan)
   case proxy(ProxyFault, Selector, Selector, bothWays: Bool)
   case heal
@@ -206,6 +224,7 @@ public enum Action: Hashable, Sendable {
   case fillDisk(Selector)
   case freeDisk(Selector)
   case slowDisk(Selector, TimeSpan)
+  case hangDisk(Selector, HungCalls)
   /// Makes every sync fail, or only the next one.
   case failDisk(Selector, isOnce: Bool)
   case powerCut(Selector)
@@ -224,6 +243,13 @@ public enum Action: Hashable, Sendable {
   /// Waits until a node is the leader and a majority agrees.
   case led(within: TimeSpan)
   case random(RandomMix)
+
+  /// The calls that hang. The raw values are also those of `CSlowDisk.h`.
+  public enum HungCalls: String, Hashable, Sendable, CaseIterable {
+    case stateReads = "state-reads"
+    case stateWrites = "state-writes"
+    case all
+  }
 
   public enum FileClass: String, Hashable, Sendable, CaseIterable {
     /// A segment of the log, or the ring of headers.

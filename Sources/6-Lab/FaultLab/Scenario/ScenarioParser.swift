@@ -55,18 +55,30 @@ extension Scenario {
       (left.element.time, left.offset) < (right.element.time, right.offset)
     }.map(\.element)
     try check()
+    try addSyncsToLimits()
+  }
+
+  private mutating func addSyncsToLimits() throws(LabError) {
+    var delay = TimeSpan.zero
+    for case .slowDisk(_, let own) in steps.map(\.action) { delay = max(delay, own) }
+    for (index, limit) in limits.enumerated() where limit.syncs > 0 {
+      guard delay > .zero else {
+        throw ScenarioLine(path: path, number: limit.line, words: [])
+          .wrong("a limit in syncs needs a 'slow-disk' step")
+      }
+      limits[index].maximum += Double(limit.syncs) * Double(delay.microseconds) / 1_000
+    }
   }
 
   /// The maximum size of a file, in bytes.
   private static let maximum = 1 << 20
 
   private static let once: Set<String> = [
-    "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery",
+    "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery", "flush",
   ]
   static let keywords = [
     "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery", "load", "job",
-    "at",
-    "expect",
+    "flush", "at", "expect",
   ]
 
   private mutating func parse(_ keyword: String, _ line: inout ScenarioLine) throws(LabError) {
@@ -83,6 +95,7 @@ extension Scenario {
     case "warm-up": warmUp = try line.duration()
     case "length": length = try line.duration()
     case "recovery": recovery = try line.duration()
+    case "flush": flushInterval = try line.duration()
     case "load":
       let load = try Scenario.load(&line)
       if load.isStock { stockLine = line.number }
@@ -115,9 +128,30 @@ extension Scenario {
   private static func load(_ line: inout ScenarioLine) throws(LabError) -> Load {
     let kinds = [
       "enqueue", "closed", "stock", "workers", "schedule", "define", "read", "publish", "consumers",
+      "commands",
     ]
     switch try line.choice(kinds.map { ($0, $0) }, "a load type") {
-    case "enqueue": return .enqueue(rate: try line.rate())
+    case "enqueue":
+      let rate = try line.rate()
+      let size = line.hasWord("of") ? try line.size(atLeast: .kibibytes(1)) : .kibibytes(0)
+      guard size <= .mebibytes(1) else {
+        throw line.wrong("a payload must be at most 1MiB, but is \(size)")
+      }
+      let delay = line.hasWord("delayed") ? try line.duration() : .zero
+      // The end of a run waits for the delayed executions.
+      guard delay <= .seconds(60) else {
+        throw line.wrong("'delayed' must be at most 1m, but is \(delay)")
+      }
+      return .enqueue(rate: rate, bytes: Int(size.rawValue), delay: delay)
+    case "commands":
+      var nodes: [Int] = []
+      repeat {
+        guard line.peek != nil, case .node(let index) = try line.selector() else {
+          throw line.wrong("expected the names of nodes, as in 'load commands n2 n3'")
+        }
+        nodes.append(index)
+      } while line.peek != nil
+      return .commands(nodes: nodes)
     case "closed": return .closed(clients: try line.number(in: 1...1_000, "clients"))
     case "stock": return .stock(rate: try line.rate())
     case "workers":
@@ -160,14 +194,16 @@ extension Scenario {
       statistic.isTime
       ? Double(try line.duration().microseconds) / 1_000
       : Double(try line.number(in: 0...1_000_000_000, "occurrences"))
-    var writes = 0
+    var limit = Limit(statistic: statistic, maximum: maximum, line: line.number)
     if statistic.isTime, line.hasWord("+") {
-      writes = try line.number(in: 1...100, "writes")
-      guard line.hasWord("writes") else {
-        throw line.wrong("missing unit: use '+ \(writes) writes'")
+      let count = try line.number(in: 1...100, "writes or syncs")
+      switch line.next() {
+      case "writes": limit.writes = count
+      case "syncs": limit.syncs = count
+      default: throw line.wrong("missing unit: use '+ \(count) writes' or '+ \(count) syncs'")
       }
     }
-    return Limit(statistic: statistic, maximum: maximum, writes: writes, line: line.number)
+    return limit
   }
 
   /// Checks the rules that involve several lines.
@@ -208,6 +244,10 @@ extension Scenario {
         throw line.wrong(
           "'add' replaces a removed node, so it needs an earlier 'remove'")
       }
+    }
+    for index in workerNodes where index >= nodes {
+      throw LabError(
+        .data, "\(path): 'load commands' names n\(index + 1), but the scenario has \(nodes) nodes")
     }
     let makesExecutions = loads.contains {
       switch $0 {

@@ -137,6 +137,11 @@ enum System {
     usleep(UInt32(clamping: max(0, duration.microseconds)))
   }
 
+  static func sleep(until time: Monotonic) async throws {
+    let left = time - now
+    if left > .zero { try await Task.sleep(for: .microseconds(left.microseconds)) }
+  }
+
   /// Finds a program in PATH or in the system directories such as /usr/sbin.
   static func find(_ program: String) -> String? {
     if program.hasPrefix("/") { return isExecutable(program) ? program : nil }
