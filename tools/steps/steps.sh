@@ -276,12 +276,17 @@ step_upgrade() {
 }
 
 describe failover slow failover "what clients see when the leader or all nodes are killed" \
-  "altered bytes, SIGTERM of all nodes, a failed sync, consumers; as root: power, clocks, a partition"
+  "altered bytes, SIGTERM of all nodes, bad disks, consumers; as root: power, clocks, networks, a slow loop"
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
   [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice consumer-kills)
   if [ "$full" = yes ]; then
-    if is_root; then scenarios+=(power-cut clock-jump stop-cut-off); else skip "power, clocks and partitions need root"; fi
+    scenarios+=(slow-cluster slow-election hung-reads hung-writes hung-worker)
+    if is_root; then
+      scenarios+=(power-cut clock-jump wrong-clock stop-cut-off wrong-mtu limping-leader)
+    else
+      skip "power cuts, clocks, network faults and ptrace need root"
+    fi
   fi
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
