@@ -1257,6 +1257,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 154, 4, 0, 0},
+  {65535, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
@@ -4064,6 +4065,7 @@ const char *const carillon_field_names[] = {
   NULL,
   "confirmed_sequence",
   "capabilities",
+  "machine_version",
   NULL,
   "deadline_time",
   "note",
@@ -5793,255 +5795,255 @@ const carillon_message_rule carillon_message_rules[] = {
   {1239, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
   {1245, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
   {1250, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1252, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1255, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1258, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1262, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1264, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1266, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1270, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1274, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1280, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1284, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1288, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1290, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1294, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1297, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1301, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1304, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1308, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1311, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1315, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1317, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1323, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1329, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1355, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1360, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1365, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1367, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1372, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1410, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1413, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1417, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1419, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1424, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1429, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1434, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1438, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1440, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1444, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1449, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1483, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1486, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1488, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1493, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1496, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1501, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1505, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1514, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1518, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1521, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1523, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1529, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1539, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1542, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1546, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1549, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1598, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1603, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1607, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1614, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1647, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1647, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1651, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {1654, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {1662, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1671, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1675, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1680, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1688, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1692, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1694, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1698, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1700, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1704, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1710, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1714, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1720, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1724, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1727, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1731, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1731, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1737, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1759, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1762, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1764, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1769, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1771, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1773, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1779, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1788, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1796, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1802, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1806, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1811, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1814, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1818, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1821, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1828, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1833, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1841, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1850, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1888, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1891, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1893, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1898, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1901, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1906, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1910, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1955, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1958, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1960, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1965, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1968, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1973, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1977, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1981, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1983, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1988, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1994, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1998, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2001, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2004, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2010, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2012, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2014, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2016, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2021, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2026, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2030, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2034, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2037, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2043, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2045, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2048, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2050, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2054, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2057, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2062, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2068, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2071, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2075, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2079, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2098, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2102, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2107, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2109, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2111, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2113, 75, 65535, 0, 0}, /* carillon.v1.Job */
-  {2188, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2201, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2209, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2213, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2216, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2219, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2224, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2227, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2230, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2233, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2235, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2242, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2247, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2255, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2260, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2284, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2289, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2292, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2295, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2303, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2308, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2313, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2316, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2320, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2332, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2338, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2340, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2346, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2351, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2354, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2358, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2372, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2377, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2379, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2386, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2390, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2392, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2395, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2401, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2407, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2409, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2411, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2414, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2419, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2442, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2450, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2457, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2461, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2474, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2479, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2487, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2489, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2494, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2503, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2505, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2510, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2514, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2517, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2521, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2526, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2530, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2533, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2536, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2543, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2550, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2575, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2597, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2627, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2627, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2632, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2635, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2637, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2640, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2643, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2648, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2652, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2658, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2661, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2664, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2666, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2668, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2670, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2691, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2694, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2696, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2701, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2704, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2709, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2713, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2715, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2717, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2721, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2725, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2730, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2733, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2737, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2742, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2744, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2748, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2793, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2793, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2798, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2801, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1252, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1256, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1259, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1263, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1265, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1267, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1271, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1275, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1281, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1285, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1289, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1291, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1295, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1298, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1302, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1305, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1309, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1312, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1316, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1318, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1324, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1330, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1356, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1361, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1366, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1368, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1373, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1411, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1414, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1418, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1420, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1425, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1430, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1435, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1439, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1441, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1445, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1450, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1484, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1487, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1489, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1494, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1497, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1502, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1506, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1515, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1519, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1522, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1524, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1530, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1540, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1543, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1547, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1550, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1599, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1604, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1608, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1615, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1648, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1648, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1652, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {1655, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {1663, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1672, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1676, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1681, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1689, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1693, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1695, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1699, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1701, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1705, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1711, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1715, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1721, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1725, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1728, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1732, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1732, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1738, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1760, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1763, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1765, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1770, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1772, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1774, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1780, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1789, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1797, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1803, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1807, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1812, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1815, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1819, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1822, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1829, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1834, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1842, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1851, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1889, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1892, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1894, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1899, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1902, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1907, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1911, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1956, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1959, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1961, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1966, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1969, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1974, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1978, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1982, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1984, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1989, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1995, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1999, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2002, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2005, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2011, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2013, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2015, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2017, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2022, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2027, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2031, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2035, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2038, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2044, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2046, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2049, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2051, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2055, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2058, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2063, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2069, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2072, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2076, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2080, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2099, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2103, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2108, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2110, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2112, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2114, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2189, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2202, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2210, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2214, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2217, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2220, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2225, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2228, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2231, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2234, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2236, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2243, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2248, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2256, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2261, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2285, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2290, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2293, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2296, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2304, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2309, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2314, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2317, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2321, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2333, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2339, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2341, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2347, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2352, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2355, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2359, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2373, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2378, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2380, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2387, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2391, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2393, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2396, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2402, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2408, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2410, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2412, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2415, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2420, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2443, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2451, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2458, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2462, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2475, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2480, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2488, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2490, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2495, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2504, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2506, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2511, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2515, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2518, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2522, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2527, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2531, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2534, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2537, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2544, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2551, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2576, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2598, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2628, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2628, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2633, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2636, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2638, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2641, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2644, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2649, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2653, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2659, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2662, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2665, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2667, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2669, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2671, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2692, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2695, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2697, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2702, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2705, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2710, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2714, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2716, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2718, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2722, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2726, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2731, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2734, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2738, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2743, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2745, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2749, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2794, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2794, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2799, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2802, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6882,41 +6884,41 @@ const char *const carillon_field_deprecations[] = {
   [1078] = "Use the results of log chunks to limit the rate of logs.",
   [1111] = "Use the member `event` of the listener's payload.",
   [1238] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1340] = "A session does not belong to any node.",
-  [1344] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1346] = "Use `create_time` and the `worker.*` events.",
-  [1349] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1374] = "Queues have no IDs. Use `name`.",
-  [1384] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1391] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1555] = "Use `address`, which also serves clients.",
-  [1572] = "Use `log_bytes` for the size of the log.",
-  [1573] = "Use Diagnose, which compares the clocks.",
-  [1575] = "Use the node's metrics.",
+  [1341] = "A session does not belong to any node.",
+  [1345] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1347] = "Use `create_time` and the `worker.*` events.",
+  [1350] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1375] = "Queues have no IDs. Use `name`.",
+  [1385] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1392] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1556] = "Use `address`, which also serves clients.",
+  [1573] = "Use `log_bytes` for the size of the log.",
+  [1574] = "Use Diagnose, which compares the clocks.",
   [1576] = "Use the node's metrics.",
   [1577] = "Use the node's metrics.",
-  [1578] = "Use `log_bytes` for the size of the log.",
-  [1616] = "A cluster has no name. Use its ID in `cluster`.",
-  [1735] = "Use the time of the event `zones.updated`.",
-  [1756] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2432] = "Use `Job.isolation`.",
-  [2437] = "Use `Job.labels`.",
-  [2445] = "Use `Job.description`.",
-  [2755] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [1578] = "Use the node's metrics.",
+  [1579] = "Use `log_bytes` for the size of the log.",
+  [1617] = "A cluster has no name. Use its ID in `cluster`.",
+  [1736] = "Use the time of the event `zones.updated`.",
+  [1757] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2433] = "Use `Job.isolation`.",
+  [2438] = "Use `Job.labels`.",
+  [2446] = "Use `Job.description`.",
   [2756] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2757] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2757] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [2758] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2772] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2777] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2759] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2773] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [2778] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2779] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2781] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2782] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2783] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2784] = "Use `retention`.",
+  [2779] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2780] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2782] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2783] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2784] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [2785] = "Use `retention`.",
-  [2789] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2804] = NULL,
+  [2786] = "Use `retention`.",
+  [2790] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2805] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

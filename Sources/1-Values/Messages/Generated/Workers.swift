@@ -829,7 +829,8 @@ public struct WorkRequest: WireMessage {
     /// All leases that the worker holds.
     public var held: [HeldLease] = []
     /// Why the worker cannot start attempts, or empty if it can. This only informs operators, so also send
-    /// a credit of 0. Text beyond 512 bytes is truncated.
+    /// a credit of 0. Text beyond 512 bytes is truncated. An older cluster ends the stream if this field
+    /// is set, so wait until the response to a heartbeat has a `machine_version` of at least 11.
     public var problem: String = ""
 
     public init(held: [HeldLease] = [], problem: String = "") {
@@ -956,10 +957,13 @@ public struct WorkResponse: WireMessage {
     public var confirmedSequence: UInt64 = 0
     /// The capabilities that the cluster has recorded for the session, as in `Welcome`.
     public var capabilities: Capabilities?
+    /// The cluster's machine version. Releases before 0.5.0 leave it at 0.
+    public var machineVersion: UInt32 = 0
 
-    public init(confirmedSequence: UInt64 = 0, capabilities: Capabilities? = nil) {
+    public init(confirmedSequence: UInt64 = 0, capabilities: Capabilities? = nil, machineVersion: UInt32 = 0) {
       self.confirmedSequence = confirmedSequence
       self.capabilities = capabilities
+      self.machineVersion = machineVersion
     }
 
     public init() {}
@@ -3577,6 +3581,7 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
     if unsafe c.pointee.capabilities != nil {
       self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
     }
+    self.machineVersion = unsafe c.pointee.machine_version
   }
 
   @inline(never)
@@ -3586,12 +3591,14 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
     if let capabilities {
       unsafe c.pointee.capabilities = Writing.message(capabilities)
     }
+    unsafe c.pointee.machine_version = machineVersion
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("confirmedSequence", confirmedSequence)
     writer.field("capabilities", capabilities)
+    writer.field("machineVersion", machineVersion)
     writer.endObject()
   }
 }

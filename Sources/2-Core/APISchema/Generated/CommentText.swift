@@ -2490,7 +2490,7 @@ extension Comments {
     carillon.v1.WorkRequest A message from the worker on the Work stream.
     carillon.v1.WorkRequest.Beat A heartbeat, which renews the session.
     carillon.v1.WorkRequest.Beat.held All leases that the worker holds.
-    carillon.v1.WorkRequest.Beat.problem Why the worker cannot start attempts, or empty if it can. This only informs operators, so also send a credit of 0. Text beyond 512 bytes is truncated.
+    carillon.v1.WorkRequest.Beat.problem Why the worker cannot start attempts, or empty if it can. This only informs operators, so also send a credit of 0. Text beyond 512 bytes is truncated. An older cluster ends the stream if this field is set, so wait until the response to a heartbeat has a `machine_version` of at least 11.
     carillon.v1.WorkRequest.Credit Tells the cluster how much work the worker can take. Each credit replaces the previous one, so the two sides cannot drift apart.
     carillon.v1.WorkRequest.Credit.count The number of leases that the worker accepts after `last_grant`.
     carillon.v1.WorkRequest.Goodbye Closes the session. Its leases return to their queues, and the attempts do not count against the retries.
@@ -2512,6 +2512,7 @@ extension Comments {
     carillon.v1.WorkResponse.Beat The response to a heartbeat.
     carillon.v1.WorkResponse.Beat.capabilities The capabilities that the cluster has recorded for the session, as in `Welcome`.
     carillon.v1.WorkResponse.Beat.confirmed_sequence The sequence number of the newest renewal that a quorum has confirmed.
+    carillon.v1.WorkResponse.Beat.machine_version The cluster's machine version. Releases before 0.5.0 leave it at 0.
     carillon.v1.WorkResponse.Cancel A request to stop an attempt.
     carillon.v1.WorkResponse.Cancel.execution The ID of the execution.
     carillon.v1.WorkResponse.Cancel.grace The time between SIGTERM and SIGKILL.

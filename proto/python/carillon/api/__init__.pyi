@@ -2803,9 +2803,11 @@ class WorkResponse(_Message):
     class Beat(_Message):
         confirmed_sequence: _b.int
         capabilities: _api.Capabilities
+        machine_version: _b.int
         def __init__(_self, *,
             confirmed_sequence: _b.int | None = ...,
             capabilities: _api.Capabilities | _b.dict[_b.str, _t.Any] | None = ...,
+            machine_version: _b.int | None = ...,
         ) -> None: ...
     class Drain(_Message):
         deadline_time: _timestamp.Timestamp

@@ -3780,7 +3780,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__results__descripto
   (ProtobufCMessageInit) carillon__v1__work_response__results__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_descriptors[3] =
 {
   {
     "confirmed_sequence",
@@ -3806,15 +3806,28 @@ static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "machine_version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__WorkResponse__Beat, machine_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__work_response__beat__field_indices_by_name[] = {
   1,   /* field[1] = capabilities */
   0,   /* field[0] = confirmed_sequence */
+  2,   /* field[2] = machine_version */
 };
 static const ProtobufCIntRange carillon__v1__work_response__beat__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor =
 {
@@ -3824,7 +3837,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor =
   "Carillon__V1__WorkResponse__Beat",
   "carillon.v1",
   sizeof(Carillon__V1__WorkResponse__Beat),
-  2,
+  3,
   carillon__v1__work_response__beat__field_descriptors,
   carillon__v1__work_response__beat__field_indices_by_name,
   1,  carillon__v1__work_response__beat__number_ranges,

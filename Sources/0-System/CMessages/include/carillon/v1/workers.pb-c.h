@@ -651,10 +651,11 @@ struct  Carillon__V1__WorkResponse__Beat
   ProtobufCMessage base;
   uint64_t confirmed_sequence;
   Carillon__V1__Capabilities *capabilities;
+  uint32_t machine_version;
 };
 #define CARILLON__V1__WORK_RESPONSE__BEAT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__work_response__beat__descriptor) \
-    , 0, NULL }
+    , 0, NULL, 0 }
 
 
 struct  Carillon__V1__WorkResponse__Drain
