@@ -83,7 +83,7 @@ extension SimulatedLog {
     if restored.end.needsNewSegment {
       var header = restored.end.header
       header.name = SegmentName(number: header.name.number + 1, salt: generator.next())
-      header.size = UInt64(segmentSize)
+      header.size = size(holding: restored.end.tail.reduce(0) { $0 + $1.record.span })
       begin(header, tail: restored.end.tail, in: newest)
     }
     openRing()

@@ -5,22 +5,23 @@ import Units
 extension SimulatedLog {
   private var capacity: Int { segmentSize - SegmentHeader.span }
 
+  /// Returns the size of a new segment that must hold `span` bytes of records. A real segment holds the
+  /// largest possible entry. Simulated ones are tiny so that they fill up often, and grow when necessary.
+  func size(holding span: Int) -> UInt64 { UInt64(max(segmentSize, SegmentHeader.span + span)) }
+
   mutating func add(_ batch: LogBatch) {
     for record in records(of: batch) {
-      if encoder.offset + LogEncoder.span(of: record) > segmentSize { switchSegment() }
+      let span = LogEncoder.span(of: record)
+      if encoder.offset + span > segmentSize { switchSegment(for: span) }
       let first = encoder.slots.count
       encoder.append(record)
       apply(encoder.slots[first...])
     }
   }
 
-  /// Splits a batch into parts that each fit into one segment. A crash may leave the first parts
-  /// without the others.
+  /// Splits a batch that is larger than a segment. A crash may leave the first parts without the others.
   func records(of batch: LogBatch) -> [LogBatch] {
-    guard LogEncoder.span(of: batch) > capacity else { return [batch] }
-    let pieces = batch.pieces
-    precondition(pieces.count > 1, "an entry does not fit into a segment of \(segmentSize) bytes")
-    return pieces.flatMap { records(of: $0) }
+    LogEncoder.span(of: batch) > capacity ? batch.pieces : [batch]
   }
 
   private mutating func apply(_ slots: ArraySlice<HeaderRing.Slot>) {
@@ -55,13 +56,13 @@ extension SimulatedLog {
     waitingSlots.removeAll(keepingCapacity: true)
   }
 
-  private mutating func switchSegment() {
+  private mutating func switchSegment(for span: Int) {
     flush()
     let current = segments[segments.count - 1].header
     begin(
       SegmentHeader(
         name: SegmentName(number: current.name.number + 1, salt: generator.next()),
-        size: UInt64(segmentSize), log: current.log, sequence: encoder.sequence,
+        size: size(holding: span), log: current.log, sequence: encoder.sequence,
         previousEnd: UInt64(encoder.offset), hardState: replay.hardState, base: replay.base,
         last: replay.last, chain: encoder.chain),
       tail: [], in: [])
@@ -69,7 +70,7 @@ extension SimulatedLog {
 
   /// Begins a segment: writes the records first, then the header, and the name last.
   mutating func begin(_ header: SegmentHeader, tail: [LogRecovery.Found], in bytes: Bytes) {
-    let (number, inode) = takeSpare()
+    let (number, inode) = takeSpare(size: Int(header.size))
     encoder.begin(header.name)
     if !tail.isEmpty {
       for item in tail {
@@ -92,14 +93,14 @@ extension SimulatedLog {
 
   /// Returns a file for a new segment, either zeroed or recycled. Files that a pending step already
   /// uses are skipped.
-  private mutating func takeSpare() -> (Int, Int) {
+  private mutating func takeSpare(size: Int) -> (Int, Int) {
     var taken: [Int] = []
     for case .rename(.spare(let number), _) in steps { taken.append(number) }
-    for number in directory.spares where !taken.contains(number) {
+    for number in directory.spares where size == segmentSize && !taken.contains(number) {
       if let inode = directory.inode(of: .spare(number)) { return (number, inode) }
     }
-    let number = (taken.max() ?? 0) + 1
-    return (number, directory.create(.spare(number), size: segmentSize))
+    let number = ((taken + directory.spares).max() ?? 0) + 1
+    return (number, directory.create(.spare(number), size: size))
   }
 
   /// Releases the segments that contain no entry of the log, oldest first.

@@ -100,7 +100,7 @@ extension FaultMix {
     hasFlows = seed % 16 == 13 || options.hasFlows
     // Flows cost about as much as a larger cluster under a full load, so they take its place.
     if hasFlows { (nodes, load) = (3, 100) }
-    // A segment must hold an entry.
+    // Otherwise, every large batch would get a segment of its own.
     if imports { segmentSize = 65_536 }
     if let nodes = options.nodes { self.nodes = nodes }
     if let duration = options.duration { self.duration = duration }
