@@ -320,16 +320,23 @@ package struct Bug: Sendable {
     self.needs = needs
   }
 
+  /// The options of a run that has the bug and can expose it.
+  var options: SimulatorOptions {
+    var options = SimulatorOptions()
+    options.mutations = mutations
+    options.with = FaultKinds(needs)
+    options.hasFlows = needsFlows
+    options.checksLiveness = needs.contains(where: \.needsLiveness)
+    return options
+  }
+
   /// Runs seeds until one finds the bug. Returns the number of seeds tried, the seed and the
   /// violation.
   package func findSeed(
     from first: UInt64 = 0, through last: UInt64
   ) -> (seeds: Int, seed: UInt64, violation: String)? {
     for seed in first...max(first, last) {
-      var options = SimulatorOptions()
-      options.mutations = mutations
-      options.with = FaultKinds(needs)
-      options.hasFlows = needsFlows
+      var options = options
       guard let violation = Simulation(seed: seed, options: options).run().violation else {
         continue
       }

@@ -45,6 +45,9 @@ public struct Outcome: Sendable {
     /// The number of runs that the operators of flows caused, and of their steps, hosts and items.
     public var runs = 0
     public var runParts = 0
+    public var livenessRuns = 0
+    /// The longest wait for progress in a liveness run, in percent of its bound.
+    public var maxWaitPercent: Int64 = 0
     public var consumers = ConsumerCounts()
 
     public init() {}
@@ -65,6 +68,8 @@ public struct Outcome: Sendable {
       left.outlasted += right.outlasted
       left.runs += right.runs
       left.runParts += right.runParts
+      left.livenessRuns += right.livenessRuns
+      left.maxWaitPercent = max(left.maxWaitPercent, right.maxWaitPercent)
       left.consumers += right.consumers
     }
   }

@@ -8,8 +8,8 @@ package import Units
 ///
 /// Where to start: `Node/` runs a replica's effects; `Network/`, `Disk/` and `Time/` simulate its
 /// environment; `Faults/` injects faults; `Clients/` uses the cluster and records the answers;
-/// `Oracle/` checks invariants from outside; `Runs/` operates and checks flows; `Report/` produces
-/// the output.
+/// `Oracle/` checks invariants from outside; `Runs/` operates and checks flows; `Liveness/` requires
+/// progress under faults that never end; `Report/` produces the output.
 public final class Simulation {
   public let seed: UInt64
   public let options: SimulatorOptions
@@ -29,6 +29,8 @@ public final class Simulation {
 
   var clients = Clients()
   var runs: RunOperators
+  /// The clients of a liveness run, which replace `clients` once the jobs exist.
+  var probes: Probes?
   var oracle = Oracle()
   var report: Report
 
@@ -82,6 +84,7 @@ public final class Simulation {
   /// Injects faults while clients work, then ends them, gives the cluster time to recover and
   /// checks everything.
   public func run() -> Outcome {
+    if let plan = mix.liveness { return runLiveness(plan) }
     // A few seeds stay at the first machine version, as a cluster does until its last node is
     // upgraded.
     reportsBuilds = seed % 16 != 14
@@ -118,8 +121,17 @@ public final class Simulation {
     }
     switch event {
     case .input(let index, _, let input):
-      if case .attach(let session, _, _, _) = input { streamOpens(session, at: index) }
-      if case .message(let message, _) = input { reportBuild(of: message.from, to: index) }
+      switch input {
+      case .attach(let session, _, _, _) where probes == nil: streamOpens(session, at: index)
+      case .message(let message, _):
+        reportStall(index)
+        reportBuild(of: message.from, to: index)
+      case .pulse where probes != nil:
+        reportStall(index)
+        // As on a real node, a pulse begins no turn, which could hide a missing alarm.
+        return runStep(index, input)
+      default: break
+      }
       step(index, input)
     case .log(let index, _): synced(index)
     case .pump(let index, _): pump(index)
@@ -145,6 +157,7 @@ public final class Simulation {
     case .newcomer: if nodes.count < Simulation.maxMachines { add() }
     case .injectFaults: injectFaults()
     case .pulses: sendPulses()
+    case .limp(let index, let limp): stall(index, limp)
     case .leaderDeadline: checkLeader()
     case .setCatchUpTarget: catchUpTarget = nodes.compactMap { $0.replicaBox?.applied }.max()
     }
@@ -176,6 +189,7 @@ public final class Simulation {
     }
     nodes[index].alarm = nil
     countWakeUp(index)
+    reportStall(index)
     step(index, .timer)
   }
 
@@ -275,6 +289,8 @@ extension Simulation {
     case injectFaults
     /// All nodes send their pulses.
     case pulses
+    /// The next stall of a limping loop begins.
+    indirect case limp(Int, Limp)
     /// The faults ended long enough ago that there must be a leader.
     case leaderDeadline
     /// Clients have worked for a while without faults.
@@ -293,7 +309,7 @@ extension Simulation {
         .join(let index, let generation):
         (index, generation)
       case .client, .recordMembers, .changeTimeout, .newcomer, .injectFaults, .leaderDeadline,
-        .setCatchUpTarget, .pulses:
+        .setCatchUpTarget, .pulses, .limp:
         nil
       }
     }

@@ -14,6 +14,8 @@ public struct SimulatorOptions: Sendable {
   public var load = 1_000
   /// Whether operators run flows with every seed, instead of with every sixteenth.
   public var hasFlows = false
+  /// Whether a minority of the nodes keeps its faults forever, while the cluster must make progress.
+  public var checksLiveness = false
   /// Whether to keep the newest lines of the readable history.
   public var keepsHistory = false
   /// Receives each line of the history immediately, because a process that traps loses the lines
@@ -25,4 +27,7 @@ public struct SimulatorOptions: Sendable {
   var adjust: @Sendable (inout FaultMix) -> Void = { _ in }
 
   public init() {}
+
+  /// Whether `tools/simulate` uses this seed for a liveness run by default.
+  public static func isLivenessSeed(_ seed: UInt64) -> Bool { seed % 10 == 1 }
 }

@@ -28,6 +28,14 @@ struct Simulate: ParsableCommand {
   @Option(help: "Kinds of faults to include in every run, comma-separated.") var with: String?
   @Option(help: "The client load, in thousandths of the load that the seed draws.") var load: Int?
   @Flag(help: "Run flows with every seed, instead of with every sixteenth.") var flows = false
+  @Flag(
+    inversion: .prefixedNo,
+    help: """
+      Heal only a majority of the nodes, and require progress. By default, every tenth seed does \
+      this, unless another option changes or records the runs.
+      """)
+  var liveness: Bool?
+  @Flag(help: "Print one line for each seed that fails, and continue.") var keepGoing = false
   @Option(help: "Write the clients' history of the last seed to this file, as JSON lines.")
   var history: String?
   @Option(help: "Write the Raft state changes of the last seed to this file, as JSON lines.")
@@ -49,6 +57,21 @@ struct Simulate: ParsableCommand {
     if let load, !(0...1_000).contains(load) {
       throw ValidationError("--load must be between 0 and 1000")
     }
+    if liveness == true, flows || load != nil || history != nil {
+      throw ValidationError(
+        "--liveness has its own clients, so it cannot be combined with --flows, --load or --history"
+      )
+    }
+    for kind in try Simulate.kinds(with).kinds {
+      if liveness != true, kind.needsLiveness {
+        throw ValidationError("the fault '\(kind.name)' never ends: add --liveness")
+      }
+      if liveness == true, !FaultKinds.liveness.contains(kind) {
+        throw ValidationError(
+          "--liveness does not support the fault '\(kind.name)': use one of \(FaultKinds.liveness.names)"
+        )
+      }
+    }
     _ = try range()
   }
 
@@ -65,7 +88,9 @@ struct Simulate: ParsableCommand {
     let watch = ContinuousClock()
     let began = watch.now
     var summary = Summary()
+    var hasFailed = false
     for seed in range {
+      options.checksLiveness = liveness ?? (hasDefaultRuns && SimulatorOptions.isLivenessSeed(seed))
       if let progress {
         try HistoryFile.begin("seed \(seed)", in: progress.file, progress.path)
       }
@@ -74,27 +99,36 @@ struct Simulate: ParsableCommand {
       if trace != nil { simulation.observer = states.record }
       let outcome = simulation.run()
       let isLast =
-        outcome.violation != nil || seed == range.upperBound
+        outcome.violation != nil && !keepGoing || seed == range.upperBound
         || minutes.map { watch.now - began >= .seconds($0 * 60) } ?? false
       if let history, isLast {
         try HistoryFile.write(simulation.recording.jsonLines, to: history)
       }
       if let trace, isLast { try HistoryFile.write(states.jsonLines, to: trace) }
       if digests { print(seed, String(outcome.trace, radix: 16)) }
-      summary.add(outcome)
-      if outcome.violation != nil {
+      if outcome.violation == nil {
+        summary.add(outcome)
+      } else {
         printFailure(outcome, options)
-        throw ExitCode(1)
+        guard keepGoing else { throw ExitCode(1) }
+        hasFailed = true
       }
       guard isLast else { continue }
       if replay { for line in outcome.history { print(line) } }
       break
     }
     if !digests { print(summary.text(processor: .nanoseconds(Simulate.processorTime))) }
+    if hasFailed { throw ExitCode(1) }
+  }
+
+  private var hasDefaultRuns: Bool {
+    [with, without, history, trace].allSatisfy { $0 == nil } && !flows
+      && nodes == nil && milliseconds == nil && load == nil
   }
 
   private func printFailure(_ outcome: Outcome, _ options: SimulatorOptions) {
     print("seed \(outcome.seed): \(outcome.violation ?? "")")
+    if keepGoing { return }
     if replay {
       for line in outcome.history { print(line) }
       return

@@ -56,9 +56,11 @@ enum ClientCommands {
 
   static let capabilities = Capabilities(features: ["commands"])
 
-  static func openSession(worker: Int, number: Int, runsCommands: Bool = false) -> Command {
+  static func openSession(
+    worker: Int, number: Int, runsCommands: Bool = false, capacity: Int = Clients.capacity
+  ) -> Command {
     var hello = Hello(name: "w\(worker)", version: "1")
-    hello.capacity = UInt32(Clients.capacity)
+    hello.capacity = UInt32(capacity)
     hello.anyHandler = true
     if runsCommands { hello.capabilities = capabilities }
     return keyed(.openSession, "open \(number)", OpenSessionRequest(hello: hello).encoded())

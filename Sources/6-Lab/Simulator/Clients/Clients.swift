@@ -189,6 +189,7 @@ extension Simulation {
 
   /// Delivers effects that are meant for callers, workers and watchers.
   func deliverToClients(_ effect: ReplicaEffect, from index: Int) {
+    if let probes { return probes.receive(effect, from: index) }
     switch effect {
     case .answer(let call, let answer):
       guard let ask = nodes[index].calls.removeValue(forKey: call) else {

@@ -71,6 +71,19 @@ public enum FaultKind: Int, CaseIterable, Sendable {
   /// A pulse arrives up to two seconds late.
   case latePulse
 
+  // Only liveness runs have these faults, and they never end.
+  /// Links drop packets above 1,400 bytes, as with a wrong MTU.
+  case lostLargePackets
+  /// A node's event loop alternates between stalling and running.
+  case limpingLoop
+  /// One kind of disk operation is slow or hangs.
+  case slowLogWrite, slowLogRead, slowStateWrite, slowStateRead
+  /// The syncs of all nodes take up to 1.5 seconds.
+  case slowCluster
+
+  /// Whether only liveness runs have this kind of fault.
+  public var needsLiveness: Bool { rawValue >= FaultKind.lostLargePackets.rawValue }
+
   /// The name on the command line, such as `flippedBody`.
   public var name: String { "\(self)" }
 

@@ -43,6 +43,8 @@ struct FaultMix: Sendable {
   /// Whether operators run flows and interfere with them.
   var hasFlows = false
   var sendsPulses = false
+  /// Nil unless this is a liveness run.
+  var liveness: LivenessPlan?
   /// The time from the end of the faults until clients stop starting calls.
   var busyDuration: TimeSpan { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
@@ -107,6 +109,7 @@ extension FaultMix {
     load = load * options.load / 1_000
     sendsPulses = !kinds.isDisjoint(
       with: FaultKinds([.busyLoop, .hungLoop, .stuckConnection, .latePulse]))
+    if options.checksLiveness { planLiveness(seed, options) }
     options.adjust(&self)
   }
 
@@ -208,6 +211,9 @@ extension FaultMix {
     case .foreigner: 1...30
     case .busyLoop, .hungLoop, .stuckConnection: 5...25
     case .latePulse: 50...600
+    case .lostLargePackets, .limpingLoop, .slowLogWrite, .slowLogRead, .slowStateWrite,
+      .slowStateRead, .slowCluster:
+      0...0
     }
   }
 }

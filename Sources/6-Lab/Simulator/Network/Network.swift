@@ -14,6 +14,7 @@ struct Network {
     /// Until this time, the link goes up and down every `period`.
     var flapsUntil = Monotonic.zero
     var period: UInt64 = 1
+    var losesLargePackets = false
   }
 
   /// For each sender's index, a bit set of the receivers that get nothing from that sender.
@@ -59,6 +60,27 @@ struct Network {
       links[index].stuckUntil = .zero
       links[index].flapsUntil = .zero
     }
+  }
+
+  /// Heals the links between the nodes of `majority`, and extends the current faults of all other links.
+  mutating func heal(among majority: [Int], at now: Monotonic) {
+    for index in links.indices {
+      let (from, to) = index.quotientAndRemainder(dividingBy: Network.maximum)
+      let isHealed = majority.contains(from) && majority.contains(to)
+      if isHealed { blocked[from] &= ~(1 << UInt16(to)) }
+      for end in [\Link.slowUntil, \.stuckUntil, \.flapsUntil]
+      where links[index][keyPath: end] > now {
+        links[index][keyPath: end] = isHealed ? .zero : .distantFuture
+      }
+    }
+  }
+
+  mutating func loseLargePackets(_ from: Int, _ to: Int) {
+    links[from * Network.maximum + to].losesLargePackets = true
+  }
+
+  func losesLargePackets(_ from: Int, _ to: Int) -> Bool {
+    links[from * Network.maximum + to].losesLargePackets
   }
 
   mutating func slow(_ from: Int, _ to: Int, until end: Monotonic) {

@@ -13,8 +13,12 @@ extension Simulation {
     guard !network.isDead(index, target, at: now), !network.isStuck(index, target, at: now) else {
       return
     }
+    if network.losesLargePackets(index, target), payloads.reduce(100, { $0 + $1.count }) > 1_400 {
+      return stickBehindLostPacket(from: index, to: target)
+    }
     if isHealed {
-      let delay = random.network.draw(100...800)
+      var delay = random.network.draw(100...800)
+      if network.isSlow(index, target, at: now) { delay += random.network.draw(20_000...200_000) }
       return deliver(message, payloads, target, at: network.arrival(index, target, now, delay))
     }
     if isLost(from: index, to: target) { return }
@@ -34,6 +38,18 @@ extension Simulation {
       injectsOnLink(.foreigner)
     {
       deliver(response, [], index, at: now + .microseconds(Int64(delay)))
+    }
+  }
+
+  /// TCP delivers nothing after a lost packet, until the user timeout closes the connection and the
+  /// sender opens a new one. Pulses have their own connection, so they continue.
+  private func stickBehindLostPacket(from index: Int, to target: Int) {
+    let userTimeout = TimeSpan.seconds(3)
+    report.note("a large packet from \(nodes[index].id) to \(nodes[target].id) is lost", now)
+    network.stick(index, target, until: now + userTimeout)
+    // The replica notices only if it sends a message before the new connection is ready.
+    if random.network.happens(300) {
+      deliverLater(index, .peerUnreachable(nodes[target].id), 1...100, plus: userTimeout)
     }
   }
 
@@ -156,6 +172,10 @@ extension Simulation {
       let store = nodes[index].disk.checkpoints[id.rawValue],
       !network.isBlocked(index, target), nodes[target].replicaBox != nil
     else { return deliverLater(index, .snapshotSent(to: peer, nil), 1_000...50_000) }
+    if network.losesLargePackets(index, target) {
+      // This connection has no user timeout, so it lasts until a keepalive fails.
+      return deliverLater(index, .snapshotSent(to: peer, nil), 1...100, plus: .seconds(16))
+    }
     if !isHealed, breaksSnapshots || injectsOnLink(.interruptedSnapshot) {
       return deliverLater(index, .snapshotSent(to: peer, nil), 1_000...50_000)
     }

@@ -29,6 +29,10 @@ final class SimulatedNode {
   var pausedUntil = Monotonic.zero
   /// The latest pause that affected only the event loop.
   var blockedLoop: BlockedLoop?
+  /// A stall between turns that the node has not noticed yet.
+  var unreportedStall: TimeSpan?
+  /// The additional time that each slow kind of disk operation takes, in milliseconds.
+  var diskDelays: [FaultKind: ClosedRange<UInt64>] = [:]
   /// Increases whenever the process starts or dies. Events of an earlier generation are ignored.
   var generation = 0
   /// The time of the next alarm, on the node's own clock.

@@ -44,6 +44,7 @@ extension Simulation {
     var duration = random.disk.draw(isHealed ? 50...500 : mix.sync)
     if now < nodes[index].slowUntil { duration *= 20 }
     return max(now, nodes[index].stalledUntil) + .microseconds(Int64(duration))
+      + diskDelay(.slowLogWrite, index) + diskDelay(.slowCluster, index)
   }
 
   /// Sometimes cuts the power during a sync, because a power loss at a random time rarely hits
@@ -105,7 +106,7 @@ extension Simulation {
   ) {
     do throws(SimulatedLog.ReadFailure) {
       let entries = try nodes[index].disk.log.read(from: from, through: through, maxBytes: bytes)
-      deliverLater(index, .logRead(id, entries), 20...1_500)
+      deliverLater(index, .logRead(id, entries), 20...1_500, plus: diskDelay(.slowLogRead, index))
     } catch {
       // The process ends, and recovery determines what can be trusted.
       report.note("\(nodes[index].id) reads damaged data: \(error)", now)
@@ -117,8 +118,12 @@ extension Simulation {
 
   /// Queues work for the state's thread, which runs it in order.
   func enqueue(_ work: StateWork, at index: Int) {
+    var delay = diskDelay(.slowStateWrite, index)
+    // A flush syncs a table file and the manifest.
+    if case .flush = work { delay = delay + diskDelay(.slowCluster, index) * 2 }
     nodes[index].stateFree =
-      max(now, nodes[index].stateFree) + .microseconds(Int64(random.disk.draw(mix.storeWork)))
+      max(now, nodes[index].stateFree) + delay
+      + .microseconds(Int64(random.disk.draw(mix.storeWork)))
     queue.add(.state(index, generation: nodes[index].generation, work), at: nodes[index].stateFree)
   }
 

@@ -55,7 +55,8 @@ extension Simulation {
         .state(
           position, generation: nodes[position].generation,
           .read(id, reads, generation: nodes[position].storeGeneration)),
-        at: now + .microseconds(Int64(random.disk.draw(10...1_500))))
+        at: now + .microseconds(Int64(random.disk.draw(10...1_500)))
+          + diskDelay(.slowStateRead, position))
     case .evaluate(let id, let query, let found, _):
       deliverLater(position, .evaluated(id, query.resume(found)), 1...500)
     case .install(let id, let meta, let keepsLog):
@@ -101,16 +102,19 @@ extension Simulation {
     return true
   }
 
-  func deliverLater(_ index: Int, _ input: ReplicaInput, _ delay: ClosedRange<UInt64>) {
+  func deliverLater(
+    _ index: Int, _ input: ReplicaInput, _ delay: ClosedRange<UInt64>, plus extra: TimeSpan = .zero
+  ) {
     queue.add(
       .input(at: index, generation: nodes[index].generation, input),
-      at: now + .microseconds(Int64(random.disk.draw(delay))))
+      at: now + .microseconds(Int64(random.disk.draw(delay))) + extra)
   }
 
   private func becameLeader(_ term: Term, _ index: Int) {
     report.statistics.elections += 1
     report.note("\(nodes[index].id) leads term \(term)", now)
     oracle.checkElection(term, index, nodes)
+    probes?.checker.elected(index, at: now)
     if let steady {
       fail(
         """

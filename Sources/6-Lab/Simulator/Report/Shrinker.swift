@@ -35,7 +35,7 @@ public struct Shrinker: Sendable {
     for nodes in stride(from: 3, to: outcome.statistics.firstNodes, by: 1) {
       if attempt({ $0.nodes = nodes }) { break }
     }
-    for load in [0, 50, 200, 500] {
+    for load in [0, 50, 200, 500] where !options.checksLiveness {
       if load < options.load, attempt({ $0.load = load }) { break }
     }
     shorten()
@@ -43,6 +43,7 @@ public struct Shrinker: Sendable {
 
   /// Ends the faults at the violation, then repeatedly a third earlier.
   private mutating func shorten() {
+    guard !options.checksLiveness else { return }
     let end = TimeSpan.milliseconds(max(1, outcome.violatedAt.milliseconds - 1_000))
     attempt { $0.duration = end }
     while let duration = options.duration, duration > .milliseconds(200) {

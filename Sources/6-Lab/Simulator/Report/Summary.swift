@@ -38,6 +38,8 @@ public struct Summary: Sendable {
       answered, \(statistics.outlasted) attempts survived a loss of contact, \
       \(statistics.undecided) left undecided by checkers
       flows: \(statistics.runs) runs with \(statistics.runParts) parts
+      liveness: \(statistics.livenessRuns) runs, in which the longest wait took \
+      \(statistics.maxWaitPercent)% of its bound
       consumers: \(statistics.consumers)
       faults: \(faults.joined(separator: ", "))
       """
@@ -59,6 +61,11 @@ extension SimulatorOptions {
     if !with.isEmpty { words.append("--with \(with.names)") }
     if load != 1_000 { words.append("--load \(load)") }
     if hasFlows { words.append("--flows") }
+    if checksLiveness {
+      words.append("--liveness")
+    } else if SimulatorOptions.isLivenessSeed(seed) {
+      words.append("--no-liveness")
+    }
     return words.joined(separator: " ")
   }
 }
