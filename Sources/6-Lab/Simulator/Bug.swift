@@ -303,6 +303,27 @@ package struct Bug: Sendable {
     disk(
       "writes-before-name", .writesBeforeName,
       "A new segment is written before its name is on disk", needs: [.powerLoss]),
+
+    raft(
+      "ignores-stuck-commits", .ignoresStuckCommits,
+      "A leader stays in office although its entries do not reach its followers",
+      needs: [.lostLargePackets]),
+    raft(
+      "fixed-election-timeout", .fixedElectionTimeout,
+      "An election is abandoned at its timeout, however long the votes take to become durable",
+      needs: [.slowCluster, .kill]),
+    replica(
+      "ignores-slow-loop", .ignoresSlowLoop,
+      "A leader stays in office although its event loop hardly runs",
+      needs: [.limpingLoop]),
+    replica(
+      "ignores-slow-reads", .ignoresSlowStore,
+      "A leader stays in office although reads of its state hang",
+      needs: [.slowStateRead]),
+    replica(
+      "ignores-slow-writes", .ignoresSlowStore,
+      "A leader stays in office although writes of its state hang",
+      needs: [.slowStateWrite]),
   ]
 
   package init?(named name: String) {

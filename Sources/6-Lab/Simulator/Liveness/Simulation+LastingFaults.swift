@@ -9,8 +9,6 @@ struct Limp {
   var run: TimeSpan
   /// How many out of 1,000 stalls fall between turns.
   var betweenTurns: UInt64
-  /// Whether the loop gets no CPU time at all during a stall.
-  var hangs: Bool
 }
 
 /// Injects the faults of a liveness run.
@@ -66,7 +64,7 @@ extension Simulation {
       let run = drawMagnitude(from: 50, doublings: random.faults.happens(400) ? 3 : 16)
       let limp = Limp(
         stall: .milliseconds(Int64(stall)), run: .microseconds(Int64(run)),
-        betweenTurns: 500 * random.faults.below(3), hangs: random.faults.happens(500))
+        betweenTurns: 500 * random.faults.below(3))
       self.stall(index, limp)
       return "stalls \(limp.stall), runs \(limp.run), \(limp.betweenTurns / 10)% between turns"
     case .slowLogWrite, .slowLogRead, .slowStateWrite, .slowStateRead:
@@ -117,10 +115,10 @@ extension Simulation {
     queue.add(.limp(index, limp), at: end + limp.run)
     guard now > node.pausedUntil else { return }
     if limp.stall >= Simulation.minReportedStall, !random.faults.happens(limp.betweenTurns) {
-      return blockLoop(index, for: limp.stall, hangs: limp.hangs)
+      return blockLoop(index, for: limp.stall, hangs: true)
     }
     node.pausedUntil = end
-    node.blockedLoop = BlockedLoop(since: now, until: end, hangs: limp.hangs)
+    node.blockedLoop = BlockedLoop(since: now, until: end, hangs: true)
     // Between turns, a node notices only the part of a stall by which its alarm is late.
     let planned = node.alarm.map { max(now, node.clock.simulationTime($0)) } ?? end
     let lateness = end - min(end, planned)
@@ -129,6 +127,8 @@ extension Simulation {
 
   /// Called before an alarm or a peer's input. Calls and results from the disk may precede the report.
   func reportStall(_ index: Int) {
-    if let duration = nodes[index].unreportedStall.take() { step(index, .stalled(duration)) }
+    if let duration = nodes[index].unreportedStall.take() {
+      step(index, .stalled(duration, isBlocked: true))
+    }
   }
 }

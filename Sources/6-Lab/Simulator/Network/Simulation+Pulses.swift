@@ -54,7 +54,8 @@ extension Simulation {
     report.note("the loop of \(node.name) \(hangs ? "hangs" : "is busy") for \(duration)", now)
     // This input precedes those that arrive in the meantime, as it does on a real node.
     queue.add(
-      .input(at: index, generation: node.generation, .stalled(duration)), at: node.pausedUntil)
+      .input(at: index, generation: node.generation, .stalled(duration, isBlocked: hangs)),
+      at: node.pausedUntil)
   }
 
   func injectPulseFaults(_ index: Int) {
