@@ -1714,6 +1714,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {11, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 0, 0, 0},
+  {11, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
   {9, 40, 3, 32, 0},
   {1, 0, 1, 0, 0},
@@ -1728,8 +1733,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 255, 4, 0, 0},
-  {1, 253, 4, 1, 0},
+  {1, 257, 4, 0, 0},
+  {1, 255, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -1766,7 +1771,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 27, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 259, 4, 1, 0},
+  {1, 261, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1792,7 +1797,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 1, 0},
+  {65535, 258, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -1802,13 +1807,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 262, 4, 0, 0},
+  {65535, 264, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 2, 1},
-  {65535, 267, 4, 2, 1},
-  {65535, 268, 4, 2, 1},
+  {65535, 258, 4, 2, 1},
+  {65535, 269, 4, 2, 1},
+  {65535, 270, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1822,14 +1827,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 271, 4, 1, 0},
+  {65535, 273, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 272, 4, 2, 1},
-  {65535, 273, 4, 2, 1},
+  {65535, 274, 4, 2, 1},
+  {65535, 275, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1848,7 +1853,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {9, 262, 4, 0, 0},
+  {9, 264, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 10, 4, 0, 0},
@@ -1892,7 +1897,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 275, 4, 0, 0},
+  {9, 277, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1902,10 +1907,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 275, 4, 1, 0},
+  {65535, 277, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 275, 4, 0, 0},
+  {9, 277, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1918,7 +1923,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 41, 3, 0, 0},
-  {9, 262, 4, 0, 0},
+  {9, 264, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -1959,7 +1964,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 0, 8, 0},
   {65535, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 282, 4, 0, 0},
+  {9, 284, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1969,10 +1974,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 282, 4, 1, 0},
+  {65535, 284, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 282, 4, 0, 0},
+  {9, 284, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1992,7 +1997,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 0, 0},
+  {65535, 258, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2002,66 +2007,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 292, 4, 1, 0},
-  {65535, 267, 4, 0, 0},
+  {65535, 294, 4, 1, 0},
+  {65535, 269, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 297, 4, 2, 1},
-  {65535, 298, 4, 2, 1},
   {65535, 299, 4, 2, 1},
   {65535, 300, 4, 2, 1},
+  {65535, 301, 4, 2, 1},
+  {65535, 302, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 295, 4, 1, 0},
+  {65535, 297, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 295, 4, 1, 0},
+  {65535, 297, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 292, 4, 2, 1},
-  {65535, 302, 4, 2, 1},
-  {65535, 267, 4, 2, 1},
-  {65535, 268, 4, 2, 1},
+  {65535, 294, 4, 2, 1},
+  {65535, 304, 4, 2, 1},
+  {65535, 269, 4, 2, 1},
+  {65535, 270, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 28, 4, 0, 0},
-  {65535, 295, 4, 1, 0},
+  {65535, 297, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 295, 4, 1, 0},
+  {9, 297, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 295, 4, 1, 0},
+  {9, 297, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 295, 4, 1, 0},
+  {9, 297, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 295, 4, 1, 0},
+  {9, 297, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 295, 4, 1, 0},
+  {10, 297, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {10, 295, 4, 1, 0},
+  {10, 297, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 295, 4, 1, 0},
+  {10, 297, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {10, 295, 4, 1, 0},
+  {10, 297, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 0, 0},
+  {65535, 258, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2072,7 +2077,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 311, 4, 1, 0},
+  {65535, 313, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2106,7 +2111,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 316, 4, 1, 0},
+  {65535, 318, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2150,7 +2155,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 329, 4, 1, 0},
+  {6, 331, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2165,8 +2170,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 122, 4, 8, 0},
-  {6, 330, 4, 8, 0},
-  {6, 330, 4, 8, 0},
+  {6, 332, 4, 8, 0},
+  {6, 332, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2177,7 +2182,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 323, 4, 1, 0},
+  {9, 325, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2211,13 +2216,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 45, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 322, 4, 0, 0},
+  {65535, 324, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 324, 4, 1, 0},
+  {65535, 326, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2234,7 +2239,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 322, 4, 0, 0},
+  {1, 324, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2246,7 +2251,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
-  {65535, 322, 4, 1, 0},
+  {65535, 324, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2259,7 +2264,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 337, 4, 1, 0},
+  {65535, 339, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2269,11 +2274,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 338, 4, 1, 0},
+  {65535, 340, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 330, 4, 0, 0},
-  {65535, 330, 4, 0, 0},
+  {65535, 332, 4, 0, 0},
+  {65535, 332, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2296,7 +2301,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 341, 4, 1, 0},
+  {65535, 343, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2307,7 +2312,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 322, 4, 0, 0},
+  {1, 324, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2336,27 +2341,27 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 322, 4, 1, 0},
+  {1, 324, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {10, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 349, 4, 1, 0},
+  {1, 351, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 47, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 322, 4, 0, 0},
-  {1, 322, 4, 0, 0},
+  {1, 324, 4, 0, 0},
+  {1, 324, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 353, 4, 2, 1},
-  {65535, 354, 4, 2, 1},
+  {65535, 355, 4, 2, 1},
+  {65535, 356, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2368,7 +2373,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 352, 4, 1, 0},
+  {65535, 354, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2411,7 +2416,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 360, 4, 0, 0},
+  {1, 362, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2431,10 +2436,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 367, 4, 1, 0},
-  {1, 368, 4, 1, 0},
   {1, 369, 4, 1, 0},
-  {9, 370, 4, 1, 0},
+  {1, 370, 4, 1, 0},
+  {1, 371, 4, 1, 0},
+  {9, 372, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2442,9 +2447,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 371, 4, 1, 0},
+  {3, 373, 4, 1, 0},
   {3, 122, 4, 8, 0},
-  {3, 375, 4, 9, 0},
+  {3, 377, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2489,12 +2494,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 373, 4, 0, 0},
+  {9, 375, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 366, 4, 0, 0},
-  {1, 375, 4, 1, 0},
+  {1, 368, 4, 0, 0},
+  {1, 377, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -2514,7 +2519,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 366, 4, 1, 0},
+  {65535, 368, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2537,8 +2542,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 385, 4, 1, 0},
-  {65535, 366, 4, 0, 0},
+  {65535, 387, 4, 1, 0},
+  {65535, 368, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2631,12 +2636,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 118, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 387, 4, 0, 0},
+  {9, 389, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 388, 4, 0, 0},
+  {9, 390, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2644,10 +2649,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 388, 4, 1, 0},
+  {65535, 390, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 388, 4, 0, 0},
+  {9, 390, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2662,7 +2667,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 389, 4, 1, 0},
+  {65535, 391, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2695,7 +2700,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 404, 4, 0, 0},
+  {9, 406, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2705,10 +2710,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 404, 4, 1, 0},
+  {65535, 406, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 404, 4, 0, 0},
+  {9, 406, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2721,8 +2726,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 414, 4, 1, 0},
-  {65535, 415, 4, 1, 0},
+  {65535, 416, 4, 1, 0},
+  {65535, 417, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2746,7 +2751,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 420, 4, 1, 0},
+  {9, 422, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2797,7 +2802,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 421, 4, 0, 0},
+  {1, 423, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2805,7 +2810,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 421, 4, 1, 0},
+  {65535, 423, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -4523,6 +4528,11 @@ const char *const carillon_field_names[] = {
   "contents",
   NULL,
   "validate_only",
+  NULL,
+  "previous_time",
+  "time",
+  NULL,
+  "validate_only",
   "make_up",
   "rerun_running",
   NULL,
@@ -5867,183 +5877,185 @@ const carillon_message_rule carillon_message_rules[] = {
   {1699, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
   {1701, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
   {1705, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1711, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1715, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1721, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1725, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1728, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1732, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1732, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1738, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1760, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1763, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1765, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1770, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1772, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1774, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1780, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1789, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1797, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1803, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1807, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1812, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1815, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1819, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1822, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1829, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1834, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1842, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1851, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1889, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1892, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1894, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1899, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1902, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1907, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1911, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1956, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1959, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1961, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1966, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1969, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1974, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1978, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1982, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1984, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1989, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1995, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1999, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2002, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2005, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2011, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2013, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2015, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2017, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2022, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2027, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2031, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2035, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2038, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2044, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2046, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2049, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2051, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2055, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2058, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2063, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2069, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2072, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2076, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2080, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2099, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2103, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2108, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2110, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2112, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2114, 75, 65535, 0, 0}, /* carillon.v1.Job */
-  {2189, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2202, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2210, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2214, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2217, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2220, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2225, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2228, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2231, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2234, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2236, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2243, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2248, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2256, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2261, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2285, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2290, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2293, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2296, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2304, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2309, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2314, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2317, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2321, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2333, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2339, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2341, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2347, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2352, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2355, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2359, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2373, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2378, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2380, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2387, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2391, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2393, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2396, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2402, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2408, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2410, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2412, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2415, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2420, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2443, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2451, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2458, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2462, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2475, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2480, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2488, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2490, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2495, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2504, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2506, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2511, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2515, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2518, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2522, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2527, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2531, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2534, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2537, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2544, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2551, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2576, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2598, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2628, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2628, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2633, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2636, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2638, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2641, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2644, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2649, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2653, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2659, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2662, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2665, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2667, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2669, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2671, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2692, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2695, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2697, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2702, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2705, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2710, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2714, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2716, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2718, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2722, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2726, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2731, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2734, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2738, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2743, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2745, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2749, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2794, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2794, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2799, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2802, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1711, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {1713, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {1716, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1720, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1726, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1730, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1733, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1737, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1737, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1743, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1765, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1768, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1770, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1775, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1777, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1779, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1785, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1794, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1802, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1808, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1812, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1817, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1820, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1824, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1827, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1834, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1839, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1847, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1856, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1894, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1897, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1899, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1904, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1907, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1912, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1916, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1961, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1964, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1966, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1971, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1974, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1979, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1983, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1987, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1989, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1994, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2000, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2004, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2007, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2010, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2016, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2018, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2020, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2022, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2027, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2032, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2036, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2040, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2043, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2049, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2051, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2054, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2056, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2060, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2063, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2068, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2074, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2077, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2081, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2085, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2104, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2108, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2113, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2115, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2117, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2119, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2194, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2207, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2215, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2219, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2222, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2225, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2230, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2233, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2236, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2239, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2241, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2248, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2253, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2261, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2266, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2290, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2295, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2298, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2301, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2309, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2314, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2319, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2322, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2326, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2338, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2344, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2346, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2352, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2357, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2360, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2364, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2378, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2383, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2385, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2392, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2396, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2398, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2401, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2407, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2413, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2415, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2417, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2420, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2425, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2448, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2456, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2463, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2467, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2480, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2485, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2493, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2495, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2500, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2509, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2511, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2516, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2520, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2523, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2527, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2532, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2536, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2539, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2542, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2549, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2556, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2581, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2603, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2633, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2633, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2638, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2641, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2643, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2646, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2649, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2654, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2658, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2664, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2667, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2670, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2672, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2674, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2676, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2697, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2700, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2702, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2707, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2710, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2715, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2719, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2721, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2723, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2727, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2731, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2736, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2739, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2743, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2748, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2750, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2754, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2799, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2799, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2804, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2807, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6093,8 +6105,8 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65534,
-  65534,
-  65534,
+  11,
+  11,
   11,
   10,
   10,
@@ -6299,6 +6311,7 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   65535,
+  11,
   0,
   9,
   9,
@@ -6467,8 +6480,8 @@ const char *const carillon_value_names[] = {
   NULL,
   NULL,
   NULL,
-  NULL,
-  NULL,
+  "CLOCK_JUMPED",
+  "CLUSTER_TIME_AHEAD",
   "WORKER_FAILED",
   "MEMBER_NOT_REPORTING",
   "MEMBER_SILENT",
@@ -6673,6 +6686,7 @@ const char *const carillon_value_names[] = {
   "DISABLED",
   "HELD",
   "QUEUE_FULL",
+  "ALREADY_RAN",
   "SCOPE_UNSPECIFIED",
   "KEY",
   "QUEUE",
@@ -6822,32 +6836,32 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {225, 4}, /* carillon.v1.Schedule.CatchUp */
   {229, 8}, /* carillon.v1.Interval.Unit */
   {237, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {241, 11}, /* carillon.v1.Skip.Reason */
-  {252, 5}, /* carillon.v1.Hold.Scope */
-  {257, 3}, /* carillon.v1.LogChunk.Compression */
-  {260, 3}, /* carillon.v1.CrashReport.Evidence */
-  {263, 6}, /* carillon.v1.Worker.State */
-  {269, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {274, 8}, /* carillon.v1.ClusterMember.Role */
-  {282, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {286, 4}, /* carillon.v1.ClusterMember.Transport */
-  {290, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {296, 6}, /* carillon.v1.CertificateTerm.Use */
-  {302, 8}, /* carillon.v1.Alert.Kind */
-  {310, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {314, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {318, 4}, /* carillon.v1.Consumer.Mode */
-  {322, 3}, /* carillon.v1.Host.State */
-  {325, 4}, /* carillon.v1.Host.AwayReason */
-  {329, 4}, /* carillon.v1.FlowStep.When */
-  {333, 8}, /* carillon.v1.JobRevision.Cause */
-  {341, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {345, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {350, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {354, 3}, /* carillon.v1.Module.State */
-  {357, 4}, /* carillon.v1.Module.Route.SignatureScheme */
-  {361, 3}, /* carillon.v1.NoticeChannel.Format */
-  {364, 7}, /* carillon.v1.JobNotice.State */
+  {241, 12}, /* carillon.v1.Skip.Reason */
+  {253, 5}, /* carillon.v1.Hold.Scope */
+  {258, 3}, /* carillon.v1.LogChunk.Compression */
+  {261, 3}, /* carillon.v1.CrashReport.Evidence */
+  {264, 6}, /* carillon.v1.Worker.State */
+  {270, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {275, 8}, /* carillon.v1.ClusterMember.Role */
+  {283, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {287, 4}, /* carillon.v1.ClusterMember.Transport */
+  {291, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {297, 6}, /* carillon.v1.CertificateTerm.Use */
+  {303, 8}, /* carillon.v1.Alert.Kind */
+  {311, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {315, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {319, 4}, /* carillon.v1.Consumer.Mode */
+  {323, 3}, /* carillon.v1.Host.State */
+  {326, 4}, /* carillon.v1.Host.AwayReason */
+  {330, 4}, /* carillon.v1.FlowStep.When */
+  {334, 8}, /* carillon.v1.JobRevision.Cause */
+  {342, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {346, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {351, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {355, 3}, /* carillon.v1.Module.State */
+  {358, 4}, /* carillon.v1.Module.Route.SignatureScheme */
+  {362, 3}, /* carillon.v1.NoticeChannel.Format */
+  {365, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6899,26 +6913,26 @@ const char *const carillon_field_deprecations[] = {
   [1578] = "Use the node's metrics.",
   [1579] = "Use `log_bytes` for the size of the log.",
   [1617] = "A cluster has no name. Use its ID in `cluster`.",
-  [1736] = "Use the time of the event `zones.updated`.",
-  [1757] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2433] = "Use `Job.isolation`.",
-  [2438] = "Use `Job.labels`.",
-  [2446] = "Use `Job.description`.",
-  [2756] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2757] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2758] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2759] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2773] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2778] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2779] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2780] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2782] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2783] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2784] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2785] = "Use `retention`.",
-  [2786] = "Use `retention`.",
-  [2790] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2805] = NULL,
+  [1741] = "Use the time of the event `zones.updated`.",
+  [1762] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2438] = "Use `Job.isolation`.",
+  [2443] = "Use `Job.labels`.",
+  [2451] = "Use `Job.description`.",
+  [2761] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2762] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2763] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2764] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2778] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2783] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2784] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2785] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2787] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2788] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2789] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2790] = "Use `retention`.",
+  [2791] = "Use `retention`.",
+  [2795] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2810] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -6926,9 +6940,9 @@ const char *const carillon_value_deprecations[] = {
   [129] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
   [130] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
   [159] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [259] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [267] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [268] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [279] = "A node that is not a member is not listed.",
-  [371] = NULL,
+  [260] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [268] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [269] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [280] = "A node that is not a member is not listed.",
+  [372] = NULL,
 };

@@ -947,6 +947,31 @@ public struct CheckConsistencyResponse: WireMessage {
   public init() {}
 }
 
+public struct ConfirmTimeRequest: WireMessage {
+  /// If true, the two times are returned but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(validateOnly: Bool = false) {
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct ConfirmTimeResponse: WireMessage {
+  /// The cluster's time when the call arrived.
+  public var previousTime: Instant?
+  /// The time on the leader's system clock at the same moment.
+  public var time: Instant?
+
+  public init(previousTime: Instant? = nil, time: Instant? = nil) {
+    self.previousTime = previousTime
+    self.time = time
+  }
+
+  public init() {}
+}
+
 public struct ReleaseRequest: WireMessage {
   /// What happens to the scheduled runs that were missed since the backup.
   public enum MakeUp: WireEnum {
@@ -2327,10 +2352,91 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   }
 }
 
+extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ConfirmTimeRequest
+  public static var typeName: String { "carillon.v1.ConfirmTimeRequest" }
+  public static var rules: MessageRules { MessageRules(249) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__confirm_time_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__confirm_time_request__init(c)
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ConfirmTimeResponse
+  public static var typeName: String { "carillon.v1.ConfirmTimeResponse" }
+  public static var rules: MessageRules { MessageRules(250) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__confirm_time_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.previous_time != nil { self.previousTime = try unsafe Reading.instant(c.pointee.previous_time, "previous_time") }
+    if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__confirm_time_response__init(c)
+    if let previousTime {
+      unsafe c.pointee.previous_time = Writing.instant(previousTime)
+    }
+    if let time {
+      unsafe c.pointee.time = Writing.instant(time)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("previousTime", previousTime)
+    writer.field("time", time)
+    writer.endObject()
+  }
+}
+
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2373,7 +2479,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2433,7 +2539,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2478,7 +2584,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2527,7 +2633,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2576,7 +2682,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(254) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2610,7 +2716,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

@@ -753,21 +753,29 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/Release", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseRequest", response: "carillon.v1.ReleaseResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:release", body: "*")],
-      since: 1, requestRules: MessageRules(249), responseRules: MessageRules(250))
+      since: 1, requestRules: MessageRules(251), responseRules: MessageRules(252))
+    /// Confirms that the nodes' system clocks are correct, so that the cluster follows them at once. If the
+    /// cluster's time is ahead of the clocks, it is set back, together with its timers. The call fails with
+    /// FAILED_PRECONDITION if the leader's clock differs from the median of the voters' clocks.
+    public static let confirmTime = Method(
+      path: "/carillon.v1.ClusterService/ConfirmTime", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ConfirmTimeRequest", response: "carillon.v1.ConfirmTimeResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:confirmTime", body: "*")],
+      since: 11, requestRules: MessageRules(249), responseRules: MessageRules(250))
     /// Replaces the time zone data that the cluster uses to compute scheduled times.
     public static let updateZones = Method(
       path: "/carillon.v1.ClusterService/UpdateZones", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateZonesRequest", response: "carillon.v1.UpdateZonesResponse", routes: [HTTPRoute(.put, "/api/v1/zones", body: "*")],
-      since: 1, requestRules: MessageRules(251), responseRules: MessageRules(252))
+      since: 1, requestRules: MessageRules(253), responseRules: MessageRules(254))
     /// Returns information about the cluster's time zone data.
     public static let getZones = Method(
       path: "/carillon.v1.ClusterService/GetZones", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetZonesRequest", response: "carillon.v1.ZoneData", routes: [HTTPRoute(.get, "/api/v1/zones", body: "")],
-      since: nil, requestRules: MessageRules(254), responseRules: MessageRules(255))
+      since: nil, requestRules: MessageRules(256), responseRules: MessageRules(257))
 
-    public static let all: [Method] = [getStatus, listMembers, getEndpoints, addMember, promoteMember, removeMember, replaceMember, transferLeadership, checkConsistency, release, updateZones, getZones]
+    public static let all: [Method] = [getStatus, listMembers, getEndpoints, addMember, promoteMember, removeMember, replaceMember, transferLeadership, checkConsistency, release, confirmTime, updateZones, getZones]
   }
 
   /// `carillon.v1.EventService`
@@ -779,75 +787,75 @@ public enum Methods {
       path: "/carillon.v1.EventService/PublishEvents", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PublishEventsRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/events", body: "*")],
-      since: 1, requestRules: MessageRules(257), responseRules: MessageRules(258))
+      since: 1, requestRules: MessageRules(259), responseRules: MessageRules(260))
     /// Returns an event.
     public static let getEvent = Method(
       path: "/carillon.v1.EventService/GetEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventRequest", response: "carillon.v1.Event", routes: [HTTPRoute(.get, "/api/v1/events/-/{event}", body: "")],
-      since: nil, requestRules: MessageRules(260), responseRules: MessageRules(256))
+      since: nil, requestRules: MessageRules(262), responseRules: MessageRules(258))
     /// Lists stored events.
     public static let listEvents = Method(
       path: "/carillon.v1.EventService/ListEvents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventsRequest", response: "carillon.v1.ListEventsResponse", routes: [HTTPRoute(.get, "/api/v1/events", body: ""), HTTPRoute(.get, "/api/v1/events/{name}", body: "")],
-      since: nil, requestRules: MessageRules(263), responseRules: MessageRules(264))
+      since: nil, requestRules: MessageRules(265), responseRules: MessageRules(266))
     /// Deletes a delayed event that has not been published yet.
     public static let cancelEvent = Method(
       path: "/carillon.v1.EventService/CancelEvent", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelEventRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/events/-/{event}:cancel", body: "*")],
-      since: 9, requestRules: MessageRules(261), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(263), responseRules: MessageRules(0))
     /// Streams the stored events from an offset or a time, and then new events, with none missing in
     /// between. Without a starting point, it streams only new events.
     public static let subscribe = Method(
       path: "/carillon.v1.EventService/Subscribe", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SubscribeRequest", response: "carillon.v1.SubscribeResponse", routes: [HTTPRoute(.get, "/api/v1/events:subscribe", body: "")],
-      since: nil, requestRules: MessageRules(265), responseRules: MessageRules(266))
+      since: nil, requestRules: MessageRules(267), responseRules: MessageRules(268))
     /// Returns the chain of causes and effects that an event or an execution belongs to.
     public static let traceEvent = Method(
       path: "/carillon.v1.EventService/TraceEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TraceEventRequest", response: "carillon.v1.TraceEventResponse", routes: [HTTPRoute(.get, "/api/v1/events/-/{id}:trace", body: "")],
-      since: nil, requestRules: MessageRules(269), responseRules: MessageRules(270))
+      since: nil, requestRules: MessageRules(271), responseRules: MessageRules(272))
     /// Starts an operation that delivers stored events again to one consumer or job. No other reader
     /// receives them again.
     public static let replayEvents = Method(
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/events:replay", body: "*")],
-      since: 9, requestRules: MessageRules(274), responseRules: MessageRules(69))
+      since: 9, requestRules: MessageRules(276), responseRules: MessageRules(69))
     /// Creates an event type.
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.post, "/api/v1/eventTypes", body: "event_type")],
-      since: 9, requestRules: MessageRules(276), responseRules: MessageRules(275))
+      since: 9, requestRules: MessageRules(278), responseRules: MessageRules(277))
     /// Returns an event type.
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.get, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: nil, requestRules: MessageRules(277), responseRules: MessageRules(275))
+      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(277))
     /// Lists event types, including those of Carillon's system events.
     public static let listEventTypes = Method(
       path: "/carillon.v1.EventService/ListEventTypes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventTypesRequest", response: "carillon.v1.ListEventTypesResponse", routes: [HTTPRoute(.get, "/api/v1/eventTypes", body: "")],
-      since: nil, requestRules: MessageRules(278), responseRules: MessageRules(279))
+      since: nil, requestRules: MessageRules(280), responseRules: MessageRules(281))
     /// Updates an event type.
     public static let updateEventType = Method(
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.put, "/api/v1/eventTypes/{event_type.name}", body: "event_type")],
-      since: 9, requestRules: MessageRules(280), responseRules: MessageRules(275))
+      since: 9, requestRules: MessageRules(282), responseRules: MessageRules(277))
     /// Deletes an event type. The call fails while a module declares the type.
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteEventTypeRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: 9, requestRules: MessageRules(281), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(283), responseRules: MessageRules(0))
 
     public static let all: [Method] = [publishEvents, getEvent, listEvents, cancelEvent, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
   }
@@ -861,106 +869,106 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers", body: "consumer")],
-      since: 9, requestRules: MessageRules(283), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(285), responseRules: MessageRules(284))
     /// Returns a consumer.
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}", body: "")],
-      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(282))
+      since: nil, requestRules: MessageRules(286), responseRules: MessageRules(284))
     /// Lists consumers.
     public static let listConsumers = Method(
       path: "/carillon.v1.ConsumerService/ListConsumers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListConsumersRequest", response: "carillon.v1.ListConsumersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers", body: "")],
-      since: nil, requestRules: MessageRules(285), responseRules: MessageRules(286))
+      since: nil, requestRules: MessageRules(287), responseRules: MessageRules(288))
     /// Updates a consumer. Use SeekConsumer to change its position.
     public static let updateConsumer = Method(
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.put, "/api/v1/consumers/{consumer.name}", body: "consumer")],
-      since: 9, requestRules: MessageRules(287), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(289), responseRules: MessageRules(284))
     /// Deletes a consumer.
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/consumers/{consumer}", body: "")],
-      since: 9, requestRules: MessageRules(288), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(290), responseRules: MessageRules(0))
     /// Pauses the deliveries of a consumer.
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:pause", body: "*")],
-      since: 9, requestRules: MessageRules(289), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(291), responseRules: MessageRules(284))
     /// Resumes the deliveries of a paused consumer.
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:resume", body: "*")],
-      since: 9, requestRules: MessageRules(290), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(292), responseRules: MessageRules(284))
     /// Moves a consumer to an offset or a time. Its pending events are dropped, and its dead letters are
     /// kept.
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:seek", body: "*")],
-      since: 9, requestRules: MessageRules(291), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(293), responseRules: MessageRules(284))
     /// Returns deliveries as soon as there are any, or an empty response after `wait`.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FetchRequest", response: "carillon.v1.FetchResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:fetch", body: "*")],
-      since: nil, requestRules: MessageRules(293), responseRules: MessageRules(294))
+      since: nil, requestRules: MessageRules(295), responseRules: MessageRules(296))
     /// Receives and acknowledges deliveries over one bidirectional stream. The first request must be
     /// `open`, and each delivery uses one credit.
     public static let consume = Method(
       path: "/carillon.v1.ConsumerService/Consume", role: .operator,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.ConsumeRequest", response: "carillon.v1.ConsumeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers:consume", body: "*")],
-      since: nil, requestRules: MessageRules(296), responseRules: MessageRules(301))
+      since: nil, requestRules: MessageRules(298), responseRules: MessageRules(303))
     /// Confirms that events have been processed, so that they are not delivered again.
     public static let acknowledge = Method(
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:acknowledge", body: "*")],
-      since: 9, requestRules: MessageRules(303), responseRules: MessageRules(304))
+      since: 9, requestRules: MessageRules(305), responseRules: MessageRules(306))
     /// Reports that events could not be processed. They are delivered again later, or become dead letters.
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:reject", body: "*")],
-      since: 9, requestRules: MessageRules(305), responseRules: MessageRules(306))
+      since: 9, requestRules: MessageRules(307), responseRules: MessageRules(308))
     /// Hands back deliveries that the client has not begun to process. They do not count towards
     /// `max_deliveries`, and their events can be delivered again at once.
     public static let releaseDeliveries = Method(
       path: "/carillon.v1.ConsumerService/ReleaseDeliveries", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseDeliveriesRequest", response: "carillon.v1.ReleaseDeliveriesResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:release", body: "*")],
-      since: 10, requestRules: MessageRules(307), responseRules: MessageRules(308))
+      since: 10, requestRules: MessageRules(309), responseRules: MessageRules(310))
     /// Postpones the deadlines of deliveries that the client is still processing.
     public static let extendDeliveries = Method(
       path: "/carillon.v1.ConsumerService/ExtendDeliveries", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendDeliveriesRequest", response: "carillon.v1.ExtendDeliveriesResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:extend", body: "*")],
-      since: 10, requestRules: MessageRules(309), responseRules: MessageRules(310))
+      since: 10, requestRules: MessageRules(311), responseRules: MessageRules(312))
     /// Lists a consumer's dead letters.
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListDeadLettersRequest", response: "carillon.v1.ListDeadLettersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}/deadLetters", body: "")],
-      since: nil, requestRules: MessageRules(312), responseRules: MessageRules(313))
+      since: nil, requestRules: MessageRules(314), responseRules: MessageRules(315))
     /// Starts an operation that delivers a consumer's dead letters again.
     public static let requeueDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:requeue", body: "*")],
-      since: 9, requestRules: MessageRules(314), responseRules: MessageRules(69))
+      since: 9, requestRules: MessageRules(316), responseRules: MessageRules(69))
     /// Starts an operation that discards a consumer's dead letters.
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:discard", body: "*")],
-      since: 9, requestRules: MessageRules(315), responseRules: MessageRules(69))
+      since: 9, requestRules: MessageRules(317), responseRules: MessageRules(69))
 
     public static let all: [Method] = [createConsumer, getConsumer, listConsumers, updateConsumer, deleteConsumer, pauseConsumer, resumeConsumer, seekConsumer, fetch, consume, acknowledge, reject, releaseDeliveries, extendDeliveries, listDeadLetters, requeueDeadLetters, discardDeadLetters]
   }
@@ -974,20 +982,20 @@ public enum Methods {
       path: "/carillon.v1.HostService/ListHosts", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHostsRequest", response: "carillon.v1.ListHostsResponse", routes: [HTTPRoute(.get, "/api/v1/hosts", body: "")],
-      since: nil, requestRules: MessageRules(317), responseRules: MessageRules(318))
+      since: nil, requestRules: MessageRules(319), responseRules: MessageRules(320))
     /// Returns a host.
     public static let getHost = Method(
       path: "/carillon.v1.HostService/GetHost", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetHostRequest", response: "carillon.v1.Host", routes: [HTTPRoute(.get, "/api/v1/hosts/{host}", body: "")],
-      since: nil, requestRules: MessageRules(319), responseRules: MessageRules(316))
+      since: nil, requestRules: MessageRules(321), responseRules: MessageRules(318))
     /// Removes a host that has no worker from the list, and from future runs on multiple hosts. The host
     /// is listed again if it returns.
     public static let forgetHost = Method(
       path: "/carillon.v1.HostService/ForgetHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForgetHostRequest", response: "carillon.v1.ForgetHostResponse", routes: [HTTPRoute(.delete, "/api/v1/hosts/{host}", body: "")],
-      since: 10, requestRules: MessageRules(320), responseRules: MessageRules(321))
+      since: 10, requestRules: MessageRules(322), responseRules: MessageRules(323))
 
     public static let all: [Method] = [listHosts, getHost, forgetHost]
   }
@@ -1001,88 +1009,88 @@ public enum Methods {
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
-      since: 1, requestRules: MessageRules(331), responseRules: MessageRules(322))
+      since: 1, requestRules: MessageRules(333), responseRules: MessageRules(324))
     /// Returns a job.
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}", body: "")],
-      since: nil, requestRules: MessageRules(332), responseRules: MessageRules(322))
+      since: nil, requestRules: MessageRules(334), responseRules: MessageRules(324))
     /// Lists jobs.
     public static let listJobs = Method(
       path: "/carillon.v1.JobService/ListJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
-      since: nil, requestRules: MessageRules(333), responseRules: MessageRules(334))
+      since: nil, requestRules: MessageRules(335), responseRules: MessageRules(336))
     /// Returns the health and recent runs of jobs, sorted and counted for an overview.
     public static let summarizeJobs = Method(
       path: "/carillon.v1.JobService/SummarizeJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SummarizeJobsRequest", response: "carillon.v1.SummarizeJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:summarize", body: "")],
-      since: nil, requestRules: MessageRules(335), responseRules: MessageRules(336))
+      since: nil, requestRules: MessageRules(337), responseRules: MessageRules(338))
     /// Returns daily totals of outcomes and durations. They remain available after retention has deleted
     /// the executions.
     public static let listJobDays = Method(
       path: "/carillon.v1.JobService/ListJobDays", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobDaysRequest", response: "carillon.v1.ListJobDaysResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:days", body: "")],
-      since: nil, requestRules: MessageRules(339), responseRules: MessageRules(340))
+      since: nil, requestRules: MessageRules(341), responseRules: MessageRules(342))
     /// Updates a job. A job cannot be renamed.
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(342), responseRules: MessageRules(322))
+      since: 1, requestRules: MessageRules(344), responseRules: MessageRules(324))
     /// Deletes a job and its schedules. Its finished executions remain until retention deletes them.
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(343), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(345), responseRules: MessageRules(0))
     /// Enables a job, so that its executions can start.
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(344), responseRules: MessageRules(322))
+      since: 1, requestRules: MessageRules(346), responseRules: MessageRules(324))
     /// Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its
     /// running attempts continue.
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(345), responseRules: MessageRules(322))
+      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(324))
     /// Runs a job now, and optionally waits for the result.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(346), responseRules: MessageRules(75))
+      since: 1, requestRules: MessageRules(348), responseRules: MessageRules(75))
     /// Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the
     /// differences without applying them.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(348))
+      since: 1, requestRules: MessageRules(349), responseRules: MessageRules(350))
     /// Lists the retained versions of a job, newest first, with who changed what.
     public static let listJobVersions = Method(
       path: "/carillon.v1.JobService/ListJobVersions", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobVersionsRequest", response: "carillon.v1.ListJobVersionsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}/versions", body: "")],
-      since: nil, requestRules: MessageRules(325), responseRules: MessageRules(326))
+      since: nil, requestRules: MessageRules(327), responseRules: MessageRules(328))
     /// Returns one retained version of a job, with its definition.
     public static let getJobVersion = Method(
       path: "/carillon.v1.JobService/GetJobVersion", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobVersionRequest", response: "carillon.v1.JobRevision", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}/versions/{version}", body: "")],
-      since: nil, requestRules: MessageRules(327), responseRules: MessageRules(324))
+      since: nil, requestRules: MessageRules(329), responseRules: MessageRules(326))
     /// Restores the definition of an earlier version, as a new version of the job.
     public static let rollbackJob = Method(
       path: "/carillon.v1.JobService/RollbackJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rollback", body: "*")],
-      since: 10, requestRules: MessageRules(328), responseRules: MessageRules(322))
+      since: 10, requestRules: MessageRules(330), responseRules: MessageRules(324))
 
     public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs, listJobVersions, getJobVersion, rollbackJob]
   }
@@ -1098,26 +1106,26 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .backup,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
-      since: nil, requestRules: MessageRules(350), responseRules: MessageRules(351))
+      since: nil, requestRules: MessageRules(352), responseRules: MessageRules(353))
     /// Runs health checks on a node, and streams the findings.
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
-      since: nil, requestRules: MessageRules(355), responseRules: MessageRules(356))
+      since: nil, requestRules: MessageRules(357), responseRules: MessageRules(358))
     /// Temporarily changes the log level of the node that responds.
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
-      since: nil, requestRules: MessageRules(357), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(359), responseRules: MessageRules(0))
     /// Rewrites a node's stored state to free the space of deleted records. The compaction continues even
     /// if the call ends first.
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:compact", body: "*")],
-      since: nil, requestRules: MessageRules(358), responseRules: MessageRules(359))
+      since: nil, requestRules: MessageRules(360), responseRules: MessageRules(361))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -1131,74 +1139,74 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(361), responseRules: MessageRules(362))
+      since: 1, requestRules: MessageRules(363), responseRules: MessageRules(364))
     /// Returns the status of a bundle, including the offset from which an interrupted upload can resume.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
-      since: nil, requestRules: MessageRules(363), responseRules: MessageRules(360))
+      since: nil, requestRules: MessageRules(365), responseRules: MessageRules(362))
     /// Downloads a bundle in chunks.
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
-      since: nil, requestRules: MessageRules(364), responseRules: MessageRules(365))
+      since: nil, requestRules: MessageRules(366), responseRules: MessageRules(367))
     /// Creates or updates a module from a manifest and a bundle, together with its jobs, schedules and
     /// listeners.
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(372), responseRules: MessageRules(374))
+      since: 1, requestRules: MessageRules(374), responseRules: MessageRules(376))
     /// Returns a module.
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(376), responseRules: MessageRules(366))
+      since: nil, requestRules: MessageRules(378), responseRules: MessageRules(368))
     /// Lists modules.
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(377), responseRules: MessageRules(378))
+      since: nil, requestRules: MessageRules(379), responseRules: MessageRules(380))
     /// Enables a module, so that its jobs can run.
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(379), responseRules: MessageRules(366))
+      since: 1, requestRules: MessageRules(381), responseRules: MessageRules(368))
     /// Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(380), responseRules: MessageRules(366))
+      since: 1, requestRules: MessageRules(382), responseRules: MessageRules(368))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(381), responseRules: MessageRules(366))
+      since: 3, requestRules: MessageRules(383), responseRules: MessageRules(368))
     /// Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(382), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(384), responseRules: MessageRules(0))
     /// Publishes the event of one of a module's routes, with the request body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(386), responseRules: MessageRules(258))
+      since: 9, requestRules: MessageRules(388), responseRules: MessageRules(260))
     /// Checks a manifest and lists its problems, without changing anything.
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(383), responseRules: MessageRules(384))
+      since: nil, requestRules: MessageRules(385), responseRules: MessageRules(386))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
@@ -1212,38 +1220,38 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
-      since: nil, requestRules: MessageRules(390), responseRules: MessageRules(387))
+      since: nil, requestRules: MessageRules(392), responseRules: MessageRules(389))
     /// Updates the notification settings. Undelivered notifications, including rejected ones, are retried
     /// immediately, even if nothing changes.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(391), responseRules: MessageRules(387))
+      since: 9, requestRules: MessageRules(393), responseRules: MessageRules(389))
     /// Creates a notification channel.
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(392), responseRules: MessageRules(388))
+      since: 9, requestRules: MessageRules(394), responseRules: MessageRules(390))
     /// Returns a notification channel.
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: nil, requestRules: MessageRules(393), responseRules: MessageRules(388))
+      since: nil, requestRules: MessageRules(395), responseRules: MessageRules(390))
     /// Lists notification channels.
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
-      since: nil, requestRules: MessageRules(394), responseRules: MessageRules(395))
+      since: nil, requestRules: MessageRules(396), responseRules: MessageRules(397))
     /// Updates a notification channel.
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(396), responseRules: MessageRules(388))
+      since: 9, requestRules: MessageRules(398), responseRules: MessageRules(390))
     /// Deletes a notification channel. Its undelivered notifications wait until a channel of that name is
     /// created or DiscardNotices is called. If `NoticeSettings.mail_domain` is set, they are emailed to
     /// that name instead.
@@ -1251,19 +1259,19 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(397), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(399), responseRules: MessageRules(0))
     /// Lists all undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
-      since: nil, requestRules: MessageRules(398), responseRules: MessageRules(399))
+      since: nil, requestRules: MessageRules(400), responseRules: MessageRules(401))
     /// Discards the undelivered notifications of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(400), responseRules: MessageRules(401))
+      since: 9, requestRules: MessageRules(402), responseRules: MessageRules(403))
     /// Sends one test notification from the leader, and returns when the receiver has accepted it. If the
     /// delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or
     /// retried.
@@ -1271,7 +1279,7 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
-      since: nil, requestRules: MessageRules(402), responseRules: MessageRules(403))
+      since: nil, requestRules: MessageRules(404), responseRules: MessageRules(405))
 
     public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice]
   }
@@ -1285,50 +1293,50 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(405), responseRules: MessageRules(404))
+      since: 9, requestRules: MessageRules(407), responseRules: MessageRules(406))
     /// Returns a secret, without its value.
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
-      since: nil, requestRules: MessageRules(406), responseRules: MessageRules(404))
+      since: nil, requestRules: MessageRules(408), responseRules: MessageRules(406))
     /// Lists secrets, without their values.
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(407), responseRules: MessageRules(408))
+      since: nil, requestRules: MessageRules(409), responseRules: MessageRules(410))
     /// Updates a secret's value or its other fields.
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(409), responseRules: MessageRules(404))
+      since: 9, requestRules: MessageRules(411), responseRules: MessageRules(406))
     /// Deletes a secret. The response warns if the secret is still in use.
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(410), responseRules: MessageRules(411))
+      since: 9, requestRules: MessageRules(412), responseRules: MessageRules(413))
     /// Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
-      since: nil, requestRules: MessageRules(412), responseRules: MessageRules(413))
+      since: nil, requestRules: MessageRules(414), responseRules: MessageRules(415))
     /// Re-encrypts all values with another key from the key file. If the call is interrupted, repeat it.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(416), responseRules: MessageRules(417))
+      since: 9, requestRules: MessageRules(418), responseRules: MessageRules(419))
     /// Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency
     /// keys are ignored.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(418), responseRules: MessageRules(419))
+      since: 9, requestRules: MessageRules(420), responseRules: MessageRules(421))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
@@ -1342,19 +1350,19 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(422), responseRules: MessageRules(421))
+      since: nil, requestRules: MessageRules(424), responseRules: MessageRules(423))
     /// Updates the settings.
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(423), responseRules: MessageRules(421))
+      since: 1, requestRules: MessageRules(425), responseRules: MessageRules(423))
     /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(424), responseRules: MessageRules(425))
+      since: nil, requestRules: MessageRules(426), responseRules: MessageRules(427))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }

@@ -562,7 +562,7 @@ public struct TestNoticeResponse: WireMessage {
 extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(387) }
+  public static var rules: MessageRules { MessageRules(389) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -685,7 +685,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
 extension NoticeChannel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(388) }
+  public static var rules: MessageRules { MessageRules(390) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -837,7 +837,7 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
 extension JobNotice: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(389) }
+  public static var rules: MessageRules { MessageRules(391) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -994,7 +994,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(390) }
+  public static var rules: MessageRules { MessageRules(392) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -1028,7 +1028,7 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(391) }
+  public static var rules: MessageRules { MessageRules(393) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -1080,7 +1080,7 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(392) }
+  public static var rules: MessageRules { MessageRules(394) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -1124,7 +1124,7 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(393) }
+  public static var rules: MessageRules { MessageRules(395) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -1163,7 +1163,7 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(394) }
+  public static var rules: MessageRules { MessageRules(396) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1205,7 +1205,7 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(395) }
+  public static var rules: MessageRules { MessageRules(397) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1252,7 +1252,7 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
 extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(396) }
+  public static var rules: MessageRules { MessageRules(398) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1304,7 +1304,7 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(397) }
+  public static var rules: MessageRules { MessageRules(399) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1349,7 +1349,7 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(398) }
+  public static var rules: MessageRules { MessageRules(400) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1404,7 +1404,7 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(399) }
+  public static var rules: MessageRules { MessageRules(401) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1451,7 +1451,7 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(400) }
+  public static var rules: MessageRules { MessageRules(402) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1493,7 +1493,7 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(401) }
+  public static var rules: MessageRules { MessageRules(403) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1530,7 +1530,7 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
 extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(402) }
+  public static var rules: MessageRules { MessageRules(404) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1569,7 +1569,7 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(403) }
+  public static var rules: MessageRules { MessageRules(405) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }

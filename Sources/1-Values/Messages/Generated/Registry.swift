@@ -91,6 +91,8 @@ public enum Registry {
     CompleteExecutionRequest.self,
     CompleteExecutionResponse.self,
     Concurrency.self,
+    ConfirmTimeRequest.self,
+    ConfirmTimeResponse.self,
     ConsumeRequest.self,
     ConsumeRequest.Credit.self,
     ConsumeRequest.Marks.self,

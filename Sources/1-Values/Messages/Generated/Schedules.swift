@@ -796,6 +796,8 @@ public struct Skip: WireMessage {
     case held
     /// The job's queue was full.
     case queueFull
+    /// The run had already started while the clocks were ahead. See ConfirmTime.
+    case alreadyRan
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -812,6 +814,7 @@ public struct Skip: WireMessage {
       case 8: self = .disabled
       case 9: self = .held
       case 10: self = .queueFull
+      case 11: self = .alreadyRan
       default: self = .unrecognized(rawValue)
       }
     }
@@ -829,6 +832,7 @@ public struct Skip: WireMessage {
       case .disabled: 8
       case .held: 9
       case .queueFull: 10
+      case .alreadyRan: 11
       case .unrecognized(let value): value
       }
     }
@@ -846,11 +850,12 @@ public struct Skip: WireMessage {
       case .disabled: "DISABLED"
       case .held: "HELD"
       case .queueFull: "QUEUE_FULL"
+      case .alreadyRan: "ALREADY_RAN"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .overlap, .bufferFull, .paused, .missed, .frozen, .excluded, .asked, .disabled, .held, .queueFull]
+    public static let allCases: [Self] = [.unspecified, .overlap, .bufferFull, .paused, .missed, .frozen, .excluded, .asked, .disabled, .held, .queueFull, .alreadyRan]
   }
 
   /// The ID of the range, which BackfillSchedule accepts.

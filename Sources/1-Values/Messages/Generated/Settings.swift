@@ -218,7 +218,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(421) }
+  public static var rules: MessageRules { MessageRules(423) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -422,7 +422,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(422) }
+  public static var rules: MessageRules { MessageRules(424) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -456,7 +456,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(423) }
+  public static var rules: MessageRules { MessageRules(425) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -508,7 +508,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(424) }
+  public static var rules: MessageRules { MessageRules(426) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -550,7 +550,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(425) }
+  public static var rules: MessageRules { MessageRules(427) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

@@ -83,6 +83,10 @@ public struct Warning: WireMessage {
     case ownerChanged
     /// The response omits further warnings.
     case moreWarnings
+    /// A node's system clock has jumped, and the node does not follow it yet. The subject is the node.
+    case clockJumped
+    /// The cluster's time is ahead of a node's clock. The subject is the node.
+    case clusterTimeAhead
     /// A worker accepts no jobs because it cannot start attempts. The subject is the worker.
     case workerFailed
     /// A connected member did not report its status. The subject is the member.
@@ -158,6 +162,8 @@ public struct Warning: WireMessage {
       case 17: self = .placementChanged
       case 18: self = .ownerChanged
       case 19: self = .moreWarnings
+      case 37: self = .clockJumped
+      case 38: self = .clusterTimeAhead
       case 39: self = .workerFailed
       case 40: self = .memberNotReporting
       case 41: self = .memberSilent
@@ -208,6 +214,8 @@ public struct Warning: WireMessage {
       case .placementChanged: 17
       case .ownerChanged: 18
       case .moreWarnings: 19
+      case .clockJumped: 37
+      case .clusterTimeAhead: 38
       case .workerFailed: 39
       case .memberNotReporting: 40
       case .memberSilent: 41
@@ -258,6 +266,8 @@ public struct Warning: WireMessage {
       case .placementChanged: "PLACEMENT_CHANGED"
       case .ownerChanged: "OWNER_CHANGED"
       case .moreWarnings: "MORE_WARNINGS"
+      case .clockJumped: "CLOCK_JUMPED"
+      case .clusterTimeAhead: "CLUSTER_TIME_AHEAD"
       case .workerFailed: "WORKER_FAILED"
       case .memberNotReporting: "MEMBER_NOT_REPORTING"
       case .memberSilent: "MEMBER_SILENT"
@@ -286,7 +296,7 @@ public struct Warning: WireMessage {
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs]
   }
 
   /// The kind of warning.

@@ -321,6 +321,7 @@ extension Comments {
     carillon.v1.ClusterService Reports the cluster's status, and manages its members and time zone data.
     carillon.v1.ClusterService.AddMember Announces a new node. Its name and address are reserved, and the node is admitted when it asks to join.
     carillon.v1.ClusterService.CheckConsistency Checks that all members have the same state at one log index.
+    carillon.v1.ClusterService.ConfirmTime Confirms that the nodes' system clocks are correct, so that the cluster follows them at once. If the cluster's time is ahead of the clocks, it is set back, together with its timers. The call fails with FAILED_PRECONDITION if the leader's clock differs from the median of the voters' clocks.
     carillon.v1.ClusterService.GetEndpoints Returns the addresses at which clients can reach the cluster, and can wait until they change. The receiving node responds from its own knowledge, even without a leader. Quotas do not apply.
     carillon.v1.ClusterService.GetStatus Returns the status of the cluster and its members.
     carillon.v1.ClusterService.GetZones Returns information about the cluster's time zone data.
@@ -385,6 +386,9 @@ extension Comments {
     carillon.v1.Concurrency.key_pointer A JSON pointer to the concurrency key in the payload, such as /host. A key that is given when the job is run takes precedence.
     carillon.v1.Concurrency.limit The maximum number of executions that run at the same time. Default: 0, which means no limit.
     carillon.v1.Concurrency.limit_per_key The maximum number of executions with the same concurrency key that run at the same time. Default: 0, which means no limit.
+    carillon.v1.ConfirmTimeRequest.validate_only If true, the two times are returned but nothing is changed.
+    carillon.v1.ConfirmTimeResponse.previous_time The cluster's time when the call arrived.
+    carillon.v1.ConfirmTimeResponse.time The time on the leader's system clock at the same moment.
     carillon.v1.ConsumeRequest A message from the client on the Consume stream.
     carillon.v1.ConsumeRequest.Credit Allows the cluster to send more deliveries.
     carillon.v1.ConsumeRequest.Credit.count The number of deliveries that is added to the stream's credit.

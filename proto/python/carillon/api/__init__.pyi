@@ -70,6 +70,8 @@ class Warning(_Message):
     PLACEMENT_CHANGED: _b.int
     OWNER_CHANGED: _b.int
     MORE_WARNINGS: _b.int
+    CLOCK_JUMPED: _b.int
+    CLUSTER_TIME_AHEAD: _b.int
     WORKER_FAILED: _b.int
     MEMBER_NOT_REPORTING: _b.int
     MEMBER_SILENT: _b.int
@@ -2213,6 +2215,7 @@ class Skip(_Message):
     DISABLED: _b.int
     HELD: _b.int
     QUEUE_FULL: _b.int
+    ALREADY_RAN: _b.int
     id: _b.str
     schedule: _b.str
     range: _api.TimeRange
@@ -3757,6 +3760,18 @@ class CheckConsistencyResponse(_Message):
         index: _b.int | None = ...,
         consistent: _b.bool | None = ...,
         digests: _t.Iterable[_api.CheckConsistencyResponse.NodeDigest | _b.dict[_b.str, _t.Any]] | None = ...,
+    ) -> None: ...
+class ConfirmTimeRequest(_Message):
+    validate_only: _b.bool
+    def __init__(_self, *,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class ConfirmTimeResponse(_Message):
+    previous_time: _timestamp.Timestamp
+    time: _timestamp.Timestamp
+    def __init__(_self, *,
+        previous_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ReleaseRequest(_Message):
     MakeUp: _Enum
@@ -6281,6 +6296,7 @@ class ClusterService:
     TransferLeadership: _Method[TransferLeadershipRequest, TransferLeadershipResponse]
     CheckConsistency: _Method[CheckConsistencyRequest, CheckConsistencyResponse]
     Release: _Method[ReleaseRequest, ReleaseResponse]
+    ConfirmTime: _Method[ConfirmTimeRequest, ConfirmTimeResponse]
     UpdateZones: _Method[UpdateZonesRequest, UpdateZonesResponse]
     GetZones: _Method[GetZonesRequest, ZoneData]
 

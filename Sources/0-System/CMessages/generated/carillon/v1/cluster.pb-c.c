@@ -121,6 +121,18 @@ void   carillon__v1__check_consistency_response__init
   static const Carillon__V1__CheckConsistencyResponse init_value = CARILLON__V1__CHECK_CONSISTENCY_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__confirm_time_request__init
+                     (Carillon__V1__ConfirmTimeRequest         *message)
+{
+  static const Carillon__V1__ConfirmTimeRequest init_value = CARILLON__V1__CONFIRM_TIME_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__confirm_time_response__init
+                     (Carillon__V1__ConfirmTimeResponse         *message)
+{
+  static const Carillon__V1__ConfirmTimeResponse init_value = CARILLON__V1__CONFIRM_TIME_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__release_request__init
                      (Carillon__V1__ReleaseRequest         *message)
 {
@@ -2597,6 +2609,95 @@ const ProtobufCMessageDescriptor carillon__v1__check_consistency_response__descr
   carillon__v1__check_consistency_response__field_indices_by_name,
   1,  carillon__v1__check_consistency_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__check_consistency_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__confirm_time_request__field_descriptors[1] =
+{
+  {
+    "validate_only",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConfirmTimeRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__confirm_time_request__field_indices_by_name[] = {
+  0,   /* field[0] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__confirm_time_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__confirm_time_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ConfirmTimeRequest",
+  "ConfirmTimeRequest",
+  "Carillon__V1__ConfirmTimeRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ConfirmTimeRequest),
+  1,
+  carillon__v1__confirm_time_request__field_descriptors,
+  carillon__v1__confirm_time_request__field_indices_by_name,
+  1,  carillon__v1__confirm_time_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__confirm_time_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__confirm_time_response__field_descriptors[2] =
+{
+  {
+    "previous_time",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConfirmTimeResponse, previous_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConfirmTimeResponse, time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__confirm_time_response__field_indices_by_name[] = {
+  0,   /* field[0] = previous_time */
+  1,   /* field[1] = time */
+};
+static const ProtobufCIntRange carillon__v1__confirm_time_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__confirm_time_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ConfirmTimeResponse",
+  "ConfirmTimeResponse",
+  "Carillon__V1__ConfirmTimeResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ConfirmTimeResponse),
+  2,
+  carillon__v1__confirm_time_response__field_descriptors,
+  carillon__v1__confirm_time_response__field_indices_by_name,
+  1,  carillon__v1__confirm_time_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__confirm_time_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__release_request__make_up__enum_values_by_number[4] =

@@ -2511,7 +2511,7 @@ const ProtobufCMessageDescriptor carillon__v1__preview_schedule_response__descri
   (ProtobufCMessageInit) carillon__v1__preview_schedule_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__skip__reason__enum_values_by_number[11] =
+static const ProtobufCEnumValue carillon__v1__skip__reason__enum_values_by_number[12] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__SKIP__REASON__REASON_UNSPECIFIED", 0 },
   { "OVERLAP", "CARILLON__V1__SKIP__REASON__OVERLAP", 1 },
@@ -2524,12 +2524,14 @@ static const ProtobufCEnumValue carillon__v1__skip__reason__enum_values_by_numbe
   { "DISABLED", "CARILLON__V1__SKIP__REASON__DISABLED", 8 },
   { "HELD", "CARILLON__V1__SKIP__REASON__HELD", 9 },
   { "QUEUE_FULL", "CARILLON__V1__SKIP__REASON__QUEUE_FULL", 10 },
+  { "ALREADY_RAN", "CARILLON__V1__SKIP__REASON__ALREADY_RAN", 11 },
 };
 static const ProtobufCIntRange carillon__v1__skip__reason__value_ranges[] = {
-{0, 0},{0, 11}
+{0, 0},{0, 12}
 };
-static const ProtobufCEnumValueIndex carillon__v1__skip__reason__enum_values_by_name[11] =
+static const ProtobufCEnumValueIndex carillon__v1__skip__reason__enum_values_by_name[12] =
 {
+  { "ALREADY_RAN", 11 },
   { "ASKED", 7 },
   { "BUFFER_FULL", 2 },
   { "DISABLED", 8 },
@@ -2549,9 +2551,9 @@ const ProtobufCEnumDescriptor carillon__v1__skip__reason__descriptor =
   "Reason",
   "Carillon__V1__Skip__Reason",
   "carillon.v1",
-  11,
+  12,
   carillon__v1__skip__reason__enum_values_by_number,
-  11,
+  12,
   carillon__v1__skip__reason__enum_values_by_name,
   1,
   carillon__v1__skip__reason__value_ranges,

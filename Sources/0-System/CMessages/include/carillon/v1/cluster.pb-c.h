@@ -40,6 +40,8 @@ typedef struct Carillon__V1__TransferLeadershipResponse Carillon__V1__TransferLe
 typedef struct Carillon__V1__CheckConsistencyRequest Carillon__V1__CheckConsistencyRequest;
 typedef struct Carillon__V1__CheckConsistencyResponse Carillon__V1__CheckConsistencyResponse;
 typedef struct Carillon__V1__CheckConsistencyResponse__NodeDigest Carillon__V1__CheckConsistencyResponse__NodeDigest;
+typedef struct Carillon__V1__ConfirmTimeRequest Carillon__V1__ConfirmTimeRequest;
+typedef struct Carillon__V1__ConfirmTimeResponse Carillon__V1__ConfirmTimeResponse;
 typedef struct Carillon__V1__ReleaseRequest Carillon__V1__ReleaseRequest;
 typedef struct Carillon__V1__ReleaseResponse Carillon__V1__ReleaseResponse;
 typedef struct Carillon__V1__UpdateZonesRequest Carillon__V1__UpdateZonesRequest;
@@ -439,6 +441,27 @@ struct  Carillon__V1__CheckConsistencyResponse
     , 0, 0, 0,NULL }
 
 
+struct  Carillon__V1__ConfirmTimeRequest
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__CONFIRM_TIME_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__confirm_time_request__descriptor) \
+    , 0 }
+
+
+struct  Carillon__V1__ConfirmTimeResponse
+{
+  ProtobufCMessage base;
+  Google__Protobuf__Timestamp *previous_time;
+  Google__Protobuf__Timestamp *time;
+};
+#define CARILLON__V1__CONFIRM_TIME_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__confirm_time_response__descriptor) \
+    , NULL, NULL }
+
+
 struct  Carillon__V1__ReleaseRequest
 {
   ProtobufCMessage base;
@@ -583,6 +606,12 @@ void   carillon__v1__check_consistency_response__node_digest__init
 /* Carillon__V1__CheckConsistencyResponse methods */
 void   carillon__v1__check_consistency_response__init
                      (Carillon__V1__CheckConsistencyResponse         *message);
+/* Carillon__V1__ConfirmTimeRequest methods */
+void   carillon__v1__confirm_time_request__init
+                     (Carillon__V1__ConfirmTimeRequest         *message);
+/* Carillon__V1__ConfirmTimeResponse methods */
+void   carillon__v1__confirm_time_response__init
+                     (Carillon__V1__ConfirmTimeResponse         *message);
 /* Carillon__V1__ReleaseRequest methods */
 void   carillon__v1__release_request__init
                      (Carillon__V1__ReleaseRequest         *message);
@@ -663,6 +692,12 @@ typedef void (*Carillon__V1__CheckConsistencyResponse__NodeDigest_Closure)
 typedef void (*Carillon__V1__CheckConsistencyResponse_Closure)
                  (const Carillon__V1__CheckConsistencyResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ConfirmTimeRequest_Closure)
+                 (const Carillon__V1__ConfirmTimeRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ConfirmTimeResponse_Closure)
+                 (const Carillon__V1__ConfirmTimeResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__ReleaseRequest_Closure)
                  (const Carillon__V1__ReleaseRequest *message,
                   void *closure_data);
@@ -716,6 +751,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__transfer_leadership_respon
 extern const ProtobufCMessageDescriptor carillon__v1__check_consistency_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__check_consistency_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__check_consistency_response__node_digest__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__confirm_time_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__confirm_time_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__release_request__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__release_request__make_up__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__release_response__descriptor;
