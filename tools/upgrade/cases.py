@@ -514,6 +514,7 @@ MEMBERS: list[Case] = [
         "member": "n3", "expected_configuration_index": 999999999}),
     ("ClusterService.ReplaceMember", "MEMBER_UNKNOWN", {"member": "n9", "name": "n8"}),
     ("ClusterService.TransferLeadership", "MEMBER_UNKNOWN", {"member": "n9"}),
+    ("ClusterService.ConfirmTime", "|UNIMPLEMENTED", {}),
     ("ClusterService.UpdateZones", "", {"validate_only": True}),
     ("ClusterService.Release", "", {"rerun_running": True}),
     ("ClusterService.Release", "|UNIMPLEMENTED", {"validate_only": True}),

@@ -26,7 +26,8 @@ public struct Replica: Sendable {
   // MARK: The current step
 
   var now = Monotonic.zero
-  var clock = Instant.epoch
+  var systemClock = Instant.epoch
+  var clockGuard = ClockGuard()
   var effects = ReplicaEffects()
   private var hasStarted = false
   private var spareRaftEffects = Effects()
@@ -114,8 +115,12 @@ public struct Replica: Sendable {
   public mutating func step(
     _ input: ReplicaInput, now: Monotonic, clock: Instant, into effects: inout ReplicaEffects
   ) {
+    // Later steps of a turn have the same `now`, so a long turn would look like a drifting clock.
+    if now > self.now, limits.guardsClock {
+      clockGuard.observe(clock, now: now, stamp: machine.time)
+    }
     self.now = max(self.now, now)
-    self.clock = clock
+    systemClock = clock
     guard !hasUnknownEntry else { return }
     swap(&self.effects, &effects)
     if !hasStarted {

@@ -14,7 +14,7 @@ public struct StateMachine: Sendable {
   /// The index and term of the last applied entry.
   public internal(set) var index = LogIndex.zero
   public internal(set) var term = Term.zero
-  /// The timestamp of the last applied batch. It only increases.
+  /// The timestamp of the last applied batch. Only `confirmTime` sets it back.
   public internal(set) var time = Instant.epoch
   /// A hash chain over all applied entries. It covers each entry's index, term and commands, and
   /// the changes that they made, in order.
@@ -43,6 +43,7 @@ public struct StateMachine: Sendable {
   var calendars = ResourceTable<CalendarState>()
   var windows = WindowTable()
   public internal(set) var restore = RestoreRecord()
+  var clock = ClockRecord()
   var flows = FlowTable()
   var gates = GateTable()
   var sessions = SessionTable()

@@ -187,7 +187,7 @@ extension ClusterService {
     status.leader = own.leader.map { name(of: $0) } ?? ""
     let now = node.wallClock
     status.leaderSinceTime = own.leader == nil ? nil : now - own.leaderFor
-    status.time = now
+    status.time = Node.wallClock
     status.committed = own.commitIndex.rawValue
     status.machineVersion = UInt64(node.machineVersion)
     status.zones = node.zones?.release ?? ""

@@ -48,6 +48,9 @@ extension ClusterService {
       let other = name(of: member.id)
       warn(.memberUnreachable, about: [other], "\(ownName) cannot connect to \(other): \(why)")
     }
+    if let (code, text) = node.clockWarning {
+      warn(code, about: [ownName], "\(text): \(Node.clockRemedy)")
+    }
     if let text = node.keyWarning { warn(.secretKeyUnavailable, about: [ownName], text) }
     if let failure = node.trial.failure {
       warn(

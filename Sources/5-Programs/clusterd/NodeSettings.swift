@@ -21,7 +21,7 @@ struct NodeSettings {
   static let keys =
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
-      "allowPlaintext", "keyFile", "electionTimeout",
+      "allowPlaintext", "keyFile", "electionTimeout", "clockGuard",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "pacing", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
@@ -144,6 +144,7 @@ struct NodeSettings {
     if let timeout = try reader.duration("electionTimeout", in: .milliseconds(1), 200...5_000) {
       options.electionTimeout = timeout
     }
+    options.guardsClock = try reader.bool("clockGuard") ?? true
     options.isPaced = try reader.bool("pacing") ?? true
     try NodeSettings.readDisk(reader, into: &options)
     log = try LogSettings(reader)

@@ -65,7 +65,7 @@ import Units
     case .listJobDays: [ListJobDaysRequest(job: team.name)]
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
     // `ConsumerTests` has these.
-    case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
+    case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets, .earlyRuns: []
     // `AlertTests` has these.
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
     // `CalendarTests` has these.

@@ -75,6 +75,8 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var replaceAfter = TimeSpan.seconds(10)
   /// The maximum difference between the leader's clock and the median of the voters' clocks.
   public var clockTolerance = TimeSpan.milliseconds(500)
+  /// Whether a large jump of the system clock is ignored at first. See `ClockGuard`.
+  public var guardsClock = true
   /// Clock samples older than this are ignored.
   public var clockSampleAge = TimeSpan.seconds(5)
   /// The pauses between two retention steps: if nothing was due (`retentionInterval`), if the last

@@ -25,7 +25,7 @@ struct Caller: Sendable {
 /// The kinds of work that the leader proposes on its own. It does not propose a kind again until
 /// the previous entry of that kind is applied.
 struct LeaderTasks: OptionSet, Sendable {
-  let rawValue: UInt8
+  let rawValue: UInt16
 
   static let grants = LeaderTasks(rawValue: 1)
   static let time = LeaderTasks(rawValue: 2)
@@ -37,6 +37,8 @@ struct LeaderTasks: OptionSet, Sendable {
   static let version = LeaderTasks(rawValue: 32)
   static let operation = LeaderTasks(rawValue: 64)
   static let consumers = LeaderTasks(rawValue: 128)
+  /// Confirming the time. The next entry waits, because its stamp could undo a rewind.
+  static let clock = LeaderTasks(rawValue: 256)
 }
 
 /// An entry that this node proposed and has not applied yet.
@@ -105,7 +107,8 @@ struct Proposals: Sendable {
   /// Returns the lane whose first batch should be proposed next, or nil if none may be proposed. If
   /// both lanes have a batch, they take turns so that neither starves.
   func nextLane(_ limits: ReplicaLimits, now: Monotonic, holdsDefinitions: Bool = false) -> Lane? {
-    guard proposed.count < limits.entriesInFlight else { return nil }
+    guard proposed.count < limits.entriesInFlight, proposed.last?.tasks.contains(.clock) != true
+    else { return nil }
     let mayTakeBulk =
       !self[.bulk].batches.isEmpty
       && (now >= bulkYieldsUntil || !proposed.contains { $0.lane == .bulk })

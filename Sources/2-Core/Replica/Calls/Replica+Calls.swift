@@ -32,6 +32,9 @@ extension Replica {
     }
     let caller = Caller(call: call, hasKey: command.header.idempotency != nil)
     if isNewWork { return acceptNewWork(command, caller, in: lane) }
+    if command.header.kind == .confirmTime {
+      return proposals[lane].append(command, caller, .clock, maximum: limits.batchCommands)
+    }
     if waitsInLine { return proposals.newWork.append(command, caller) }
     proposals[lane].append(command, caller, [], maximum: limits.batchCommands)
   }

@@ -1,9 +1,32 @@
 import Raft
-import Units
+import StateMachine
+package import Units
 
 /// The leader's clock. If it is wrong, the leader fires no schedule and hands over to a voter whose
 /// clock is right.
 extension Replica {
+  /// This node's time.
+  var clock: Instant { clockGuard.time(systemClock, now: now) }
+
+  /// Returns this node's time between two steps.
+  package func time(_ system: Instant, now: Monotonic) -> Instant {
+    clockGuard.time(system, now: now)
+  }
+
+  package func clockProblem(_ system: Instant, now: Monotonic) -> ClockProblem? {
+    let own = time(system, now: now)
+    if own != system { return .jumped(system - own) }
+    return machine.time - own > ClockGuard.maxJump ? .clusterAhead(machine.time - own) : nil
+  }
+
+  /// Called after a `ConfirmTimeCommand` is applied, which may have set the cluster's time back.
+  mutating func timeConfirmed() {
+    clockGuard = ClockGuard()
+    guard isLeader else { return }
+    proposals.lastStamp = machine.time
+    leadership.wakeAt = now
+  }
+
   mutating func readClock() {
     var clock = leadership.clock
     let reading = read(&clock)

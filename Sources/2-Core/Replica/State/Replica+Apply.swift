@@ -54,6 +54,7 @@ extension Replica {
       maxCommand = one
     }
     if authored?.includes(header.term) == true { authored?.report.add(payload, output, machine) }
+    if machine.hasJustConfirmedTime { timeConfirmed() }
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
     overlay.put(output.changes)

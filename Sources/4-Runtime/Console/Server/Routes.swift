@@ -141,6 +141,7 @@ enum Routes {
     ("modules/*/rollback", .form(ModuleForms.rollBack)),
     ("modules/*/delete", .form(ModuleForms.delete)),
     ("cluster", .page(ClusterPage.render)),
+    ("cluster/confirm-time", .form(ClusterPage.confirmTime)),
     ("cluster/members/-/add", .form(MemberForms.add)),
     ("cluster/members/*/lead", .form(MemberForms.transfer)),
     ("cluster/members/*/promote", .form(MemberForms.promote)),

@@ -38,7 +38,8 @@ extension Node {
 
   func watchAccess() {
     guard end == nil else { return }
-    if pipeline.directory.advance(to: Clock.now) { pipeline.endRefusedCalls() }
+    logClockChange()
+    if pipeline.directory.advance(to: wallClock) { pipeline.endRefusedCalls() }
     writePendingAudit()
     accessWork.ticks += 1
     if accessWork.ticks % 4 == 0 { checkForReset() }
@@ -53,7 +54,7 @@ extension Node {
 
   /// A warning that starts 30 days before the last admin token expires.
   public var adminWarning: String? {
-    let (end, now) = (accessWork.adminsEnd, Clock.now)
+    let (end, now) = (accessWork.adminsEnd, wallClock)
     guard pipeline.directory.isOn, end < now + Node.adminNotice else { return nil }
     let date = end.description.prefix(10)
     return end > now
@@ -101,7 +102,7 @@ extension Node {
   public func identity(of call: NodeCall) -> WhoAmIResponse {
     var identity = WhoAmIResponse(principal: BuiltInPrincipal.anonymous, accessEnabled: access.isOn)
     let proof = call.requester.proof
-    guard let holder = try? pipeline.directory.holder(of: proof, at: Clock.now) else {
+    guard let holder = try? pipeline.directory.holder(of: proof, at: wallClock) else {
       return identity
     }
     identity.principal = holder.principal

@@ -14,7 +14,7 @@ extension Node {
     {
       // The operator who sets up access control receives a token in the process.
       guard method.definition.service != Methods.AccessService.name else { return }
-      let name = try? directory.holder(of: caller.proof, at: Clock.now).principal
+      let name = try? directory.holder(of: caller.proof, at: wallClock).principal
       if let name,
         method.permission.denial(of: name, directory.table.grantedRights(of: name)) == nil
       {

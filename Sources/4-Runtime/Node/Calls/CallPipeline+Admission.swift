@@ -20,7 +20,7 @@ extension CallPipeline {
     if refusal == nil, method.isAPI {
       do {
         let proof = CallerProof(incoming, isForwarded: isForwarded)
-        principal = try directory.principal(proof, calling: method.path, at: Clock.now)
+        principal = try directory.principal(proof, calling: method.path, at: node.wallClock)
         refusal = directory.isOn ? denial(of: principal, method) : nil
       } catch {
         refusal = error
@@ -137,7 +137,7 @@ extension CallPipeline {
     }
     do {
       let principal = try directory.principal(
-        call.requester.proof, calling: call.method.path, at: Clock.now)
+        call.requester.proof, calling: call.method.path, at: node.wallClock)
       guard principal.name == call.requester.principal.name else {
         return Failure(
           .unavailable, .notReady,

@@ -71,9 +71,6 @@ extension Node {
       || configuration.configuration.learners.contains { $0.promotes }
   }
 
-  /// The wall clock, for previews and status only. Decisions never use it.
-  public var wallClock: Instant { Clock.now }
-
-  /// The wall clock, for threads other than the event loop.
+  /// The system clock, without the clock guard. Any thread may read it.
   public static var wallClock: Instant { Clock.now }
 }

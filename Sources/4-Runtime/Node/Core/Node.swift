@@ -81,6 +81,7 @@ public final class Node {
   /// Converts a refusal into the failure that the client receives. Set by the services.
   package var clientFailure: (Refusal) -> Failure = { $0.failure() }
   var accessWork = AccessWork()
+  var loggedClockWarning: Warning.Code?
   var sessions = WorkerSessions()
   var watchers: Watchers
   var listeners = Listeners()

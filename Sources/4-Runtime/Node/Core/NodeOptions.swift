@@ -105,6 +105,12 @@ extension NodeOptions {
     get { replica.pacing.isOn }
     set { replica.pacing.isOn = newValue }
   }
+
+  /// Whether a large jump of the system clock is ignored at first.
+  public var guardsClock: Bool {
+    get { replica.guardsClock }
+    set { replica.guardsClock = newValue }
+  }
 }
 
 extension NodeOptions {

@@ -192,6 +192,9 @@ enum Family {
   static let isLeader = MetricFamily("carillon_is_leader", .gauge, "1 if this node is the leader.")
   static let hasLeader = MetricFamily(
     "carillon_has_leader", .gauge, "1 if this node knows the current leader.")
+  static let clockError = MetricFamily(
+    "carillon_clock_error_seconds", .gauge,
+    "The cluster's time minus the node's system clock after a jump, and otherwise 0.")
   static let ready = MetricFamily("carillon_ready", .gauge, "1 if /readyz returns 200.")
   static let term = MetricFamily(
     "carillon_term", .gauge, "Current Raft term, which increases with each election.")

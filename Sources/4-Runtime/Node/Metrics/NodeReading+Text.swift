@@ -108,6 +108,7 @@ extension NodeReading {
   private func writeConsensus(to text: inout MetricsText) {
     text.add(Family.isLeader, flag: work != nil)
     text.add(Family.hasLeader, flag: status.leader != nil)
+    text.add(Family.clockError, duration: clockError)
     text.add(Family.ready, flag: isReady)
     text.add(Family.term, count: status.term.rawValue)
     text.add(Family.commitIndex, count: status.commitIndex.rawValue)

@@ -17,6 +17,7 @@ struct NodeReading: Sendable {
   var outcomes: JobOutcomes
   var namedJobs: [(id: RecordID, name: String)]
   var overloadRejections: UInt64 = 0
+  var clockError = TimeSpan.zero
   /// This property and the following ones are set only on the leader.
   var work: WorkStatistics?
   var consumers: [ConsumerStatistics] = []
@@ -40,11 +41,12 @@ extension Node {
     let outcomes = metrics?.jobs ?? JobOutcomes()
     let now = Clock.monotonic
     var reading = NodeReading(
-      status: status(), clock: Clock.now, isReady: whyNotReady == nil,
+      status: status(), clock: wallClock, isReady: whyNotReady == nil,
       machineVersion: (replicaBox?.summary.version, options.machineVersion),
       turns: turnStatistics.turns, unsyncedFor: now - (metrics?.disk.unsyncedSince ?? now),
       gauge: maintenance.gauge, outcomes: outcomes,
       namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
+    reading.clockError = clockError
     reading.overloadRejections = pipeline.overload.total
     guard isLeading, end == nil, let replicaBox else { return reading }
     reading.work = replicaBox.read { $0.machine.workStatistics() }

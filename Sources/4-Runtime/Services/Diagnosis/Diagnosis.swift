@@ -77,6 +77,7 @@ struct Diagnosis {
     if node.machineVersion.follows(.backupTime) {
       facts.lastBackup = node.readMachine { $0.lastBackup ?? .epoch }
     }
+    facts.time = node.clockWarning.map { .bad($0.text, Node.clockRemedy) }
     facts.trial = node.trial
     facts.workers =
       node.readMachine { machine in
@@ -126,7 +127,7 @@ struct Diagnosis {
         continue
       }
       missing += 1
-      let sent = node.wallClock
+      let sent = Node.wallClock
       node.collect(
         from: member.id, Methods.ClusterService.getStatus, GetStatusRequest(local: true).encoded(),
         for: call, limit: 1, deadline: node.turn.now + Diagnosis.memberPatience
@@ -154,7 +155,7 @@ struct Diagnosis {
       $0.id == member.id.rawValue && $0.incarnation == member.incarnation.rawValue
     }
     guard let found, found.uptime != nil, let time = status.time else { return nil }
-    let half = TimeSpan.microseconds(max(0, (node.wallClock - sent).microseconds / 2))
+    let half = TimeSpan.microseconds(max(0, (Node.wallClock - sent).microseconds / 2))
     return Facts.Report(
       release: found.version, applied: found.applied, committed: found.committed,
       clockOffset: time - (sent + half), clockError: half)

@@ -76,6 +76,8 @@ struct Facts {
   /// The cluster's alerts, or nil until the node has joined a cluster.
   var alerts: AlertReport?
   var trial = WorkerTrial()
+  /// Set while the cluster's time and this node's system clock disagree.
+  var time: Finding?
   /// The warnings in the leader's status.
   var leaderWarnings: [Warning] = []
   var certificate = Certificate()

@@ -28,7 +28,7 @@ struct Findings {
     found += [
       sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
       certificate.of(name, "certificate"), zones?.of(name, "zones"), keyFile?.of(name, "keyfile"),
-      trial?.of(name, "trial"),
+      trial?.of(name, "trial"), facts.time?.of(name, "time"),
     ]
     return found.compactMap { $0 }
   }

@@ -28,8 +28,9 @@ final class Heartbeat {
 
   /// The heartbeat's settings, or nil if none should be sent. A cluster that is on hold after a
   /// restore sends none, because it runs no jobs and may be a copy of a cluster that has died.
+  /// Neither does a leader whose clock disagrees with the cluster's time.
   private var settings: NoticeSettings? {
-    guard node.isLeading, node.heldSince == nil else { return nil }
+    guard node.isLeading, node.heldSince == nil, node.clockWarning == nil else { return nil }
     return node.readMachine { $0.noticeSettings.hasHeartbeat ? $0.noticeSettings : nil }
   }
 

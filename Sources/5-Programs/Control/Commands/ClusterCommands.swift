@@ -4,8 +4,8 @@ internal import Units
 
 struct ClusterGroup: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cluster", abstract: "Check the consistency of the cluster.",
-    subcommands: [ClusterCheck.self])
+    commandName: "cluster", abstract: "Check the cluster's consistency, or confirm its time.",
+    subcommands: [ClusterCheck.self, ClusterConfirmTime.self])
 }
 
 struct ClusterCheck: ClusterCommand {
@@ -64,5 +64,45 @@ struct ClusterCheck: ClusterCommand {
   private static func hex(_ bytes: Bytes) -> String {
     guard !bytes.isEmpty else { return "–" }
     return bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+  }
+}
+
+struct ClusterConfirmTime: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "confirm-time", abstract: "Make the cluster follow the nodes' clocks at once.",
+    discussion: """
+      Run this after the clocks have jumped and are now correct. If the cluster's time moves \
+      forward, timeouts and retention apply as after an outage. If it moves back, schedules and \
+      timers continue from the corrected time, and scheduled times that have already run are skipped.
+
+      Examples:
+        clusterctl cluster confirm-time --dry-run
+        clusterctl cluster confirm-time --yes
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var confirmation: Confirmation
+  @Flag(help: "Show how the cluster's time would change, without changing it.")
+  var dryRun = false
+
+  func run(on cluster: Cluster) async throws {
+    let method = Methods.ClusterService.confirmTime
+    var answer: ConfirmTimeResponse = try await cluster.change(
+      method, ConfirmTimeRequest(validateOnly: true))
+    if !dryRun {
+      try confirmation.ask(change(answer))
+      answer = try await cluster.change(method, ConfirmTimeRequest())
+    }
+    Printer(format: cluster.output).object(answer, name: text(answer.time)) {
+      [(dryRun ? "would " : "") + change(answer)]
+    }
+  }
+
+  private func change(_ answer: ConfirmTimeResponse) -> String {
+    "set the cluster's time from \(text(answer.previousTime)) to \(text(answer.time))"
+  }
+
+  private func text(_ time: Instant?) -> String {
+    TimeText.utc(Instant(seconds: time?.seconds ?? 0))
   }
 }

@@ -18,7 +18,13 @@ struct FaultMix: Sendable {
   var storeWork: ClosedRange<UInt64> = 20...4_000
   var segmentSize = 16_384
   var ringSlots = 128
-  var limits = ReplicaLimits()
+  /// The clock guard is off, so that jumps reach the leader's comparison and the state machine. A
+  /// guarded node would ignore them for longer than a run lasts.
+  var limits: ReplicaLimits = {
+    var limits = ReplicaLimits()
+    limits.guardsClock = false
+    return limits
+  }()
   /// Whether the names of the initial nodes are registered with the leader.
   var recordsMembers = true
   /// The rate of client calls, in thousandths of the full rate. Many seeds have few calls, with

@@ -42,6 +42,7 @@ class Node:
                 "LD_PRELOAD": str(library),
                 "FAKETIME_TIMESTAMP_FILE": str(self.directory / "clock"),
                 "FAKETIME_NO_CACHE": "1",
+                "CARILLON_CLOCK_GUARD": "false",
                 "FAKETIME_DONT_FAKE_MONOTONIC": "1",
                 # Otherwise timed waits end at once, and the thread of the log spins.
                 "FAKETIME_FORCE_MONOTONIC_FIX": "0",

@@ -135,6 +135,13 @@ struct JobState: Sendable {
     counts.lastStarted = time
   }
 
+  mutating func correctCounts(_ rewind: Rewind) {
+    keptTurn = nil
+    rewind.clamp(&counts.lastStarted)
+    rewind.clamp(&counts.lastEnded)
+    counts.statistics.correct(rewind)
+  }
+
   mutating func recordEnd(of execution: RecordID, _ state: ExecutionState, at time: Instant) {
     live -= 1
     counts.ended[Int(state.rawValue)] += 1

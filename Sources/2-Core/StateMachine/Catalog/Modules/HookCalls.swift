@@ -25,12 +25,16 @@ struct HookCalls: Sendable {
 
   mutating func add(_ call: Call, _ output: inout ApplyOutput) {
     insert(call)
+    output.insert(Keys.key(.hookCall, call.event), HookCalls.encode(call))
+  }
+
+  private static func encode(_ call: Call) -> Bytes {
     var record = RecordWriter(capacity: 40)
     record.byte(1)
     record.number(call.offset)
     record.hash(call.fingerprint)
     record.time(call.end)
-    output.insert(Keys.key(.hookCall, call.event), record.bytes)
+    return record.bytes
   }
 
   mutating func load(_ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
@@ -61,5 +65,15 @@ struct HookCalls: Sendable {
 
   var memoryLines: [String] {
     calls.all().map { "hook \($0.value) \(newest[$0.value.fingerprint] ?? .none)" }.sorted()
+  }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    let old = calls.all().sorted { $0.key < $1.key }
+    self = HookCalls()
+    for (id, var call) in old {
+      rewind.shift(&call.end)
+      insert(call)
+      output.put(Keys.key(.hookCall, id), HookCalls.encode(call))
+    }
   }
 }

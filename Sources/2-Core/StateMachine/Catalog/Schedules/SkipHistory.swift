@@ -12,6 +12,7 @@ enum SkipReason: UInt8, Sendable, CaseIterable {
   case frozen = 7
   case paused = 8
   case excluded = 9
+  case alreadyRan = 10
 
   var name: String {
     switch self {
@@ -24,6 +25,7 @@ enum SkipReason: UInt8, Sendable, CaseIterable {
     case .frozen: "FROZEN"
     case .paused: "PAUSED"
     case .excluded: "EXCLUDED"
+    case .alreadyRan: "ALREADY_RAN"
     }
   }
 }

@@ -194,6 +194,11 @@ extension StateMachine {
     _ index: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
     _ output: inout ApplyOutput
   ) -> SkipReason? {
+    if !clock.earlyRuns.isEmpty, waiting.standsFor > 0,
+      clock.earlyRuns[schedules[index].id].contains(where: { $0.contains(waiting.due) })
+    {
+      return .alreadyRan
+    }
     let other = overlap == .allow ? nil : occupant(of: index)
     let isBusy = other != nil || !schedules[index].buffered.isEmpty
     guard isBusy, overlap != .allow else { return start(index, waiting, &output) }

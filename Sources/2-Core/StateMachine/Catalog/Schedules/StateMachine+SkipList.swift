@@ -80,6 +80,7 @@ extension SkipReason {
     case .bufferFull: .bufferFull
     case .missed: .missed
     case .requested: .asked
+    case .alreadyRan: .alreadyRan
     case .disabled: .disabled
     case .frozen: .frozen
     case .paused: .paused

@@ -136,4 +136,19 @@ struct BucketTable: Sendable {
       "bucket \($0.key.text) \(Hash128(of: $0.value.encoded())) \(held.contains($0.key))"
     }.sorted()
   }
+
+  /// Returns the gates that the caller must refresh.
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) -> [GateID] {
+    let gates = buckets.all().map(\.key).sorted()
+    for gate in gates {
+      change(gate, owner: "", at: rewind.to, &output) { bucket in
+        rewind.shift(&bucket.refilled)
+        guard var hold = bucket.hold?.value, hold.since > rewind.to else { return }
+        rewind.clamp(&hold.since)
+        rewind.shift(&hold.until)
+        bucket.hold = Boxed(hold)
+      }
+    }
+    return gates
+  }
 }

@@ -80,4 +80,18 @@ struct HostTable: Sendable {
   private mutating func findSoonestExpiry() {
     soonestExpiry = records.values.lazy.compactMap(\.listing?.expires).min()
   }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for (key, var record) in records.sorted(by: { $0.key < $1.key }) where record.seen > rewind.to {
+      record.seen = rewind.to
+      for index in record.boots.indices { rewind.clamp(&record.boots[index].time) }
+      if var listing = record.listing {
+        rewind.clamp(&listing.joined)
+        rewind.clamp(&listing.left)
+        rewind.shift(&listing.expires)
+        record.listing = listing
+      }
+      set(record, key, &output)
+    }
+  }
 }

@@ -126,6 +126,7 @@ extension CommandKind {
     case .recover: Spec(proposedByNodes: .needsFinishedBatches)
     case .release:
       Spec("Release", .admin, ReleaseResponse.rules, [.clusterWide, .needsFinishedBatches])
+    case .confirmTime: Spec("ConfirmTime", .admin, nil, [.clusterWide, .needsFinishedBatches])
     case .check: Spec("CheckConsistency", .admin, nil, .clusterWide)
     case .raiseVersion: Spec(proposedByNodes: .needsFinishedBatches)
 

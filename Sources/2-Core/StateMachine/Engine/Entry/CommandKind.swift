@@ -204,4 +204,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   // One-off commands.
   case runCommand = 361
+
+  // The cluster's time.
+  case confirmTime = 420
 }

@@ -150,6 +150,7 @@ extension StateMachine {
     case .setMember: setMember(try command.decode(MemberCommand.init), &output)
     case .recover: recover(try command.decode(RecoverCommand.init), &output)
     case .release: try release(command.request(), command, &output)
+    case .confirmTime: confirmTime(try command.decode(ConfirmTimeCommand.init(_:)), &output)
     case .check: check(try command.decode(CheckCommand.init), &output)
     case .raiseVersion: raiseVersion(try command.decode(RaiseVersionCommand.init), command, &output)
 

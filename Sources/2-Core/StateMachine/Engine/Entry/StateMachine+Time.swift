@@ -2,7 +2,7 @@ public import Units
 
 /// The sources of timers that run on the cluster's time. An entry processes them in this order,
 /// which affects the digest.
-private enum TimerSource: CaseIterable {
+enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
     consumers,
     notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts, suspects

@@ -121,4 +121,8 @@ struct IdempotencyWindow: Sendable {
       return "lane \(index): \(queues[index].memoryLine) \(full)"
     }
   }
+
+  mutating func correct(_ rewind: Rewind) {
+    for index in queues.indices { queues[index].correct(rewind) }
+  }
 }

@@ -29,12 +29,17 @@ struct KeyQueue: Sendable {
   mutating func append(_ scope: Hash128, record: RecordID, at time: Instant, isLoading: Bool) {
     if isLoading { fingerprints.load(scope.low) } else { fingerprints.append(scope.low) }
     records.append(record)
+    addArrivals(1, at: time)
+  }
+
+  @inline(__always)
+  private mutating func addArrivals(_ count: Int, at time: Instant) {
     if let last = groups.last,
       last.lastArrival.microseconds / Group.microseconds == time.microseconds / Group.microseconds
     {
-      groups[groups.endIndex - 1] = Group(count: last.count + 1, lastArrival: time)
+      groups[groups.endIndex - 1] = Group(count: last.count + count, lastArrival: time)
     } else {
-      groups.append(Group(count: 1, lastArrival: time))
+      groups.append(Group(count: count, lastArrival: time))
     }
   }
 
@@ -58,5 +63,12 @@ struct KeyQueue: Sendable {
     let keys = records.all.enumerated().map { "\(fingerprints[$0]) \($1.rawValue)" }
     let times = groups.map { "\($0.count) \($0.lastArrival.microseconds)" }
     return (keys + times).joined(separator: ", ")
+  }
+
+  /// The records keep their times, which the loader corrects in the same way.
+  mutating func correct(_ rewind: Rewind) {
+    let old = groups
+    groups = ChunkedDeque()
+    for group in old { addArrivals(group.count, at: min(group.lastArrival, rewind.to)) }
   }
 }

@@ -67,11 +67,14 @@ struct KeyRecords: Sendable {
   }
 
   /// Returns false if the record is damaged.
-  static func load(_ id: RecordID, _ bytes: Bytes, into window: inout IdempotencyWindow) -> Bool {
+  static func load(
+    _ id: RecordID, _ bytes: Bytes, into window: inout IdempotencyWindow,
+    _ rewinds: Rewinds = Rewinds()
+  ) -> Bool {
     read(bytes) { key in
       window.insert(
         key.scope, .init(body: key.body, record: id, lane: key.lane, index: key.index),
-        at: key.time,
+        at: rewinds.ordered(key.time, of: id),
         isLoading: true)
     }
   }

@@ -58,6 +58,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case storedEvents
   /// Takes an `EventSeekRequest`, and returns an event offset for each time in it.
   case eventOffsets
+  /// Takes a `ConfirmTimeCommand`, and returns it with the scheduled times that have run early.
+  case earlyRuns
   case getEventType, listEventTypes
   case getSecret, listSecrets
   case getConsumer, listConsumers, listDeadEvents

@@ -141,6 +141,7 @@ extension StateMachine {
     case .eventRange: return try eventRange(query.body)
     case .storedEvents: return StoredEvents.read(query.body, events)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
+    case .earlyRuns: return findEarlyRuns(query.body)
     case .eventOffsets: return eventOffsets(query.body)
     case .getEventType:
       return getEventType(try GetEventTypeRequest(decoding: query.body), visibility)

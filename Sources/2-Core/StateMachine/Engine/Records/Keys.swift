@@ -11,6 +11,7 @@ public import Units
 ///
 /// ```
 /// 01                          log position, time, digest, counters
+/// 02                          ClockRecord
 /// 10 setting                  MachineSettings
 /// 11                          zone bundle
 /// 12 node                     MemberRecord
@@ -104,6 +105,7 @@ public import Units
 public enum Keys {
   public enum Kind: UInt8, Sendable, CaseIterable {
     case meta = 0x01
+    case clock = 0x02
     case setting = 0x10
     case zones = 0x11
     case member = 0x12

@@ -61,6 +61,7 @@ extension StateMachine {
                 """)
         }
         return true
+      case .clock: return machine.clock.load(value)
       case .setting:
         guard let settings = MachineSettings(value) else { return false }
         machine.settings = settings
@@ -188,7 +189,8 @@ extension StateMachine {
         machine.operations.put(operation)
       case .idempotency:
         guard let id = key.number() else { return false }
-        return KeyRecords.load(RecordID(id), value, into: &machine.idempotency)
+        return KeyRecords.load(
+          RecordID(id), value, into: &machine.idempotency, machine.clock.rewinds)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
         .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .flowArchive,

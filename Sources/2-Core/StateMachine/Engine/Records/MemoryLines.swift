@@ -91,6 +91,7 @@ extension StateMachine {
     case .coalescedRun: return coalesced.memoryLines
     case .hookCall: return hookCalls.memoryLines
     case .ledger, .series: return kind == .ledger ? ledger.memoryLines : []
+    case .clock: return clock == ClockRecord() ? [] : ["clock \(Hash128(of: clock.encoded()))"]
     case .secret, .secretKey: return kind == .secret ? secrets.memoryLines : []
     case .calendar, .windowPlan, .restore: return kind == .calendar ? exclusionLines : []
     case .flow, .flowProgress, .flowMember, .departedHost, .resultHolder, .resultStore:

@@ -126,4 +126,20 @@ struct ConsumerTable: Sendable {
     }
     return lines
   }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for index in resources.all.indices {
+      change(index) { consumer in
+        rewind.clamp(&consumer.definition.message.updateTime)
+        rewind.clamp(&consumer.progress.lastDelivery)
+        rewind.clamp(&consumer.progress.backlogTime)
+        for var item in consumer.window.all where item.due != nil {
+          rewind.shift(&item.due)
+          rewind.clamp(&item.deliveryTime)
+          consumer.put(item, &output)
+        }
+      }
+      resources.write(index, &output)
+    }
+  }
 }

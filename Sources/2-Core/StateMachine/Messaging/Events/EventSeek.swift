@@ -1,6 +1,7 @@
 public import Units
 
-/// Finds events by time. Times never decrease as offsets increase, so no index is needed.
+/// Finds events by time. `Rewinds.ordered` times never decrease as offsets increase,
+/// so no index is needed.
 enum EventSeek {
   /// The number of reads per round. Searching a billion events takes ten rounds.
   private static let probes: UInt64 = 8
@@ -8,7 +9,8 @@ enum EventSeek {
   /// Finds the offset that splits the range so that exactly the events before it are older than
   /// `time`, and passes the offset to `then`.
   static func offset(
-    at time: Instant, in range: Range<UInt64>, then: @escaping @Sendable (UInt64) -> QueryStep
+    at time: Instant, in range: Range<UInt64>, _ rewinds: Rewinds,
+    then: @escaping @Sendable (UInt64) -> QueryStep
   ) -> QueryStep {
     guard !range.isEmpty else { return then(range.lowerBound) }
     let spacing = (range.upperBound - range.lowerBound - 1) / probes + 1
@@ -18,22 +20,24 @@ enum EventSeek {
       QueryRun { found in
         var lower = range.lowerBound
         for (start, records) in zip(starts, found) {
-          guard let event = records.first.flatMap(EventReads.event), event.time < time else {
-            return offset(at: time, in: lower..<max(lower, start), then: then)
+          guard let event = records.first.flatMap(EventReads.event),
+            rewinds.ordered(event.time, offset: event.offset) < time
+          else {
+            return offset(at: time, in: lower..<max(lower, start), rewinds, then: then)
           }
           lower = event.offset + 1
         }
-        return offset(at: time, in: lower..<range.upperBound, then: then)
+        return offset(at: time, in: lower..<range.upperBound, rewinds, then: then)
       })
   }
 
   static func offsets(
-    at times: [Instant], in range: Range<UInt64>,
+    at times: [Instant], in range: Range<UInt64>, _ rewinds: Rewinds,
     then: @escaping @Sendable ([UInt64]) -> QueryStep
   ) -> QueryStep {
     guard let last = times.last else { return then([]) }
-    return offsets(at: times.dropLast(), in: range) { earlier in
-      offset(at: last, in: range) { then(earlier + [$0]) }
+    return offsets(at: times.dropLast(), in: range, rewinds) { earlier in
+      offset(at: last, in: range, rewinds) { then(earlier + [$0]) }
     }
   }
 }
@@ -61,7 +65,7 @@ extension StateMachine {
   func eventOffsets(_ body: Bytes) -> QueryStep {
     var record = RecordReader(body)
     let times = (0..<record.items()).map { _ in record.time() }
-    return EventSeek.offsets(at: times, in: events.first..<events.next) { offsets in
+    return EventSeek.offsets(at: times, in: events.first..<events.next, clock.rewinds) { offsets in
       var answer = RecordWriter()
       answer.numbers(offsets)
       return .answer(answer.bytes)

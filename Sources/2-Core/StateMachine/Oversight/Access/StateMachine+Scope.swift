@@ -218,6 +218,9 @@ extension StateMachine {
         request.settings?.auditAge.map { ["audit_age=\($0.milliseconds / 3_600_000)h"] } ?? []
       let others = request.updateMask.filter { age.isEmpty || $0 != "audit_age" }
       return .cluster((age + others).joined(separator: ", "))
+    case .confirmTime:
+      let target = ConfirmTimeCommand(command.item.body)?.time ?? .epoch
+      return .cluster(target == .epoch ? "" : "from=\(time) to=\(target)")
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
       .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,

@@ -356,6 +356,23 @@ struct OutboxTable: Sendable {
     return lines
       + notices.keys.sorted().map { "notice \(Hash128(of: notices[$0]?.encoded() ?? []))" }
   }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for recipient in byRecipient.keys.sorted() {
+      rewind.clamp(&self[recipient].firstArrival)
+      rewind.clamp(&self[recipient].lastArrival)
+      rewind.clamp(&self[recipient].messageSince)
+      rewind.shift(&self[recipient].rested)
+      rewind.shift(&self[recipient].nextTry)
+      write(recipient, &output)
+    }
+    let old = ended.items.sorted { $0.id < $1.id }
+    ended = TimerHeap()
+    for item in old {
+      if item.when > rewind.to { update(item.id.rawValue, &output) { $0.endTime = rewind.to } }
+      ended.insert(min(item.when, rewind.to), item.id, 0)
+    }
+  }
 }
 
 extension JobNotice {

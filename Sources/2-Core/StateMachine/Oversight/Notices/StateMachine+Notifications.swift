@@ -35,7 +35,7 @@ extension StateMachine {
     case .overlap, .bufferFull: noteMissedRuns(count, .overlap, of: index, &output)
     case .missed: noteMissedRuns(count, .missed, of: index, &output)
     case .queueFull: noteMissedRuns(count, .queueFull, of: index, &output)
-    case .requested, .disabled, .frozen, .paused, .excluded: break
+    case .requested, .disabled, .frozen, .paused, .excluded, .alreadyRan: break
     }
     let id = schedules[index].job
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }

@@ -158,4 +158,16 @@ struct WatchTable: Sendable {
         + "\(overruns.soonest ?? .epoch)"
     ]
   }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for (job, var watch) in watches.sorted(by: { $0.key < $1.key }) {
+      rewind.clamp(&watch.expectedSince)
+      rewind.clamp(&watch.enabled)
+      rewind.clamp(&watch.lastNotified)
+      if watch.nextCheck != .distantFuture { rewind.clamp(&watch.nextCheck) }
+      for index in watch.misses.indices { rewind.clamp(&watch.misses[index].since) }
+      set(watch, of: job, &output)
+    }
+    if released > rewind.to { markReleased(at: rewind.to, always: true, &output) }
+  }
 }

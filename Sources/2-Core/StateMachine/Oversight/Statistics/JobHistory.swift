@@ -95,4 +95,9 @@ struct JobHistory: Sendable, Hashable {
         Run(execution: RecordID(id), state: state, ended: time, duration: record.duration()))
     }
   }
+
+  mutating func correct(_ rewind: Rewind) {
+    rewind.clamp(&firstFailure)
+    for index in runs.indices { rewind.clamp(&runs[index].ended) }
+  }
 }

@@ -68,4 +68,10 @@ struct JobStatistics: Sendable, Hashable {
     durations = (0..<record.items()).map { _ in record.duration() }
     if !record.isAtEnd { history = JobHistory(from: &record) }
   }
+
+  mutating func correct(_ rewind: Rewind) {
+    rewind.clamp(&lastSuccess.time)
+    rewind.clamp(&lastFailure.time)
+    history.correct(rewind)
+  }
 }

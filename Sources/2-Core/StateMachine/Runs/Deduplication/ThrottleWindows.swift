@@ -21,10 +21,14 @@ struct ThrottleWindows: Sendable {
   ) {
     if keys.count >= Self.maxCount { removeFirst(&output) }
     add(key, id, end)
+    output.insert(Keys.key(.throttleWindow, id), Self.encode(key, end))
+  }
+
+  private static func encode(_ key: Hash128, _ end: Instant) -> Bytes {
     var record = RecordWriter(capacity: 32)
     record.hash(key)
     record.time(end)
-    output.insert(Keys.key(.throttleWindow, id), record.bytes)
+    return record.bytes
   }
 
   mutating func removeEnded(at time: Instant, _ output: inout ApplyOutput) {
@@ -58,5 +62,16 @@ struct ThrottleWindows: Sendable {
     if let key = keys[id], newest[key]?.id == id { newest[key] = nil }
     keys[id] = nil
     output.delete(Keys.key(.throttleWindow, id))
+  }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    let old = self
+    self = ThrottleWindows()
+    for var item in old.ends.items.sorted(by: { $0.id < $1.id }) {
+      guard let key = old.keys[item.id] else { continue }
+      rewind.shift(&item.when)
+      add(key, item.id, item.when)
+      output.put(Keys.key(.throttleWindow, item.id), Self.encode(key, item.when))
+    }
   }
 }

@@ -158,7 +158,7 @@ struct ExecutionTable: Sendable {
     chunks[Int(slot) >> Self.bits].slots[Int(slot) & (Self.size - 1)].previous = previous
   }
 
-  /// Returns all slots in id order. Takes O(n log n), and is meant for tests.
+  /// Returns all slots in id order. Takes O(n log n).
   func sortedSlots() -> [Int32] {
     chunks.indices.flatMap { chunk in
       chunks[chunk].slots.indices.lazy.filter { chunks[chunk].slots[$0].phase != .free }

@@ -82,6 +82,12 @@ struct DepartedHosts: Sendable {
   var memoryLines: [String] {
     hosts.map { "departed \($0) \(Hash128(of: Self.encode($1)))" }.sorted()
   }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for (key, workers) in hosts.sorted(by: { $0.key < $1.key }) {
+      set(workers.map { Worker(left: min($0.left, rewind.to), session: $0.session) }, key, &output)
+    }
+  }
 }
 
 extension SessionState {

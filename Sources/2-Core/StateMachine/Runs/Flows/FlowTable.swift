@@ -204,4 +204,19 @@ struct FlowTable: Sendable {
         + "\(lines[job]?[flow.progress.line]?.count ?? 0) \(running[job] ?? 0)"
     } + (bytes == 0 ? [] : ["flow bytes \(bytes)"]) + results.memoryLines + departed.memoryLines
   }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for (id, flow) in all.sorted(by: { $0.key < $1.key }) {
+      update(id, &output) {
+        if $0.wake != .distantFuture { rewind.clamp(&$0.wake) }
+        rewind.clamp(&$0.began)
+        rewind.shift(&$0.waveStart)
+        rewind.shift(&$0.hostCheck)
+      }
+      for index in flow.members.indices where flow.members[index].awaySince > rewind.to {
+        update(member: index, of: id, &output) { $0.awaySince = rewind.to }
+      }
+    }
+    departed.correct(rewind, &output)
+  }
 }

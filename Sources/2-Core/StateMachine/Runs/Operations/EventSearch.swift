@@ -89,7 +89,8 @@ extension StateMachine {
     let search = try search(spec, selection, principal: principal)
     let isByTime = isFirst && selection.start != .epoch
     let times = isByTime ? [selection.start, selection.end].filter { $0 != .epoch } : []
-    return EventSeek.offsets(at: times, in: events.first..<events.next) { [spec] offsets in
+    return EventSeek.offsets(at: times, in: events.first..<events.next, clock.rewinds) {
+      [spec] offsets in
       var (spec, search) = (spec, search)
       if let first = offsets.first { search.selection.first = first }
       if offsets.count == 2 { search.selection.last = offsets[1] - 1 }

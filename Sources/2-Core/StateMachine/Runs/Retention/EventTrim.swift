@@ -7,6 +7,7 @@ struct EventTrim: Sendable {
   private let unswept: Range<UInt64>
   private let hasHoles: Bool
   private let oldest: Instant
+  private let rewinds: Rewinds
   private let excess: Volume
   private let firstCounted: UInt64
   /// Whether a size limit requires measuring events that were stored before the limit was set. This
@@ -20,6 +21,7 @@ struct EventTrim: Sendable {
     offsets = machine.events.first..<machine.events.next
     unswept = max(offsets.lowerBound, machine.eventLedger.position.swept)..<offsets.upperBound
     hasHoles = machine.eventLedger.position.holes > 0
+    rewinds = machine.clock.rewinds
     oldest = now - machine.settings.eventAge
     var volume = Volume(count: machine.storedEventCount, bytes: machine.ledger.eventBytes)
     for series in exempt { volume.subtract(series.volume) }
@@ -78,7 +80,7 @@ struct EventTrim: Sendable {
   }
 
   private func isDue(_ event: EventRecord, _ excess: Volume) -> Bool {
-    event.time < oldest || !excess.isZero
+    rewinds.ordered(event.time, offset: event.offset) < oldest || !excess.isZero
   }
 
   private func remove(_ records: [StoreRecord], areOldest: Bool, _ cut: inout EventCut) {

@@ -15,6 +15,8 @@ struct Expiry: Sendable {
     var jobVersion: UInt64
     var entries: [LedgerEntry] = []
     var isComplete = false
+    /// Set if the scan covers only the entries that a rewind has left in the future.
+    var futureStart: Instant?
     /// The number of `entries` that the step removes.
     var taken = 0
 
@@ -32,7 +34,7 @@ struct Expiry: Sendable {
     func read(_ count: Int) -> StoreRead {
       let lower =
         entries.last.map { $0.key(job: series.id.job) + [0] }
-        ?? LedgerEntry.key(series.id, ended: series.oldest, .none)
+        ?? LedgerEntry.key(series.id, ended: futureStart ?? series.oldest, .none)
       let upper = LedgerEntry.key(series.id, ended: .distantFuture, .none)
       return .scan(
         Keys.Range(lower: lower, upper: upper), reversed: false, limit: count + 1, bytes: 4 << 20)
@@ -51,6 +53,8 @@ struct Expiry: Sendable {
   private let now: Instant
   /// The timestamp of the last applied log entry when the step began.
   private let stamp: Instant
+  /// The time of a rewind, while executions may have end times in the future. They age from that time.
+  private let rewound: Instant?
   private var scans: [Scan] = []
   /// How far the cluster is above its limit, indexed by `OutcomeGroup.index`.
   private let excess: [Volume]
@@ -61,6 +65,7 @@ struct Expiry: Sendable {
   init(_ machine: StateMachine, now: Instant) {
     self.now = now
     stamp = machine.time
+    rewound = machine.clock.rewinds.last(reaching: now)
     excess = OutcomeGroup.allCases.map {
       machine.ledger.totals[$0.index].excess(over: machine.settings.bound(of: $0))
     }
@@ -105,6 +110,31 @@ struct Expiry: Sendable {
   // MARK: Reading
 
   func read(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
+    guard let rewound else { return readShares(step, then: next) }
+    // Entries in the future go first. They sort last, so a count limit would otherwise keep them and
+    // remove each new execution.
+    var probes = scans
+    for index in probes.indices { probes[index].futureStart = future }
+    return .read(probes.map { $0.read(0) }[...], perRound: RetentionStep.maxScans) { found in
+      var expiry = self
+      for (index, scan) in scans.enumerated()
+      where !found[index].isEmpty
+        && scan.rule.removes(oldestOf: scan.series.volume, ended: rewound, at: now)
+      {
+        expiry.scans[index].futureStart = future
+      }
+      return expiry.readShares(step, then: next)
+    }
+  }
+
+  /// No execution ends this late while the step is reading.
+  private var future: Instant { now + .minutes(1) }
+
+  private func aged(_ ended: Instant) -> Instant { ended >= future ? rewound ?? ended : ended }
+
+  private func readShares(_ step: RetentionStep, then next: @escaping RetentionStep.Next)
+    -> QueryStep
+  {
     let share = Int(step.budget.executions) / max(1, scans.count)
     return read(Array(scans.indices), share: max(1, share), round: 1, step, then: next)
   }
@@ -152,7 +182,9 @@ struct Expiry: Sendable {
   }
 
   private func oldest(of scan: Scan) -> Instant {
-    scan.taken < scan.entries.count ? scan.entries[scan.taken].ended : stamp + .microseconds(1)
+    guard scan.futureStart == nil else { return scan.series.oldest }
+    return scan.taken < scan.entries.count
+      ? aged(scan.entries[scan.taken].ended) : stamp + .microseconds(1)
   }
 
   // MARK: Deciding
@@ -165,7 +197,7 @@ struct Expiry: Sendable {
       let scan = scans[index]
       var (kept, taken) = (scan.series.volume, 0)
       for entry in scan.entries {
-        guard scan.rule.removes(oldestOf: kept, ended: entry.ended, at: now) else { break }
+        guard scan.rule.removes(oldestOf: kept, ended: aged(entry.ended), at: now) else { break }
         guard scan.mayTake(taken), left > 0 else {
           short.append(index)
           break

@@ -3,9 +3,11 @@ import Units
 /// Finds the audit events and the per-minute outcome counts that one retention step removes.
 struct HistoryTrim: Sendable {
   private let oldestAudit: Instant
+  private let rewinds: Rewinds
   private let oldestMinute: UInt64
 
   init(_ machine: StateMachine, now: Instant) {
+    rewinds = machine.clock.rewinds
     oldestAudit = now - .milliseconds(Int64(machine.settings.keepAudit))
     oldestMinute = OutcomeMinute.oldest(at: now)
   }
@@ -38,6 +40,7 @@ struct HistoryTrim: Sendable {
   }
 
   private func isDue(audit record: StoreRecord) -> Bool {
-    AuditRecord(record.value).map { $0.time < oldestAudit } ?? false
+    guard let id = Keys.id(record.key), let audit = AuditRecord(record.value) else { return false }
+    return rewinds.ordered(audit.time, of: id) < oldestAudit
   }
 }

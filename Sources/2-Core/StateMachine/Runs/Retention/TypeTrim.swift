@@ -8,6 +8,7 @@ struct TypeTrim: Sendable {
   let type: RecordID
   private(set) var series: EventSeries
   private let oldest: Instant
+  private let rewinds: Rewinds
   private let bound: Volume
   private let hardCap: UInt64?
   private let matchesRuntime: Bool
@@ -18,11 +19,14 @@ struct TypeTrim: Sendable {
   init?(_ type: EventTypeState, _ machine: StateMachine, now: Instant) {
     self.type = type.id
     series = machine.eventLedger[type.id]
+    rewinds = machine.clock.rewinds
     oldest = now - type.age(machine.settings)
     bound = type.bound
     hardCap = type.hardCap
     matchesRuntime = hardCap != nil && !TypePattern(type.name).runtimeNames.isEmpty
-    guard series.volume.count > 0, isDue(series.oldest, in: series.volume) else { return nil }
+    guard series.volume.count > 0, isDue(series.oldest, series.floor, in: series.volume) else {
+      return nil
+    }
   }
 
   /// Trims the types in order. Each gets an equal share of the budget that the earlier types have
@@ -43,8 +47,8 @@ struct TypeTrim: Sendable {
     }
   }
 
-  private func isDue(_ time: Instant, in volume: Volume) -> Bool {
-    time < oldest || !volume.excess(over: bound).isZero
+  private func isDue(_ time: Instant, _ offset: UInt64, in volume: Volume) -> Bool {
+    rewinds.ordered(time, offset: offset) < oldest || !volume.excess(over: bound).isZero
   }
 
   private func read(limit: Int, _ cut: EventCut, then next: @escaping EventCut.Next) -> QueryStep {
@@ -70,7 +74,9 @@ struct TypeTrim: Sendable {
   private func due(_ entries: ArraySlice<EventSeries.Entry>) -> ArraySlice<EventSeries.Entry> {
     var (volume, share) = (series.volume, share)
     return entries.prefix { entry in
-      guard share.count > 0, share.bytes > 0, isDue(entry.time, in: volume) else { return false }
+      guard share.count > 0, share.bytes > 0, isDue(entry.time, entry.offset, in: volume) else {
+        return false
+      }
       volume.subtract(entry.volume)
       share.subtract(entry.volume)
       return true
@@ -89,7 +95,7 @@ struct TypeTrim: Sendable {
         cut.cleaning.series[type]?.oldest = entry.time
       }
       guard index < events.count, !cut.isExhausted else {
-        return isDue(entry.time, in: series.volume)
+        return isDue(entry.time, entry.offset, in: series.volume)
       }
       guard let event = events[index].first.flatMap(EventReads.event), !isHeld(event, &cut) else {
         return false

@@ -18,6 +18,7 @@ struct SearchPlan: Sendable {
   let ids: Range<UInt64>
   let isDescending: Bool
   let time: Instant
+  var rewinds = Rewinds()
   var live: [Candidate] = []
   var isLiveComplete = true
   /// The usable indexes, smallest first. Empty if no ended execution can match.
@@ -67,8 +68,8 @@ struct SearchPlan: Sendable {
       reads.flatMap(\.self),
       QueryRun { found in
         var seeks = seeks
-        seeks[0].add(found.prefix(reads[0].count))
-        seeks[1].add(found.dropFirst(reads[0].count))
+        seeks[0].add(found.prefix(reads[0].count), rewinds)
+        seeks[1].add(found.dropFirst(reads[0].count), rewinds)
         return seek(seeks, goal)
       })
   }
@@ -102,6 +103,7 @@ extension StateMachine {
     // Exclude executions that are created while the search runs.
     let ids = ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue)
     var plan = SearchPlan(filter: filter, ids: ids, isDescending: isDescending, time: time)
+    plan.rewinds = clock.rewinds
     plan.indexedSince = version.follows(.executionIndex) ? searchIndex.since : RecordID(.max)
     guard let created = filter.created, !ids.isEmpty else { return plan }
     var live = LiveSearch(ids: ids, created: created, isDescending: isDescending)

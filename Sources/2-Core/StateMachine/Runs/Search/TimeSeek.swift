@@ -44,7 +44,7 @@ struct TimeSeek: Sendable {
     }
   }
 
-  mutating func add(_ found: ArraySlice<[StoreRecord]>) {
+  mutating func add(_ found: ArraySlice<[StoreRecord]>, _ rewinds: Rewinds = Rewinds()) {
     // The result is in the last part that begins with an older execution, or directly after that
     // part.
     let ranges = ranges
@@ -53,7 +53,7 @@ struct TimeSeek: Sendable {
       guard let record = records.first, let id = Keys.id(record.key),
         let ended = FinishedExecution(record.value)
       else { continue }
-      guard ended.created < time else { break }
+      guard rewinds.ordered(ended.created, of: id) < time else { break }
       (low, high) = (id.index.rawValue + 1, entries.upperBound)
     }
   }

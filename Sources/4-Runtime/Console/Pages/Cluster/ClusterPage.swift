@@ -15,6 +15,22 @@ enum ClusterPage {
       + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
   }
 
+  static func confirmTime(_ visit: RequestContext) async throws -> Form {
+    let method = Methods.ClusterService.confirmTime
+    let plan: ConfirmTimeResponse = try await visit.read(
+      method, ConfirmTimeRequest(validateOnly: true))
+    let times = [plan.previousTime, plan.time].map { String(($0 ?? .epoch).description.prefix(19)) }
+    var form = Form("Confirm time", [], visit, back: .cluster)
+    form.about = """
+      The cluster's time changes from \(times[0]) to \(times[1]) UTC. Confirm only if the second time \
+      is correct, because retention deletes history by it.
+      """
+    form.command = CLICommand("cluster confirm-time")
+    return form.submits("Confirm", done: "The cluster follows the nodes' clocks.") { _ in
+      try await visit.perform(method, ConfirmTimeRequest())
+    }
+  }
+
   static func render(_ visit: RequestContext) async throws -> Page {
     let status = try await visit.status()
     var table = Table(
@@ -49,11 +65,15 @@ enum ClusterPage {
         The cluster keeps running if \(status.tolerates.of("voter")) \
         \(status.tolerates == 1 ? "fails" : "fail" as String).
         """
+    let hasClockWarning = status.warningDetails.contains {
+      $0.code == .clockJumped || $0.code == .clusterTimeAhead
+    }
+    let confirm = visit.overCluster.button("Confirm time…", .cluster / "confirm-time", for: .admin)
     let add = visit.overCluster.button("Add member…", members / "-" / "add", for: .admin)
     return Page(
       "Cluster",
       [
-        heading(actions: [add], visit),
+        heading(actions: hasClockWarning ? [confirm, add] : [add], visit),
         #"<p class="verdict" data-state="\#(status.leader)">\#(StatusStrip.health(status))</p>"#,
         #"<p class="about">\#(spare)</p>"#, .warnings(status.warnings),
         table.html,
