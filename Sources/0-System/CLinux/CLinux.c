@@ -101,6 +101,10 @@ int32_t carillon_set_nonblocking(int32_t descriptor) {
   return flags < 0 ? -1 : fcntl(descriptor, F_SETFL, flags | O_NONBLOCK);
 }
 
+bool carillon_exchange(uint64_t *slot, uint64_t expected, uint64_t desired) {
+  return __atomic_compare_exchange_n(slot, &expected, desired, false, __ATOMIC_SEQ_CST, __ATOMIC_SEQ_CST);
+}
+
 void carillon_forbid_dumps(void) { prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); }
 
 void carillon_name_thread(const char *name) { prctl(PR_SET_NAME, name); }

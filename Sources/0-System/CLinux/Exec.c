@@ -167,6 +167,8 @@ void carillon_exec(const carillon_spawn_t *request, pid_t parent) {
   sigprocmask(SIG_SETMASK, &none, NULL);
 
   setsid();
+  // This precedes the user switch, so that a root worker's signal also reaches setuid programs.
+  if (spawn->report >= 0) carillon_arm_kill_switch(spawn->kill_switch, getpid());
   send_record(channel, CARILLON_STAGE_PID, outer_pid(spawn));
   if (spawn->dies_with_parent) die_with(parent);
   // A process that hangs must not hold its keeper's pipes open.
@@ -196,6 +198,9 @@ void carillon_exec(const carillon_spawn_t *request, pid_t parent) {
     }
   }
   if (!spawn->path) _exit(0);
+  if (spawn->permit_slot && !carillon_exchange(spawn->permit_slot, spawn->permit, 0)) {
+    carillon_fail(channel, CARILLON_STAGE_PERMIT);
+  }
   execve(spawn->path, spawn->arguments, spawn->environment);
   bool lacks_interpreter = errno == ENOENT && access(spawn->path, F_OK) == 0;
   carillon_fail(channel, lacks_interpreter ? CARILLON_STAGE_INTERPRETER : CARILLON_STAGE_EXEC);

@@ -24,8 +24,8 @@ static void kill_descendants(int signal) {
     char list[4096];
     int file = open("/proc/thread-self/children", O_RDONLY | O_CLOEXEC);
     ssize_t count = file < 0 ? 0 : read(file, list, sizeof list);
-    // If the list is empty or unavailable, the keeper exits. The handler dies with it, and this
-    // worker's next supervisor kills the rest.
+    // If the list is empty or unavailable, the keeper exits. The handler's process group dies with it,
+    // and this worker's next supervisor kills the rest.
     if (count <= 0) _exit(0);
     close(file);
     pid_t pid = 0;
@@ -83,13 +83,28 @@ static pid_t fork_sandbox(int channel) {
   return 0;
 }
 
+// Opens the switch that kills the handler's process group if the keeper dies. Its descriptors are copied
+// above those that `arrange_keeper_descriptors` overwrites. A sandbox ends with its PID namespace instead.
+static struct carillon_kill_switch open_kill_switch(const carillon_spawn_t *spawn) {
+  if (spawn->confinement.is_sandbox) return (struct carillon_kill_switch){{-1, -1}};
+  struct carillon_kill_switch made = carillon_open_kill_switch();
+  for (int i = 0; i < 2; i++) {
+    made.ends[i] = fcntl(made.ends[i], F_DUPFD_CLOEXEC, CARILLON_REPORT + CARILLON_KEEPER_DESCRIPTORS);
+  }
+  return made;
+}
+
 // Closes the inherited pipes that the keeper does not need, because readers wait until every copy is
 // closed.
-static void arrange_keeper_descriptors(const carillon_spawn_t *spawn) {
+static void arrange_keeper_descriptors(carillon_spawn_t *spawn) {
   const struct carillon_release *release = &spawn->release;
   int count = !release->title ? 1 : CARILLON_HELD_NAMESPACE + (release->user_namespace >= 0);
   for (int i = 0; i < count; i++) {
     if (dup2(CARILLON_REPORT + i, i) < 0) _exit(127);
+  }
+  for (int i = 0; i < 2; i++) {
+    int32_t *end = spawn->kill_switch.ends + i;
+    if (*end >= 0 && (*end = dup2(*end, count++)) < 0) _exit(127);
   }
   if (carillon_close_from(count) != 0) _exit(127);
 }
@@ -98,7 +113,7 @@ static void arrange_keeper_descriptors(const carillon_spawn_t *spawn) {
 // behind. The keeper lives until it is killed or released, so all its descendants belong to the
 // attempt, even if they change their session, name or environment. Like `carillon_exec`, it makes only
 // async-signal-safe calls.
-static _Noreturn void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervisor) {
+static _Noreturn void run_keeper(carillon_spawn_t *spawn, int channel, pid_t supervisor) {
   if (!spawn->confinement.is_sandbox) watch_supervisor(supervisor);
   prctl(PR_SET_NAME, "carillon-keeper");
   if (prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) carillon_fail(channel, CARILLON_STAGE_FORK);
@@ -107,6 +122,7 @@ static _Noreturn void run_keeper(const carillon_spawn_t *spawn, int channel, pid
   sigaddset(&release, SIGUSR2);
   sigprocmask(SIG_BLOCK, &release, NULL);
   carillon_arrange_descriptors(spawn, channel);
+  spawn->kill_switch = open_kill_switch(spawn);
   pid_t handler = carillon_start_handler(spawn);
   if (handler < 0) carillon_fail(CARILLON_PROGRESS, CARILLON_STAGE_FORK);
   arrange_keeper_descriptors(spawn);
@@ -148,7 +164,9 @@ static _Noreturn void run_keeper(const carillon_spawn_t *spawn, int channel, pid
     siginfo_t sender;
     if (sigwaitinfo(&release, &sender) != SIGUSR2 || !spawn->release.title) continue;
     // The kernel guarantees the sender's pid only for SI_USER.
-    if (sender.si_code == SI_USER && sender.si_pid == supervisor) carillon_drain(spawn->release.title);
+    if (sender.si_code != SI_USER || sender.si_pid != supervisor) continue;
+    carillon_close_kill_switch(spawn->kill_switch);
+    carillon_drain(spawn->release.title);
   }
 }
 

@@ -59,8 +59,12 @@ public struct FileTree: Sendable {
   }
 
   /// Makes the whole tree durable. The root directory is synced last.
-  public func sync() throws(HostFiles.Failure) {
-    for item in items.reversed() { try HostFiles.sync("\(root)/\(item.path)") }
+  /// `progress` is called after each entry.
+  public func sync(progress: () -> Void = {}) throws(HostFiles.Failure) {
+    for item in items.reversed() {
+      try HostFiles.sync("\(root)/\(item.path)")
+      progress()
+    }
     try HostFiles.sync(root)
   }
 }

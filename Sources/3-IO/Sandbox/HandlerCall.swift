@@ -12,6 +12,8 @@ public struct HandlerCall: Hashable, Sendable {
   /// The new contents of standard input.
   public var payload: Bytes
   public var deadline: Monotonic
+  /// See `HandlerStart.permit`.
+  public var permit: UInt64 = 0
 
   public init(process: UInt64, variables: [String], payload: Bytes, deadline: Monotonic) {
     self.process = process
@@ -25,6 +27,7 @@ public struct HandlerCall: Hashable, Sendable {
     variables = try reader.texts()
     payload = try reader.bytes()
     deadline = Monotonic(nanoseconds: try reader.integer(UInt64.self))
+    permit = try reader.integer(UInt64.self)
   }
 
   func write(to writer: inout FrameWriter) {
@@ -32,5 +35,6 @@ public struct HandlerCall: Hashable, Sendable {
     writer.texts(variables)
     writer.bytes(payload)
     writer.integer(deadline.nanoseconds)
+    writer.integer(permit)
   }
 }

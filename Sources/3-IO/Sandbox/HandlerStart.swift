@@ -54,11 +54,13 @@ public struct HandlerStart: Hashable, Sendable {
   /// Whether a supervisor that is not root starts the program without a user namespace, and lets it run
   /// setuid programs. Nothing is then hidden from the program. It has no effect in a sandbox.
   public var isUnconfined = false
-  /// Whether the program starts and runs even without a lease, because it only cleans up.
+  /// Whether the program starts and runs even without a lease, because it is not a job.
   public var ignoresLease = false
   /// If positive, the program speaks the protocol of `CallChannel`. After each successful attempt, it
   /// waits this long for a `HandlerCall`.
   public var maxIdleTime = TimeSpan.zero
+  /// The number from `StartPermits` without which the program must not run, or 0 if it needs none.
+  public var permit: UInt64 = 0
 
   public var isReusable: Bool { maxIdleTime > .zero }
 

@@ -26,6 +26,7 @@ extension Kernel {
     var report: Int32 = -1
     var waitsForAll = false
     var resetsUmask = false
+    var permit: (number: UInt64, table: StartPermits)?
     /// Lets the keeper outlive the attempt.
     var release: Release?
     var confinement = Confinement()
@@ -117,6 +118,10 @@ extension Kernel {
     unsafe spawn.report = request.report
     unsafe spawn.waits_for_all = request.waitsForAll
     unsafe spawn.resets_umask = request.resetsUmask
+    if let permit = request.permit {
+      unsafe spawn.permit = permit.number
+      unsafe spawn.permit_slot = permit.table.slot(of: permit.number)
+    }
     if let release = request.release {
       unsafe spawn.release = carillon_release(
         title: memory.text(release.title), output: release.output, error: release.error,

@@ -2,8 +2,8 @@ import Glibc
 import Units
 
 /// Finds and kills the processes that killed supervisors left running. A keeper that outlives its
-/// supervisor kills all its descendants. If the keeper was killed too, its handler dies with it,
-/// but the processes that the handler started survive. The same worker's next supervisor finds them
+/// supervisor kills all its descendants. If the keeper was killed too, only the process groups
+/// that had no `KillSwitch` yet survive. The same worker's next supervisor finds them
 /// by control group and by the marker in their environment. Before it starts anything, it kills
 /// them and waits for the keepers. Background processes that a finished attempt kept running are
 /// left alone.

@@ -94,6 +94,7 @@ extension ProcessStart.Subject {
     let what: String
     switch stage {
     case CARILLON_STAGE_PLAN: return Kernel.Failure(what: text)
+    case CARILLON_STAGE_PERMIT: return Kernel.Failure(what: "the worker has withdrawn the attempt")
     case CARILLON_STAGE_DIRECTORY:
       return Kernel.Failure(what: "the working directory \(directoryProblem(number))")
     case CARILLON_STAGE_GROUP: what = "cannot join the attempt's control group"

@@ -5,6 +5,7 @@ enum ProcessTable {
   struct Entry: Hashable {
     var pid: Int32
     var parent: Int32
+    var group: Int32
     var session: Int32
     /// The state letter. `Z` and `X` mean that the main thread has exited.
     var state: UInt8
@@ -49,13 +50,15 @@ enum ProcessTable {
       .map { String(decoding: $0, as: UTF8.self) }
     // proc(5) counts fields from 1. The first one here is number 3, the state.
     guard fields.count > 21, let state = fields[0].utf8.first, let parent = Int32(fields[1]),
-      let session = Int32(fields[3]), let threads = UInt64(fields[17]),
+      let group = Int32(fields[2]), let session = Int32(fields[3]),
+      let threads = UInt64(fields[17]),
       let start = UInt64(fields[19]), let resident = Int64(fields[21]),
       let flags = UInt64(fields[6]), let size = UInt64(fields[20])
     else { return nil }
     let ticks = fields[11...14].reduce(Int64(0)) { $0 + (Int64($1) ?? 0) }
     return Entry(
-      pid: pid, parent: parent, session: session, state: state, start: start, threads: threads,
+      pid: pid, parent: parent, group: group, session: session, state: state, start: start,
+      threads: threads,
       resident: UInt64(max(0, resident)), size: size, isFork: flags & forkFlag != 0,
       isExiting: flags & exitingFlag != 0, cpu: Kernel.clockTick * ticks)
   }

@@ -88,6 +88,8 @@ struct RunningAttempt {
   var space: SpaceMeter?
   var throttle: CPUThrottle?
   var reuse: Reuse?
+  /// The switches for the attempt's further process groups, by group.
+  var killSwitches: [Int32: KillSwitch] = [:]
   /// The name of the attempt's directory in `SharedMemorySecrets`.
   var secrets: String?
   /// The next time to check the attempt for changes that the kernel does not report.

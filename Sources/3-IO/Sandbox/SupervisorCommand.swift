@@ -39,6 +39,7 @@ public enum SupervisorCommand: Hashable, Sendable {
       writer.integer(start.grace.microseconds)
       writer.integer(start.beyondLease.microseconds)
       writer.integer(start.maxIdleTime.microseconds)
+      writer.integer(start.permit)
       start.writeAccess(to: &writer)
     case .call(let call):
       writer.begin(6)
@@ -115,6 +116,7 @@ extension HandlerStart {
       grace: TimeSpan(microseconds: try reader.integer(Int64.self)))
     beyondLease = TimeSpan(microseconds: try reader.integer(Int64.self))
     maxIdleTime = TimeSpan(microseconds: try reader.integer(Int64.self))
+    permit = try reader.integer(UInt64.self)
     try readAccess(from: &reader)
   }
 

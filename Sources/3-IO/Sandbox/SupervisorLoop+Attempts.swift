@@ -25,6 +25,9 @@ extension SupervisorLoop {
       return refuse("the worker's lease expired before the attempt could start")
     }
     if let problem = start.problem { return refuse(problem) }
+    guard start.permit == 0 || permits != nil else {
+      return refuse("the supervisor process shares no memory with its worker: restart the worker")
+    }
     var secrets: String?
     var childDescriptors: [Int32] = []
     var keeperReport: Int32 = -1
@@ -57,6 +60,7 @@ extension SupervisorLoop {
       spawn.groups = try groups.make(start.attempt, start.limits)
       spawn.limits = limits(start.limits, limitsCPUTime: !start.isReusable)
       spawn.diesWithParent = true
+      if start.permit != 0, let permits { spawn.permit = (start.permit, permits) }
       spawn.adjustsMemoryKiller = true
       spawn.waitsForAll = start.waitsForBackground
       spawn.resetsUmask = start.isCommand

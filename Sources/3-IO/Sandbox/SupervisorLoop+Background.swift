@@ -69,6 +69,7 @@ extension SupervisorLoop {
     resetMemoryKillerScore(of: remaining)
     attempts[index].kept = ProcessList(remaining)
     attempts[index].releasedAt = now
+    attempts[index].killSwitches = [:]
     background.add(drains: [attempt.keeper])
     for signal in [SIGUSR2, SIGCONT] { Kernel.kill(attempt.keeper, signal) }
     return false

@@ -45,7 +45,9 @@ extension SupervisorLoop {
       var discarded = Bytes()
       _ = Kernel.read(descriptor, limit: 16 * SupervisorLoop.chunk, into: &discarded)
     }
-    guard reuse.channel.send(call) else { return kill(index, .terminated) }
+    guard call.permit == 0 || permits?.take(call.permit) == true, reuse.channel.send(call) else {
+      return kill(index, .terminated)
+    }
     attempts[index].reuse?.stage = .called
     (attempts[index].began, attempts[index].deadline) = (now, call.deadline)
     attempts[index].unconsumed = 0

@@ -15,6 +15,7 @@ extension SupervisorLoop {
     let (number, limits) = (attempts[index].start.attempt, attempts[index].start.limits)
     if limits.memory != .zero, groups.memoryKills(number) > 0 { return kill(index, .memory) }
     let tree = processes(of: index)
+    attempts[index].updateKillSwitches(for: tree)
     guard sampleReuse(index, tree, now) else { return }
     let countsProcesses = limits.processes > 0 && !groups.limitsProcesses
     if countsProcesses, tree.reduce(0, { $0 + $1.threads }) > limits.processes {

@@ -22,6 +22,7 @@ struct SupervisorLoop {
   let reports: Int32
   let identity: SupervisorID
   var isolation: HostIsolation
+  let permits: StartPermits?
   private let signals: Int32
   private let timer: Int32
   var groups: ControlGroups
@@ -45,8 +46,9 @@ struct SupervisorLoop {
 
   init(
     commands: Int32, reports: Int32, identity: SupervisorID, background: BackgroundProcesses,
-    controlGroups: Bool, isolation: HostIsolation
+    controlGroups: Bool, permits: StartPermits?, isolation: HostIsolation
   ) {
+    self.permits = permits
     self.commands = commands
     self.reports = reports
     self.identity = identity

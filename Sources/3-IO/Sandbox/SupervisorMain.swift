@@ -31,6 +31,7 @@ public enum SupervisorMain {
   public static func run(_ arguments: [String]) -> Int32? {
     guard arguments.count >= 2, arguments[1] == argument else { return nil }
     guard arguments.count >= 3, let options = Options(arguments.dropFirst(3)) else { return 64 }
+    let permits = StartPermits(descriptor: StartPermits.inheritedDescriptor)
     let identity = SupervisorID(directory: arguments[2])
     guard Kernel.becomeSupervisor() == 0 else { return 71 }
     let background = BackgroundProcesses(supervisor: identity, workerDirectory: arguments[2])
@@ -39,7 +40,7 @@ public enum SupervisorMain {
     Kernel.useSmallKeepers()
     var loop = SupervisorLoop(
       commands: 0, reports: 1, identity: identity, background: background,
-      controlGroups: options.controlGroups,
+      controlGroups: options.controlGroups, permits: permits,
       isolation: HostIsolation(
         HiddenPaths(options.hidden, worker: arguments[2]), isolates: options.isolates))
     loop.run()

@@ -31,7 +31,7 @@ public final class SupervisorProcess {
   ///   - isolates: if false, nothing is hidden from handlers outside a sandbox.
   public init(
     program: String = "/proc/self/exe", directory: String, controlGroups: Bool = true,
-    hiding: [String] = [], isolates: Bool = true
+    hiding: [String] = [], isolates: Bool = true, permits: StartPermits? = nil
   ) throws(Failure) {
     if let path = hiding.first(where: { !$0.hasPrefix("/") }) {
       throw Failure(description: "cannot hide '\(path)' from handlers: use an absolute path")
@@ -60,7 +60,8 @@ public final class SupervisorProcess {
                 controlGroups: controlGroups, isolates: isolates, hidden: hiding
               ).arguments,
             environment: environment,
-            directory: "/", descriptors: [commandPipe.read, reportPipe.write, 2, -1, -1])
+            directory: "/",
+            descriptors: [commandPipe.read, reportPipe.write, 2, permits?.descriptor ?? -1])
         )
       } catch {
         Kernel.close(commandPipe.write)

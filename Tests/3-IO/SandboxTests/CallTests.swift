@@ -19,10 +19,11 @@ import Units
     try #require(first.idleMemory != nil)
   }
 
-  private func call(_ fixture: SupervisorFixture, _ command: String) throws {
-    let call = HandlerCall(
+  private func call(_ fixture: SupervisorFixture, _ command: String, permit: UInt64 = 0) throws {
+    var call = HandlerCall(
       process: 1, variables: [], payload: Bytes(command.utf8),
       deadline: BootClock.now + .minutes(10))
+    call.permit = permit
     try fixture.supervisor.send(.call(call))
   }
 
@@ -42,6 +43,22 @@ import Units
       let end = try exit(fixture)
       #expect(end.reason == reason && end.survivorsKilled >= survivors, "\(command)")
     }
+  }
+
+  @Test(arguments: [false, true], [false, true])
+  func attemptEitherRunsOrIsWithdrawn(isCall: Bool, isWithdrawn: Bool) throws {
+    let fixture = try SupervisorFixture()
+    let permit = fixture.permits.issue()
+    if isWithdrawn { #expect(fixture.permits.take(permit)) }
+    if isCall {
+      try start(fixture)
+      try call(fixture, "touch ran; exit", permit: permit)
+    } else {
+      try fixture.start("touch ran") { $0.permit = permit }
+    }
+    if isWithdrawn, !isCall { _ = try fixture.refusal(of: 1) } else { _ = try exit(fixture) }
+    #expect(HostFiles.isFile(fixture.directory + "/ran") != isWithdrawn)
+    #expect(!fixture.permits.take(permit))
   }
 
   @Test func idleProcessEndsAfterItsIdleTime() throws {

@@ -218,8 +218,9 @@ struct HiddenDirectoriesTests {
     let next = try files.supervisor(hiding: ["da ta", "keys"])
     let enforced = try next.enforced()
     // Without control groups nothing shows where the daemon with the empty environment belongs.
+    // It survives unless the first supervisor had already sampled it.
     let left = pids.filter { SupervisorFixture.isAlive($0) }
-    #expect(left.count == (killsKeeper && !enforced.contains("by control group") ? 1 : 0))
+    #expect(left.count <= (killsKeeper && !enforced.contains("by control group") ? 1 : 0))
     for pid in left { kill(pid, SIGKILL) }
   }
 

@@ -218,7 +218,7 @@ import Units
 
   @Test func nextSupervisorKillsOrphanedProcesses() throws {
     let fixture = try SupervisorFixture()
-    let (_, pids) = try processTree(fixture, "wait")
+    try fixture.start("exec >pids; until [ -e go ]; do sleep 0.02; done\n\(Self.processTree); wait")
     let handler = try fixture.await { if case .started(_, let pid) = $0 { pid } else { nil } }
     let unrelatedProcess = Process()
     unrelatedProcess.executableURL = URL(fileURLWithPath: "/bin/sleep")
@@ -227,7 +227,15 @@ import Units
     defer { kill(unrelatedProcess.processIdentifier, SIGKILL) }
     // Kills the handler's keeper first, since it would clean up.
     let keeper = try #require(SupervisorFixture.parent(of: handler))
+    // A stopped supervisor sets no kill switches for the process groups that appear afterwards.
     kill(fixture.supervisor.pid, SIGSTOP)
+    try HostFiles.write([], to: fixture.directory + "/go", mode: 0o644)
+    var pids: [Int32] = []
+    _ = SupervisorFixture.waitUntil {
+      pids = SupervisorFixture.pids(
+        String(decoding: Kernel.contents(fixture.directory + "/pids") ?? [], as: UTF8.self))
+      return pids.count == 5
+    }
     kill(keeper, SIGKILL)
     kill(fixture.supervisor.pid, SIGKILL)
     // The handler itself dies at once, by the parent-death signal.

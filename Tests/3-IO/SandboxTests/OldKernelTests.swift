@@ -30,10 +30,10 @@ import Testing
     let end = try fixture.run(
       """
       ls /proc/self/fd; echo
-      for _ in $(seq 300); do [ "$(ls /proc/$PPID/fd)" = 0 ] && break; sleep 0.1; done
+      for _ in $(seq 300); do [ "$(ls -m /proc/$PPID/fd)" = "0, 1, 2" ] && break; sleep 0.1; done
       ls /proc/$PPID/fd
       """)
-    // `ls` opens one more. The keeper closes all but its report.
-    #expect(fixture.text(end.attempt, .output) == "0\n1\n2\n3\n4\n5\n\n0\n")
+    // `ls` opens one more. The keeper closes all but its report and its kill switch.
+    #expect(fixture.text(end.attempt, .output) == "0\n1\n2\n3\n4\n5\n\n0\n1\n2\n")
   }
 }

@@ -14,6 +14,7 @@ final class SupervisorFixture {
   /// The worker's directory.
   let directory: String
   let supervisor: SupervisorProcess
+  let permits: StartPermits
   private(set) var reports: [SupervisorReport] = []
   private var next: UInt64 = 1
 
@@ -27,9 +28,10 @@ final class SupervisorFixture {
     let temporary = try temporary ?? TemporaryDirectory()
     self.temporary = temporary
     self.directory = directory ?? temporary.path
+    permits = try StartPermits.create()
     supervisor = try SupervisorProcess(
       program: program, directory: self.directory, controlGroups: controlGroups, hiding: hiding,
-      isolates: isolates)
+      isolates: isolates, permits: permits)
     try supervisor.send(.lease(until: BootClock.now + lease))
   }
 

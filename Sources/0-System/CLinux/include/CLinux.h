@@ -94,6 +94,24 @@ struct carillon_release {
 
 enum { CARILLON_HELD_NAMESPACE = 3 };
 
+// Two descriptors that make the kernel kill a process group when their last holder dies. Both are -1 if
+// they could not be opened, and the switch then does nothing.
+struct carillon_kill_switch {
+  int32_t ends[2];
+};
+
+struct carillon_kill_switch carillon_open_kill_switch(void);
+
+// Chooses the group. The signal is sent with the caller's present rights, and never reaches a later group
+// that has the same number.
+void carillon_arm_kill_switch(struct carillon_kill_switch kill_switch, pid_t group);
+
+// Closes the descriptors without killing the group.
+void carillon_close_kill_switch(struct carillon_kill_switch kill_switch);
+
+// Atomically replaces `expected` by `desired`. Returns false if the slot holds another value.
+bool carillon_exchange(uint64_t *slot, uint64_t expected, uint64_t desired);
+
 // The process to start. All pointers are only read during the call. They must not point into the heap,
 // which a keeper may lack (see `carillon_use_small_forks`).
 typedef struct carillon_spawn_t {
@@ -116,6 +134,9 @@ typedef struct carillon_spawn_t {
   int32_t report;            // the write end of the keeper's report pipe (see below); -1: no keeper
   bool waits_for_all;        // the keeper reports once all processes have ended
   bool resets_umask;         // sets the umask to 022
+  uint64_t *permit_slot;     // if set, the program runs only if it can take `permit` from this slot
+  uint64_t permit;
+  struct carillon_kill_switch kill_switch;  // set by the keeper
   struct carillon_release release;
   struct carillon_confinement confinement;
   // If set, the new process calls this function first to complete its own copy of this struct. The
@@ -135,6 +156,7 @@ enum carillon_stage {
   CARILLON_STAGE_DESCRIPTORS,
   CARILLON_STAGE_DIRECTORY,  // `value` is 0 if the directory is hidden
   CARILLON_STAGE_LIMIT,
+  CARILLON_STAGE_PERMIT,
   CARILLON_STAGE_EXEC,
   CARILLON_STAGE_INTERPRETER,  // the program exists, but its interpreter does not
   CARILLON_STAGE_NAMESPACE,
