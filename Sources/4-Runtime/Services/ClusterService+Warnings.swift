@@ -69,8 +69,15 @@ extension ClusterService {
   func workerWarnings(_ visibility: Visibility?) -> [Warning] {
     let node = context.node
     var warnings: [Warning] = []
+    // A shared disk can stop thousands of workers, and `ListWorkers` shows them all.
+    for (session, problem) in node.workerProblems.sorted(by: { $0.key < $1.key }).prefix(8) {
+      let name = node.readMachine { $0.session(session)?.name ?? "" } ?? ""
+      warnings.append(
+        Warning(
+          .workerFailed, about: name, message: "worker \(name) is not accepting jobs: \(problem)"))
+    }
     if node.hasPendingWork {
-      for worker in node.idleWorkers {
+      for worker in node.idleWorkers where node.workerProblems[worker.session] == nil {
         let session = visibility?.showsSessions == false ? "" : " (\(worker.session))"
         let text =
           """

@@ -320,6 +320,7 @@ method(
         "beat.held.execution": Repeats("0000000000001"),
         "beat.held.token": RENEWAL["held.token"],
         "beat.held.ended": Repeats(True),
+        "beat.problem": Tested("InteropTests/fields/test_fields.py:test_a_beat_reports_a_problem"),
         "credit.count": Tested("InteropTests/fields/test_fields.py:test_a_stream_keeps_its_credit"),
         **CAPABILITIES,
         "capabilities.runtimes": Tested(

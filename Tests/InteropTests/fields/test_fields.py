@@ -128,6 +128,17 @@ class Fields(unittest.TestCase):
         w.enqueue()
         self.assertEqual([one["state"] for one in w.executions()].count("RUNNING"), 2)
 
+    def test_a_beat_reports_a_problem(self):
+        send, answers = self.api.converse("Work")
+        self.addCleanup(send, None)
+        send({"hello": World(self.api).hello()})
+        session = next(answers)["welcome"]["session"]
+        for sent, shown in ("no\x1b disk", "no disk"), ("x" * 600, "x" * 512), ("", None):
+            send({"sequence": 1, "beat": {"problem": sent}})
+            next(answers)
+            workers = {one["id"]: one for one in self.api("ListWorkers")["workers"]}
+            self.assertEqual(workers[session].get("problem"), shown)
+
     def test_a_result_names_what_its_report_created(self):
         w = World(self.api)
         w.enqueue()

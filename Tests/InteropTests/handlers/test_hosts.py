@@ -114,6 +114,23 @@ class Shares(Host):
         self.assertEqual(self.printed("pwd", directory=data), data)
         self.printed(None, directory=None, handler="a.sh")
 
+    def test_a_worker_that_fails_a_later_trial_hands_back_its_attempts_and_says_why(self):
+        shell = shutil.copy("/bin/sh", self.folder / "sh")
+        self.shell(f"mount --bind {shell} /bin/sh")
+        self.start_worker("--worker-users", "daemon")
+        shell.chmod(0o700)
+        (self.backing / "down").touch()
+        execution = self.submit("true", directory=f"{self.share}/data", retries=0)
+        cause = "/bin/sh is not executable"
+        eventually("the cause", lambda: cause in self.cluster.ctl("worker", "list"))
+        for command in ["worker", "get", "w"], ["status"], ["doctor"]:
+            self.assertIn(cause, self.cluster.ctl(*command, statuses=[0, 1]))
+        eventually("the return", lambda: "0/8" in self.cluster.ctl("worker", "list"))
+        shell.chmod(0o755)
+        (self.backing / "down").unlink()
+        self.assertEqual(self.ended(execution)["state"], "COMPLETED")
+        self.assertNotIn(cause, self.cluster.ctl("worker", "list"))
+
     def test_a_worker_starts_while_its_users_home_hangs(self):
         passwd = self.folder / "passwd"
         passwd.write_text(f"daemon:x:1:1::{self.share}/data:/bin/sh\n")

@@ -17,6 +17,19 @@ extension Node {
     replicaBox?.read { $0.silentWorkers } ?? []
   }
 
+  /// Why workers cannot start attempts, by session.
+  public var workerProblems: [RecordID: String] { sessions.problems }
+
+  /// Records `Beat.problem`, without the control characters that could disturb a terminal.
+  public func note(problem: String, of session: RecordID) {
+    guard !problem.isEmpty, sessions.sinks[session] != nil else {
+      sessions.problems[session] = nil
+      return
+    }
+    let text = problem.prefix(bytes: 512).unicodeScalars
+    sessions.problems[session] = String(text.filter { $0.properties.generalCategory != .control })
+  }
+
   /// Whether any executions are waiting for a worker.
   public var hasPendingWork: Bool { totals?.queues.contains { $0.pending > 0 } ?? false }
 

@@ -7,6 +7,8 @@ struct WorkerSessions {
   var sinks: [RecordID: SessionSink] = [:]
   /// Renewals that a quorum has not confirmed yet.
   var renewals: [UInt64: (Bool) -> Void] = [:]
+  /// Why the workers of attached sessions cannot start attempts, according to their heartbeats.
+  var problems: [RecordID: String] = [:]
   private var lastRenewal: UInt64 = 0
 
   mutating func add(_ renewal: @escaping (Bool) -> Void) -> RenewalID {
@@ -25,6 +27,7 @@ extension Node {
     session: RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool = false, sink: SessionSink
   ) {
     let earlier = sessions.sinks.updateValue(sink, forKey: session)
+    sessions.problems[session] = nil
     earlier?.ended(.replaced)
     guard isLeading else {
       sessions.sinks[session] = nil
@@ -38,6 +41,7 @@ extension Node {
   /// again.
   public func detach(session: RecordID) {
     guard sessions.sinks.removeValue(forKey: session) != nil else { return }
+    sessions.problems[session] = nil
     step(.detach(session: session))
   }
 
@@ -61,6 +65,7 @@ extension Node {
 
   func sessionEnded(_ session: RecordID, _ reason: SessionEndReason) {
     guard let sink = sessions.sinks.removeValue(forKey: session) else { return }
+    sessions.problems[session] = nil
     switch reason {
     case .closed: sink.ended(.closed)
     case .notLeader(let leader): sink.ended(.leaderChanged(leader))

@@ -35,6 +35,15 @@ extension Findings {
     warning(about: .expiringToken, facts.alerts?.tokens.map(\.principal), "Also expiring")
   }
 
+  /// Returns nil unless a worker has told the leader that it cannot start attempts.
+  var starts: Finding? {
+    let problems = facts.leaderWarnings.filter { $0.code == .workerFailed }.map(\.message)
+    guard !problems.isEmpty else { return nil }
+    return .bad(
+      problems.joined(separator: "; "),
+      "fix the cause, and the worker resumes by itself; 'clusterctl worker list' shows all workers")
+  }
+
   /// Returns nil if the node has no built-in worker, or if that worker passed all of its startup
   /// tests.
   var trial: Finding? {

@@ -14,6 +14,7 @@ struct Findings {
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
       keys?.of("", "keys"), secretKeys?.of("", "secrets"),
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
+      starts?.of("", "starts"),
       isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
       notices?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
       backup?.of("", "backup"),

@@ -106,6 +106,7 @@ final class WorkStream {
         lastGrant: request.lastGrant)
     case .beat(let beat):
       node.renewToken(of: call)
+      node.note(problem: beat.problem, of: session)
       let sequence = request.sequence
       node.renew(
         session: session, lastGrant: request.lastGrant, held: beat.held.map { RecordID($0.token) }
@@ -116,7 +117,8 @@ final class WorkStream {
         send(
           .beat(
             WorkResponse.Beat(
-              confirmedSequence: sequence, capabilities: node.capabilities(of: session)))
+              confirmedSequence: sequence, capabilities: node.capabilities(of: session),
+              machineVersion: node.machineVersion))
         )
       }
     case .capabilities(let capabilities): set(capabilities, of: session)

@@ -5,7 +5,7 @@ internal import StateMachine
 internal import Units
 
 /// Implements `ListWorkers`. The list is replicated, but only the leader knows whether the workers
-/// are requesting work.
+/// are requesting work, and why not.
 struct WorkerList {
   let context: ServiceContext
   private var node: Node { context.node }
@@ -53,8 +53,9 @@ struct WorkerList {
       else { return completion(list) }
       var list = list
       for index in list.workers.indices {
-        list.workers[index].seenTime =
-          known.workers.first { $0.id == list.workers[index].id }?.seenTime
+        let worker = known.workers.first { $0.id == list.workers[index].id }
+        list.workers[index].seenTime = worker?.seenTime
+        list.workers[index].problem = worker?.problem ?? ""
       }
       completion(list)
     }
@@ -67,6 +68,8 @@ struct WorkerList {
     for index in list.workers.indices {
       list.workers[index].seenTime =
         idle.first { $0.session.text == list.workers[index].id }.map { now - $0.span }
+      list.workers[index].problem =
+        RecordID(text: list.workers[index].id).flatMap { node.workerProblems[$0] } ?? ""
     }
     return list
   }

@@ -20,7 +20,7 @@ struct AttemptFileThreads: Sendable {
   }
 
   func submit(for token: UInt64, _ task: @escaping @Sendable () -> Void) {
-    forward(token) { _ in task() }
+    forward(to: queue(for: token)) { _ in task() }
   }
 
   /// Like `submit`, but returns the result. The task does not run if the pool is shutting down.
@@ -28,10 +28,24 @@ struct AttemptFileThreads: Sendable {
     for token: UInt64, eventLoop: any EventLoop, _ task: @escaping @Sendable () throws -> Value
   ) -> EventLoopFuture<Value> {
     let promise = eventLoop.makePromise(of: Value.self)
-    forward(token) { isActive in
+    forward(to: queue(for: token)) { isActive in
       promise.completeWith(isActive ? Result(catching: task) : .failure(CancellationError()))
     }
     return promise.futureResult
+  }
+
+  /// Runs a task on the main file thread after all earlier tasks. Later tasks do not wait meanwhile.
+  func runAfterAll<Value: Sendable>(
+    eventLoop: any EventLoop, _ task: @escaping @Sendable () throws -> Value
+  ) -> EventLoopFuture<Value> {
+    let passes = queues.map { queue in
+      let promise = eventLoop.makePromise(of: Void.self)
+      forward(to: queue) { _ in promise.succeed() }
+      return promise.futureResult
+    }
+    return EventLoopFuture.andAllSucceed(passes, on: eventLoop).flatMap {
+      main.runIfActive(eventLoop: eventLoop, task)
+    }
   }
 
   /// Makes later tasks, those of the main file thread, and its shutdown wait for all earlier tasks.
@@ -41,10 +55,15 @@ struct AttemptFileThreads: Sendable {
     }
   }
 
-  private func forward(_ token: UInt64, _ task: @escaping @Sendable (_ isActive: Bool) -> Void) {
+  /// The token is hashed, because a worker may receive only every second or third token.
+  private func queue(for token: UInt64) -> DispatchQueue {
+    queues[Int(token.hashValue.magnitude % UInt(queues.count))]
+  }
+
+  private func forward(
+    to queue: DispatchQueue, _ task: @escaping @Sendable (_ isActive: Bool) -> Void
+  ) {
     main.submit { state in
-      // The token is hashed, because a worker may receive only every second or third token.
-      let queue = queues[Int(token.hashValue.magnitude % UInt(queues.count))]
       if state == .active { queue.async { task(true) } } else { queue.sync { task(false) } }
     }
   }

@@ -24,6 +24,8 @@ final class BundleStore: Sendable {
   private let compared = Mutex<[String: Hash128]>([:])
   /// The disk usage of each entry of `root` at the last survey. Entries never change.
   private let sizes = Mutex<[String: ByteCount]>([:])
+  /// Increases with each file that is unpacked or synced, which tells a slow disk from a hung one.
+  let writtenFiles = Atomic(0)
 
   init(root: String, unpacker: @escaping BundleUnpacker) throws {
     try HostFiles.makeDirectories(root)
@@ -150,7 +152,7 @@ final class BundleStore: Sendable {
     guard let tree = FileTree(top), let treeHash = tree.hash() else {
       throw Unreadable(description: "cannot read back the files that were written to \(top)")
     }
-    try tree.sync()
+    try tree.sync { writtenFiles.add(1, ordering: .relaxed) }
     // Another call may have unpacked the same bundle in the meantime.
     if isIntact(target) { return }
     if isUnpacked(target) {
@@ -184,6 +186,7 @@ final class BundleStore: Sendable {
       var folder = entry.isDirectory ? path : BundleStore.parent(of: path)
       if !directories.contains(folder) { try HostFiles.makeDirectories(folder) }
       while directories.insert(folder).inserted { folder = BundleStore.parent(of: folder) }
+      writtenFiles.add(1, ordering: .relaxed)
       if entry.isDirectory { return }
       try HostFiles.write(to: path, mode: 0o400) { try piece() }
       // Jobs of other users must be able to read the file, whatever the worker's umask is.

@@ -81,6 +81,8 @@ final class Compilations {
     running.values.compactMap { $0.request.bundle.split(separator: "/").last.map(String.init) }
   }
 
+  func isAwaited(by token: UInt64) -> Bool { running.values.contains { $0.waiting[token] != nil } }
+
   /// Fails an attempt that must stop immediately. The compiler continues, so that the next attempt
   /// can use its output.
   func stopWaiting(_ token: UInt64) {

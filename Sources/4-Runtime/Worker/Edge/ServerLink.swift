@@ -20,6 +20,8 @@ final class ServerLink {
   private var generation = 0
   /// The details of the status that ended the last stream.
   private(set) var lastFailure: Failure?
+  /// Increases with each part of a bundle, which tells a slow download from a hung one.
+  private(set) var downloadedParts = 0
   var onMessage: ((WorkResponse) -> Void)?
   var onEnd: ((_ reason: String, _ isExpired: Bool, _ refusal: WorkerInput.Refusal?) -> Void)?
 
@@ -108,7 +110,10 @@ final class ServerLink {
   func download(_ hash: String, completion: @escaping (Result<Bytes, Failure>) -> Void) {
     let download = BundleDownload()
     let handlers = ClientStreamHandlers(
-      onMessage: { bytes in download.add(bytes, limit: ServerLink.maxBundle) },
+      onMessage: { [weak self] bytes in
+        self?.downloadedParts += 1
+        download.add(bytes, limit: ServerLink.maxBundle)
+      },
       onEnd: { reply in
         if let problem = download.problem { return completion(.failure(problem)) }
         guard reply.status.isOK else {

@@ -7,6 +7,9 @@ import Units
 /// event loop.
 final class SupervisorLink {
   private let eventLoop: any EventLoop
+  let permits: StartPermits
+  /// The pid of the latest supervisor.
+  private(set) var pid: Int32 = 0
   private var channel: (any Channel)?
   /// Commands that were sent before the pipes were open.
   private var queuedCommands: [SupervisorCommand] = []
@@ -14,7 +17,8 @@ final class SupervisorLink {
   /// Called once when the supervisor has exited.
   var onEnd: (() -> Void)?
 
-  init(eventLoop: any EventLoop) {
+  init(eventLoop: any EventLoop) throws {
+    permits = try StartPermits.create()
     self.eventLoop = eventLoop
   }
 
@@ -22,8 +26,9 @@ final class SupervisorLink {
   func start(_ options: WorkerOptions) throws {
     let process = try SupervisorProcess(
       program: options.supervisor, directory: options.directory, hiding: options.hidden,
-      isolates: options.rules.isolation != .off)
+      isolates: options.rules.isolation != .off, permits: permits)
     let pid = process.pid
+    self.pid = pid
     let pipes = process.releaseDescriptors()
     let handler = NIOLoopBound(ReportHandler(self, pid: pid), eventLoop: eventLoop)
     NIOPipeBootstrap(group: eventLoop)

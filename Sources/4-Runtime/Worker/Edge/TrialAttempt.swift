@@ -13,7 +13,7 @@ public struct TrialFailure: Error, CustomStringConvertible {
 
 /// An empty command that a worker runs before it accepts any work, with the same user, isolation
 /// and control groups as jobs. Without this check, a host that cannot start jobs would accept and
-/// fail all of them.
+/// fail all of them. The trial is repeated when an attempt is slow to start (see `StartWatch`).
 struct TrialAttempt: Sendable {
   /// The trial's attempt number. It cannot collide with others, because tokens count up from 1 and
   /// compilations count down from the maximum.
@@ -32,17 +32,15 @@ struct TrialAttempt: Sendable {
       scratch: try scratch.make(TrialAttempt.number),
       deadline: BootClock.now + TrialAttempt.timeout,
       grace: .zero)
+    try HostFiles.write(
+      [0], to: scratch.directory(of: TrialAttempt.number) + "/payload", mode: 0o600)
     start.user = try rules.user(of: Launch())
     start.sandbox = try rules.sandbox(of: Lease())
-    (start.isCommand, start.beyondLease) = (true, TrialAttempt.timeout)
+    (start.isCommand, start.ignoresLease) = (true, true)
     start.limits.output = .kibibytes(1)
   }
 
-  /// The commands that start the trial. The supervisor starts attempts only under a lease, and the
-  /// trial's lease ends right after the start so that it covers no real attempt.
-  var commands: [SupervisorCommand] {
-    [.lease(until: start.deadline), .start(start), .lease(until: BootClock.now)]
-  }
+  var command: SupervisorCommand { .start(start) }
 
   /// Returns the result once the trial has ended. Ignores reports about other attempts.
   mutating func receive(_ report: SupervisorReport) -> Result<Void, TrialFailure>? {

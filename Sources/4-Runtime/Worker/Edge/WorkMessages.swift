@@ -5,7 +5,7 @@ import Units
 extension WorkerMessage {
   /// Returns the request to send. `hello` supplies the worker's identity, which the state does not
   /// know.
-  func request(_ hello: Hello) -> WorkRequest {
+  func request(_ hello: Hello, problem: String? = nil) -> WorkRequest {
     var request = WorkRequest(sequence: sequence, lastGrant: lastGrant)
     switch body {
     case .hello(let session, let held, let unanswered):
@@ -16,7 +16,9 @@ extension WorkerMessage {
       hello.unanswered = unanswered
       request.message = .hello(hello)
     case .credit(let count): request.message = .credit(WorkRequest.Credit(count: count))
-    case .beat(let held): request.message = .beat(WorkRequest.Beat(held: held))
+    case .beat(let held):
+      request.message = .beat(
+        WorkRequest.Beat(held: held, problem: problem?.withoutNUL.prefix(bytes: 512) ?? ""))
     case .goodbye: request.message = .goodbye(WorkRequest.Goodbye(reason: "drained"))
     case .change(.end(let endReport)): request.message = endReport.message
     case .change(.log(let part)): request.message = .log(part.chunk)

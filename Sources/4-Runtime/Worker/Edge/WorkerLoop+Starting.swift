@@ -9,6 +9,8 @@ import Units
 
 /// Prepares an attempt's secrets, program and files, starts it, and removes the files afterwards.
 extension WorkerLoop {
+  static let stoppedBeforeStart = "the attempt was stopped before it started"
+
   private var hidesFiles: Bool {
     hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
   }
@@ -83,6 +85,10 @@ extension WorkerLoop {
   }
 
   private func prepare(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
+    guard preparing[plan.grant.token] == false else {
+      let refusal = HandlerProgram.Refusal(description: WorkerLoop.stoppedBeforeStart)
+      return prepared(plan.grant.token, .failure(refusal))
+    }
     if let number = processes.number(for: plan.grant.token) {
       return prepareCall(plan, number, scratch)
     }
@@ -94,7 +100,6 @@ extension WorkerLoop {
       case .failure(let error): self?.prepared(token, .failure(error))
       }
     }
-    if preparing[token] != false { handlersDirectory.stopWaiting(token) }
   }
 
   private func prepare(_ plan: HandlerPlan, _ program: HandlerProgram?, _ scratch: ScratchSpace) {
@@ -155,8 +160,10 @@ extension WorkerLoop {
   private func prepared(_ token: UInt64, _ result: Result<HandlerStart, any Error>) {
     let isUnwanted = preparing.removeValue(forKey: token) ?? true
     switch result {
-    case .success(let start) where !isUnwanted:
+    case .success(var start) where !isUnwanted:
       guard let lease = leases[token] else { return clear(token) }
+      start.permit = supervisor.permits.issue()
+      permits[token] = start.permit
       apply(processes.start(start, lease, now: BootClock.now))
       let hidden = hidesFiles || start.sandbox != nil ? options.hidden + [options.directory] : []
       feed(.surroundings(token: token, HostHint.Surroundings(start, hiddenPaths: hidden)))
@@ -164,17 +171,29 @@ extension WorkerLoop {
       stops.neverRan(token)
       // The directory may have been created after the token was cleared.
       clear(token)
-      feed(.report(.refused(attempt: token, message: "the attempt was stopped before it started")))
+      feed(.report(.refused(attempt: token, message: WorkerLoop.stoppedBeforeStart)))
     case .failure(let error as InvalidParameters) where !isUnwanted:
       feed(.invalidParameters(token: token, error.description))
     case .failure(let error): feed(.report(.refused(attempt: token, message: "\(error)")))
     }
   }
 
+  func stopPreparing(_ token: UInt64) {
+    preparing[token] = true
+    requests.stopWaiting(token)
+    handlersDirectory.stopWaiting(token)
+    compilations.stopWaiting(token)
+  }
+
+  func dropPermit(of token: UInt64) {
+    if let permit = permits.removeValue(forKey: token) { _ = supervisor.permits.take(permit) }
+  }
+
   func clear(_ token: UInt64) {
     guard let scratch else { return }
     // The state has removed the attempt, so it must not be started.
-    if preparing[token] != nil { preparing[token] = true }
+    if preparing[token] != nil { stopPreparing(token) }
+    dropPermit(of: token)
     stops.runEnded(token, in: scratch.directory(of: token))
     // The files of a reused process are removed when that process ends.
     if processes.number(for: token) == nil, !processes.contains(token) { removeFiles(of: token) }

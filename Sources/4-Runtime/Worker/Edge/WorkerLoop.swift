@@ -16,8 +16,8 @@ public final class WorkerLoop {
   private let pool: NIOThreadPool
   let files: AttemptFileThreads
   let logger: Logger
-  private let server: ServerLink
-  private let supervisor: SupervisorLink
+  let server: ServerLink
+  let supervisor: SupervisorLink
   let bundles: BundleStore
   private let cache: BundleCache
   let shortPaths: ShortPaths
@@ -31,12 +31,13 @@ public final class WorkerLoop {
   /// The time from which a Python function causes the next check for a new interpreter.
   var nextByteCodeCheck = Monotonic.zero
   var processes: ProcessPool
-  private(set) var scratch: ScratchSpace?
-  /// The running trial attempt, and the supervisor's report, which is held back until the trial
-  /// ends.
-  private var trial: (attempt: TrialAttempt, ready: SupervisorReport)?
-  /// The reason why the latest trial attempt failed, so that each cause is logged only once.
-  private var trialFailure: String?
+  var scratch: ScratchSpace?
+  var trials: Trials
+  /// The permits of the attempts that were sent to the supervisor, by token.
+  var permits: [UInt64: UInt64] = [:]
+  /// Whether the cluster behind the current stream is new enough for `Beat.problem`.
+  private var sendsProblem = false
+  private(set) var isClosed = false
   private(set) var state: WorkerState
   private(set) var hello: Hello
   private(set) var traces: AttemptTraces
@@ -48,14 +49,14 @@ public final class WorkerLoop {
   private var isStepping = false
   private var timer: Scheduled<Void>?
   /// Increases whenever a supervisor becomes ready or exits.
-  private var supervisorGeneration = 0
+  private(set) var supervisorGeneration = 0
   /// Called once, on the event loop, when the worker has finished draining.
   public var onFinish: (() -> Void)?
   /// Called once, on the event loop, with the result of the first trial attempt. After a failure,
   /// the worker accepts no work and repeats the trial until it succeeds.
   public var onTrial: ((Result<Void, any Error>) -> Void)?
-  /// Called on the event loop after every trial attempt, and with nil when the supervisor must be
-  /// replaced.
+  /// Called on the event loop after each trial attempt of a new supervisor, and with nil when the
+  /// supervisor must be replaced.
   public var onTrialReport: ((TrialReport?) -> Void)?
 
   /// Creates the worker and its directory, which blocks on disk I/O.
@@ -74,7 +75,8 @@ public final class WorkerLoop {
     self.logger = logger
     server = ServerLink(channel, hasSpans: options.tracer != nil)
     traces = AttemptTraces(options.tracer, logger)
-    supervisor = SupervisorLink(eventLoop: eventLoop)
+    trials = Trials(watch: StartWatch(options.startLimits))
+    supervisor = try SupervisorLink(eventLoop: eventLoop)
     bundles = try BundleStore(root: options.directory + "/bundles", unpacker: unpacker)
     cache = BundleCache(
       store: bundles, limits: options.bundleLimits, server: server, pool: pool,
@@ -141,6 +143,8 @@ public final class WorkerLoop {
 
   /// Stops immediately. The supervisor kills all running attempts, and the session is lost.
   public func close() {
+    isClosed = true
+    trials.timer?.cancel()
     timer?.cancel()
     _ = requests.abandon() + handlersDirectory.abandon()
     cache.close()
@@ -163,6 +167,11 @@ public final class WorkerLoop {
   private func received(_ message: WorkResponse) {
     if case .lease(let lease) = message.message, leases[lease.token] == nil {
       leases[lease.token] = lease
+      watchStarts()
+    }
+    if case .beat(let beat) = message.message, !sendsProblem, beat.machineVersion >= 11 {
+      sendsProblem = true
+      if let problem = state.problem { feed(.problem(problem)) }
     }
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     capabilities.received(message)
@@ -187,7 +196,9 @@ public final class WorkerLoop {
     }
     stops.processes.supervisorEnded()
     processes.removeAll()
-    trial = nil
+    (trials.stage, trials.ready) = (.awaitingSupervisor, nil)
+    trials.watch.trialBegan(now: BootClock.now)
+    watchStarts()
     onTrialReport?(nil)
     onTrial.take()?(.failure(TrialFailure("the supervisor process exited")))
     feed(.supervisorEnded)
@@ -197,10 +208,7 @@ public final class WorkerLoop {
     if compilations.receive(report) || stops.processes.receive(report) { return }
     if case .refused(let token, _) = report { stops.neverRan(token) }
     recovery.reported(report, leases: leases)
-    if let result = trial?.attempt.receive(report), let ready = trial.take()?.ready {
-      clear(TrialAttempt.number)
-      return trialEnded(result.mapError { $0 }, ready)
-    }
+    if trialReceived(report) { return }
     guard case .ready(let enforced, let unenforced, let features) = report else {
       return feed(.report(report))
     }
@@ -214,7 +222,9 @@ public final class WorkerLoop {
     }
     supervisorGeneration += 1
     capabilities.prepare(features) { [weak self, generation = supervisorGeneration] in
-      if generation == self?.supervisorGeneration { self?.clearScratch(report, generation) }
+      guard let self, generation == supervisorGeneration else { return }
+      trials.ready = report
+      beginTrial()
     }
   }
 
@@ -232,60 +242,6 @@ public final class WorkerLoop {
     }
     let remedy = "run them in a separate 'clusterd worker' under another user"
     return warnings + ["handlers can read this node's key: \(remedy)"]
-  }
-
-  /// Clears the scratch directory, which no attempt writes to any longer, and starts the trial
-  /// attempt. The state is told that the supervisor is ready only afterwards, so that it accepts no
-  /// attempts earlier.
-  private func clearScratch(_ ready: SupervisorReport, _ generation: Int) {
-    let root = options.directory + "/scratch"
-    let (shortPaths, logger, rules) = (shortPaths, logger, options.rules)
-    files.addBarrier()
-    pool.runIfActive(eventLoop: eventLoop) {
-      let space = try ScratchSpace(root: root)
-      shortPaths.removeAll(in: root)
-      if let text = shortPaths.warning(about: HandlerPlan.work, in: root) {
-        logger.warning("\(text)")
-      }
-      return (space, try TrialAttempt(rules, in: space))
-    }
-    .assumeIsolated()
-    .whenComplete { [weak self] result in
-      guard let self, generation == supervisorGeneration else { return }
-      switch result {
-      case .success(let (space, attempt)):
-        scratch = space
-        for sentence in space.leftBehind {
-          logger.warning("leftover files from an earlier worker: \(sentence)")
-        }
-        guard let attempt else { return trialEnded(.success(()), ready) }
-        trial = (attempt, ready)
-        for command in attempt.commands { supervisor.send(command) }
-      case .failure(let error): trialEnded(.failure(TrialFailure("\(error)")), ready)
-      }
-    }
-  }
-
-  private func trialEnded(_ result: Result<Void, any Error>, _ ready: SupervisorReport) {
-    onTrialReport?(TrialReport(result, ready))
-    if let report = onTrial.take() {
-      report(result)
-      // The caller reports this failure.
-      if case .failure(let error) = result { trialFailure = "\(error)" }
-    }
-    guard case .failure(let error) = result else {
-      if trialFailure.take() != nil { logger.notice("a trial attempt succeeded; accepting jobs") }
-      stops.supervisorReady(scratch)
-      return feed(.report(ready))
-    }
-    if trialFailure != "\(error)" {
-      logger.error("\(error); the worker accepts no jobs and retries every 5 seconds")
-    }
-    trialFailure = "\(error)"
-    eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) {
-      [weak self, generation = supervisorGeneration] in
-      if generation == self?.supervisorGeneration { self?.clearScratch(ready, generation) }
-    }
   }
 
   func feed(_ input: WorkerInput) {
@@ -324,13 +280,14 @@ public final class WorkerLoop {
     switch action {
     case .connect:
       capabilities.streamChanged()
+      sendsProblem = false
       server.open()
     case .disconnect: server.abandon()
     case .prefer(let address): server.prefer(address)
     case .send(let message):
       // The cluster must know what the worker can run before it grants any lease.
       if case .credit = message.body { capabilities.announceIfDifferent() }
-      server.send(message.request(hello))
+      server.send(message.request(hello, problem: sendsProblem ? state.problem : nil))
     case .fetch(let bundle): fetch(bundle)
     case .start(let grant, let deadline): start(grant, deadline)
     case .command(let command): self.command(command)
@@ -354,10 +311,9 @@ public final class WorkerLoop {
 
   private func command(_ command: SupervisorCommand) {
     if case .terminate(let token, _) = command, preparing[token] != nil {
-      preparing[token] = true
-      requests.stopWaiting(token)
-      handlersDirectory.stopWaiting(token)
-      return compilations.stopWaiting(token)
+      stopPreparing(token)
+      // A file thread cannot be interrupted and may hang, so the attempt ends without waiting for it.
+      return feed(.report(.refused(attempt: token, message: WorkerLoop.stoppedBeforeStart)))
     }
     if let command = processes.translate(command) { supervisor.send(command) }
   }
@@ -367,7 +323,9 @@ public final class WorkerLoop {
       switch effect {
       case .send(let command): supervisor.send(command)
       case .report(let report): reported(report)
-      case .restart(let token): feed(.restart(token: token))
+      case .restart(let token):
+        dropPermit(of: token)
+        feed(.restart(token: token))
       case .removeFiles(let number): removeFiles(of: number)
       }
     }

@@ -38,6 +38,7 @@ public struct WorkerOptions: Sendable {
   /// Records the trace spans of attempts. Nil if tracing is off.
   public var tracer: Tracer?
   var bundleLimits = BundleLedger.Limits()
+  var startLimits = StartWatch.Limits()
 
   public static let defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 

@@ -98,7 +98,7 @@ public struct WorkerRules: Sendable {
     try withSupervisor("/proc/self/exe", in: directory) { supervisor in
       guard var trial = try TrialAttempt(self, in: ScratchSpace(root: directory + "/scratch"))
       else { return }
-      for command in trial.commands { try supervisor.send(command) }
+      try supervisor.send(trial.command)
       while let report = try supervisor.receive(within: TrialAttempt.timeout * 2) {
         if let result = trial.receive(report) { return try result.get() }
       }

@@ -24,7 +24,7 @@ struct ProcessPool: Sendable {
     /// `start.secretFiles` has all secrets of a function.
     init(_ start: HandlerStart, _ lease: Lease) {
       var fixed = start
-      (fixed.attempt, fixed.deadline, fixed.payload) = (0, .zero, [])
+      (fixed.attempt, fixed.permit, fixed.deadline, fixed.payload) = (0, 0, .zero, [])
       (fixed.arguments, fixed.environment, fixed.readable) = ([], [], [])
       (self.start, config, masking) = (fixed, lease.config, lease.masking)
     }
@@ -123,8 +123,9 @@ struct ProcessPool: Sendable {
     processes[number]?.attempts += 1
     processes[number]?.environment = start.environment
     let changes = ProcessPool.changes(from: process.environment, to: start.environment)
-    let call = HandlerCall(
+    var call = HandlerCall(
       process: number, variables: changes, payload: start.payload, deadline: start.deadline)
+    call.permit = start.permit
     return [.send(.call(call))]
   }
 

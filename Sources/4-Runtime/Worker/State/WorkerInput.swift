@@ -41,6 +41,10 @@ enum WorkerInput: Hashable, Sendable {
   case invalidParameters(token: UInt64, String)
   /// The attempt cannot run in the reused process that it was given, and its function was not called.
   case restart(token: UInt64)
+  /// The attempt has not started, for the given reason, and the worker has ensured that it never will.
+  case withdrawn(token: UInt64, String)
+  /// The reason why this host cannot start attempts, or nil if it can again.
+  case problem(String?)
   case launcherStop(token: UInt64, StopStatus)
   case bundleReady(String)
   /// `isFinal` is true if retrying would not help.

@@ -15,6 +15,7 @@ extension WorkerState {
     attempts.append(Attempt(grant: grant, phase: phase, now: now))
     let index = attempts.count - 1
     if drainUntil != nil { return interrupt(index, now, &actions) }
+    if let problem { return withdraw(grant.token, problem, now, &actions) }
     guard unenforced != nil else {
       return conclude(
         index, .notStarted("the worker's supervisor process is not ready"), now,
@@ -150,6 +151,15 @@ extension WorkerState {
     }
   }
 
+  /// Hands back an attempt that has not started.
+  mutating func withdraw(
+    _ token: UInt64, _ cause: String, _ now: Monotonic, _ actions: inout [WorkerAction]
+  ) {
+    guard let index = attemptIndex(of: token), !attempts[index].isOver else { return }
+    actions.append(.clear(token: token))
+    conclude(index, .notStarted("not started because \(cause)"), now, &actions)
+  }
+
   /// Kills an attempt whose lease this worker has lost. An attempt that never ran is removed
   /// immediately, and any other when the supervisor reports its end.
   mutating func killVoid(_ index: Int, _ actions: inout [WorkerAction]) {
@@ -175,6 +185,7 @@ extension WorkerState {
       supervisorReady(unenforced, now, &actions)
     case .started(let token, _):
       guard let index = attemptIndex(of: token) else { return }
+      attempts[index].hasStarted = true
       attempts[index].lastActivity = now
     case .warning(let token, let message):
       guard let index = attemptIndex(of: token), attempts[index].phase == .running else { return }

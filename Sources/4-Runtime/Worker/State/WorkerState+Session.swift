@@ -37,8 +37,9 @@ extension WorkerState {
     nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
     // `Hello` has renewed the session, so the lease counts from when it was sent.
     renew(until: since + ttl, &actions)
-    // If `Welcome` arrived late, little of the lease remains, so renew it now.
-    if leaseUntil <= nextBeatTime + TimeSpan(microseconds: ttl.microseconds / 3) {
+    // If `Welcome` arrived late, little of the lease remains, so renew it now. A new leader must also
+    // learn of a problem.
+    if problem != nil || leaseUntil <= nextBeatTime + TimeSpan(microseconds: ttl.microseconds / 3) {
       nextBeatTime = now
     }
 
@@ -208,7 +209,8 @@ extension WorkerState {
   mutating func sendCredit(_ actions: inout [WorkerAction]) {
     guard link == .open else { return }
     let acceptsLeases =
-      drainUntil == nil && unenforced != nil && changes.count < settings.maxChanges
+      drainUntil == nil && unenforced != nil && problem == nil
+      && changes.count < settings.maxChanges
     // An attempt keeps its slot until its last lines are sent, which bounds the number of queued
     // lines.
     let busy = attempts.count { !$0.isOver || $0.log.oldest != nil }

@@ -77,6 +77,8 @@ struct WorkerState: Sendable {
     let start: Monotonic
     let deadline: Monotonic
     var stop: Stop?
+    /// Whether the supervisor has reported that the program is running.
+    var hasStarted = false
     var log: AttemptLog
     var surroundings = HostHint.Surroundings()
     /// The number of log bytes that the server has accepted.
@@ -165,6 +167,8 @@ struct WorkerState: Sendable {
   var leaseUntil = Monotonic.zero
   /// The limits that this host cannot enforce, or nil while no supervisor is ready.
   var unenforced: [String]?
+  /// The reason why the worker accepts no leases until a trial attempt passes.
+  var problem: String?
   var hostFeatures: Set<WorkerFeature> = []
   /// The wall-clock time of the current step.
   private(set) var wall = Instant.epoch
@@ -219,6 +223,9 @@ struct WorkerState: Sendable {
         outcome: .failed, error: message, reason: "INVALID_PARAMETERS", retryRequest: .final)
       conclude(index, failure, now, &actions)
     case .restart(let token): restart(token, now, &actions)
+    case .withdrawn(let token, let cause): withdraw(token, cause, now, &actions)
+    // Heartbeats carry the problem to the leader.
+    case .problem(let text): (problem, nextBeatTime) = (text, now)
     case .launcherStop(let token, let status): unstopped[token] = status == .done ? nil : status
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):

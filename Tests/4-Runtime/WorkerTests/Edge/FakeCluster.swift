@@ -37,6 +37,11 @@ final class FakeCluster: Sendable {
     var progress: [ProgressReport] = []
     var ttl = TimeSpan.zero
     var beats = 0
+    var machineVersion: UInt32 = 11
+    /// The `problem` of each beat.
+    var problems: [String] = []
+    var problem: String { problems.last ?? "" }
+    var startLimits = StartWatch.Limits()
     var leases: [Lease] = []
     var credit: UInt32 = 0
     var grants: UInt64 = 0
@@ -94,9 +99,12 @@ final class FakeCluster: Sendable {
         let inFlight = UInt32(sentGrants.count { $0 > request.lastGrant })
         credit = more.count - min(more.count, inFlight)
         sendLeases()
-      case .beat:
+      case .beat(let beat):
+        problems.append(beat.problem)
         beats += 1
-        send(.beat(WorkResponse.Beat(confirmedSequence: request.sequence)))
+        send(
+          .beat(
+            WorkResponse.Beat(confirmedSequence: request.sequence, machineVersion: machineVersion)))
       case .complete(let complete): if answer(request) { completed.append(complete) }
       case .fail(let fail): if answer(request) { failed.append(fail) }
       case .progress(let report): if answer(request) { progress.append(report) }
@@ -159,6 +167,7 @@ final class FakeCluster: Sendable {
     _ scripts: [String: String] = [:], hiding hidden: [String] = [],
     in folder: String = "", bundleLimits: BundleLedger.Limits = BundleLedger.Limits(),
     ttl: TimeSpan = .seconds(60),
+    startLimits: StartWatch.Limits = .init(trial: .hours(1), stall: .hours(1)),
     prepare: (String) throws -> Void = { _ in }, _ body: (FakeCluster) async throws -> Void
   ) async throws {
     let temporary = try TemporaryDirectory()
@@ -178,7 +187,8 @@ final class FakeCluster: Sendable {
     }
     try prepare(directory)
     let cluster = FakeCluster(loop: group.next(), directory: directory)
-    try await cluster.open(handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits, ttl)
+    try await cluster.open(
+      handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits, startLimits, ttl)
     do {
       try await body(cluster)
     } catch {
@@ -189,11 +199,13 @@ final class FakeCluster: Sendable {
   }
 
   private func open(
-    _ handlers: String, _ hidden: [String], _ bundleLimits: BundleLedger.Limits, _ ttl: TimeSpan
+    _ handlers: String, _ hidden: [String], _ bundleLimits: BundleLedger.Limits,
+    _ startLimits: StartWatch.Limits, _ ttl: TimeSpan
   ) async throws {
     let address = try await loop.flatSubmit {
       let state = State()
       state.ttl = ttl
+      state.startLimits = startLimits
       var router = Router()
       router.stream("/carillon.v1.WorkerService/Work") { [weak state] in state?.serve($0) }
       router.serverStream("/carillon.v1.ModuleService/DownloadBundle") { [weak state] in
@@ -243,6 +255,7 @@ final class FakeCluster: Sendable {
       options.handlers = handlers
       options.hidden = state.hidden
       options.bundleLimits = state.bundleLimits
+      options.startLimits = state.startLimits
       options.supervisor = Products.sandboxHost
       let channel = ClusterChannel(
         turn: Turn(eventLoop: loop), addresses: [address], options: ClientOptions(), seed: 1)

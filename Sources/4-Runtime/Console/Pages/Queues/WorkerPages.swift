@@ -10,10 +10,12 @@ enum WorkerPages {
       ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
     let absent = try await HostPages.readAbsent(visit)
     let table = try await table(list.workers, hosts: absent.hosts, visit)
-    let free = list.workers.filter { $0.state == .active && !$0.isAway(among: absent.hosts) }
-      .reduce(0) {
-        $0 + max(0, Int($1.capacity) - Int($1.busy))
-      }
+    let free = list.workers.filter {
+      $0.state == .active && $0.problem.isEmpty && !$0.isAway(among: absent.hosts)
+    }
+    .reduce(0) {
+      $0 + max(0, Int($1.capacity) - Int($1.busy))
+    }
     let isWhole = listing.pageToken.isEmpty && list.nextPageToken.isEmpty
     let summary =
       "\(list.workers.count.of("worker")) with \(free.of("idle slot"))\(isWhole ? "" : " on this page")"
@@ -59,6 +61,9 @@ enum WorkerPages {
       let idle: HTML? = worker.seenTime.map {
         Badge.html("Not polling for work", .warning) + " since \(HTML.time($0))"
       }
+      let problem: HTML? =
+        worker.problem.isEmpty
+        ? nil : Badge.html("Cannot start jobs", .warning) + HTML.text(" \(worker.problem)")
       let slots: HTML = """
         <meter aria-label="Busy" value="\(worker.busy)" max="\(max(1, worker.capacity))"></meter> \
         \(worker.busy) of \(worker.capacity) busy
@@ -74,7 +79,7 @@ enum WorkerPages {
           worker.isAway(among: hosts) ? Badge.html("AWAY", .warning) : Badge.html(worker.state),
           slots,
           .line(
-            idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
+            problem ?? idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
             .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
             + (showsFeatures ? abilities(worker) : ""),
           // Without a placeholder, the column would appear and disappear with each short run.

@@ -39,7 +39,7 @@ struct WorkerList: ListCommand {
     Printer(format: cluster.output).list(workers.items, names: \.name, footer: absent) {
       workers, isWide in
       let now = TimeText.now()
-      let hasNotes = workers.contains { $0.drain?.note.isEmpty == false }
+      let hasNotes = workers.contains { !$0.note.isEmpty }
       let hasBuilds = workers.contains { !WorkerList.builds(of: $0).isEmpty }
       var columns: [Table.Column] = [
         .init("WORKER"), .init("STATE"), .init("BUSY", .right), .init("QUEUES"), .init("SINCE"),
@@ -53,7 +53,7 @@ struct WorkerList: ListCommand {
         let idle = worker.seenTime.map { "not polling for \(TimeText.duration(now - $0))" }
         let capabilities = worker.capabilities ?? Capabilities()
         var cells: [String] = [
-          worker.name, idle ?? worker.state.protoName?.lowercased() ?? "",
+          worker.name, worker.problem.isEmpty ? idle ?? worker.stateText : worker.stateText,
           "\(worker.busy)/\(worker.capacity)",
           worker.queues.isEmpty ? "all" : worker.queues.joined(separator: ","),
           worker.createTime.map { TimeText.moment($0, now: now) } ?? "", worker.softwareVersion,
@@ -64,7 +64,7 @@ struct WorkerList: ListCommand {
           cells.append(capabilities.features.joined(separator: ","))
           cells.append(worker.labels.map { "\($0.key)=\($0.value)" }.joined(separator: ","))
         }
-        if hasNotes { cells.append(worker.drain?.note ?? "") }
+        if hasNotes { cells.append(worker.note) }
         if hasBuilds { cells.append(WorkerList.builds(of: worker)) }
         table.add(cells)
       }

@@ -15,8 +15,13 @@ struct WorkerGet: ClusterCommand {
   @Argument(help: "The name or session ID of the worker.") var worker: String
 
   func run(on cluster: Cluster) async throws {
-    let found: Worker = try await cluster.read(
+    var found: Worker = try await cluster.read(
       Methods.WorkerService.getWorker, GetWorkerRequest(worker: worker))
+    // Only the list has the problem that a worker has reported to the leader.
+    let namesakes: ListWorkersResponse? = try? await cluster.read(
+      Methods.WorkerService.listWorkers,
+      ListWorkersRequest(filter: "name = \(JSON.string(found.name).encoded)"))
+    found.problem = namesakes?.workers.first { $0.createTime == found.createTime }?.problem ?? ""
     Printer(format: cluster.output).object(found, name: found.name) { WorkerGet.lines(found) }
   }
 
@@ -25,7 +30,7 @@ struct WorkerGet: ClusterCommand {
     let capabilities = worker.capabilities ?? Capabilities()
     let since = worker.createTime.map { TimeText.moment($0, now: TimeText.now()) }
     let fields = FieldLine.all([
-      "state": worker.state.protoName?.lowercased() ?? "", "note": worker.drain?.note ?? "",
+      "state": worker.stateText, "note": worker.note,
       "host": worker.hostLabel, "labels": list(worker.labels.map { "\($0.key)=\($0.value)" }),
       "busy": "\(worker.busy) of \(worker.capacity)",
       "running": list(worker.leases.map(\.execution)),
@@ -42,6 +47,12 @@ struct WorkerGet: ClusterCommand {
 }
 
 extension Worker {
+  var stateText: String {
+    problem.isEmpty || state != .active ? state.protoName?.lowercased() ?? "" : "cannot start jobs"
+  }
+
+  var note: String { [problem, drain?.note ?? ""].filter { !$0.isEmpty }.joined(separator: "; ") }
+
   /// The value that `--on host=…` is compared with.
   package var hostLabel: String { labels.last { $0.key == "host" }?.value ?? host }
 }
