@@ -182,9 +182,9 @@ class Process:
         status = self._popen.poll() if self._popen else "not started"
         heading = f"== {self.name} ({'running' if status is None else f'status: {status}'})"
         lines = self.output().splitlines()
-        # The report of a crash ends with registers and images, and has the backtrace at its beginning.
+        # A crash is shown with the stacks of all threads, because it may be a race that does not recur.
         crash = next((i for i, line in enumerate(lines) if "*** Program crashed" in line), None)
-        return "\n".join([heading, *(lines[-15:] if crash is None else lines[crash : crash + 60])])
+        return "\n".join([heading, *(lines[-15:] if crash is None else lines[crash:])])
 
     def wait_until(self, what: str, probe: Callable[[], T | None], seconds: float = 30) -> T:
         """Like `eventually`, but fails at once if the process exits, and shows its log."""

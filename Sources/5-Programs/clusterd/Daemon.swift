@@ -26,6 +26,7 @@ enum Daemon {
     // Service managers and shells set a soft limit of 1,024 files, which only programs that use
     // select need.
     _ = carillon_raise_open_files()
+    carillon_report_crashes()
     explainAborts()
     let (levels, output) = (LogLevels(log.level), makeOutput(log.format))
     Daemon.output.withLock { $0 = output }

@@ -3,7 +3,7 @@ import Glibc
 import Testing
 
 /// An abort in a library's own thread ends the process with a given status and message. Any other
-/// abort is left as it is.
+/// abort is a crash, which writes the stacks of all threads.
 struct AbortTests {
   @Test func explainsAnAbortInANamedThread() async {
     let result = await #expect(
@@ -23,6 +23,35 @@ struct AbortTests {
       AbortTests.name("another")
       abort()
     }
+  }
+
+  /// The watchdog of systemd sends SIGABRT from outside, so no `abort` raises it a second time.
+  @Test func abortSignalAloneEndsTheProcess() async {
+    await #expect(processExitsWith: .signal(SIGABRT)) {
+      unsafe carillon_explain_aborts("library:", "it gave up\n", 74)
+      var none = sigset_t()
+      unsafe pthread_sigmask(SIG_SETMASK, &none, nil)
+      raise(SIGABRT)
+    }
+  }
+
+  @Test func crashWritesTheStacksOfAllThreads() async {
+    let result = await #expect(
+      processExitsWith: .signal(SIGSEGV), observing: [\.standardErrorContent]
+    ) {
+      // A host without a toolchain has no backtracer of Swift.
+      signal(SIGSEGV, SIG_DFL)
+      carillon_report_crashes()
+      // A new thread inherits the name of its creator.
+      AbortTests.name("bystander")
+      var thread = pthread_t()
+      unsafe pthread_create(&thread, nil, { _ in while true { pause() } }, nil)
+      AbortTests.name("culprit")
+      raise(SIGSEGV)
+    }
+    let output = String(decoding: result?.standardErrorContent ?? [], as: UTF8.self)
+    #expect(output.contains("*** Program crashed: signal 11 ***\nThread \"culprit\" crashed:\n"))
+    #expect(output.contains("]\nThread \"bystander\":\n"))
   }
 
   /// Names the calling thread.

@@ -290,9 +290,13 @@ void carillon_trim_memory(void);
 // Names the calling thread; the kernel keeps 15 bytes.
 void carillon_name_thread(const char *name);
 
+// Makes a crash write the stacks of all threads to standard error before its signal ends the process.
+// Swift's own backtracer, which exists only where a toolchain is installed, keeps its signals.
+void carillon_report_crashes(void);
+
 // Installs a handler that explains aborts. If a thread whose name begins with `prefix` (at most 15
 // bytes) aborts, the process writes `sentence` (at most 511 bytes) to standard error and exits with
-// `status`. Other aborts are unaffected. Both strings are copied. Call this once, before such threads
+// `status`. Other aborts are crashes. Both strings are copied. Call this once, before such threads
 // exist.
 void carillon_explain_aborts(const char *prefix, const char *sentence, int32_t status);
 

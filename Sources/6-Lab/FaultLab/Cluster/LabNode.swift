@@ -235,6 +235,9 @@ final class LabNode {
   /// The last lines of the node's log.
   var lastLogLines: String {
     let text = System.text(logPath) ?? ""
-    return text.split(separator: "\n").suffix(8).map { "  \($0)" }.joined(separator: "\n")
+    let lines = text.split(separator: "\n")
+    // A crash is shown with the stacks of all threads.
+    let crash = lines.lastIndex { $0.hasPrefix("*** Program crashed") }
+    return lines[(crash ?? max(0, lines.count - 8))...].map { "  \($0)" }.joined(separator: "\n")
   }
 }
