@@ -1,4 +1,4 @@
-import StateMachine
+package import StateMachine
 package import Units
 
 /// Holds a replica in a class, so that reading it copies nothing.
@@ -28,6 +28,8 @@ package final class ReplicaBox {
   /// Accesses the replica in place. It is `inout` only to avoid the copy.
   @inlinable @inline(__always)
   package func read<Value>(_ body: (inout Replica) -> Value) -> Value { body(&replica) }
+
+  package func cache(_ manifest: ParsedManifest) { replica.machine.cache(manifest) }
 
   package var status: ReplicaStatus { self.read { $0.status } }
   package var summary: ReplicaSummary { self.read { $0.summary } }

@@ -106,6 +106,8 @@ public struct StateMachine: Sendable {
   /// The cached record prefixes of the most recently created execution.
   var prefixes = NewExecutionPrefixes()
   var keyRecords = KeyRecords()
+  /// The manifests that this node has parsed in advance, oldest first.
+  var parsedManifests: [ParsedManifest] = []
 
   /// Deliberate bugs that tests switch on. Empty in production.
   package var mutations: StateMutations = []

@@ -401,7 +401,9 @@ import Units
     {
       let items = listeners.map { #"{"event":"\#($0)","handler":"alert.sh"}"# }
       let manifest = ModuleTests.manifest("1", listeners: items.joined(separator: ","))
-      return try Manifest(parsing: manifest) { _ in old }.subscriptions.map(\.definition.name)
+      var parsed = try Manifest(unnamed: manifest, at: StateMachine.newestVersion)
+      try parsed.completeNames(since: old)
+      return parsed.subscriptions.map(\.definition.name)
     }
     #expect(
       try names(["disk.full", "cpu.high", "vm.*"]) == ["alert", "alert-cpu-high", "alert-vm-any"])

@@ -21,12 +21,14 @@ struct Manifest {
   /// creates them all.
   static let maxSchedules = 1_000
 
-  /// - Parameter known: returns the current listeners of the named module, so that they keep their
-  ///   names.
-  init(
-    parsing bytes: Bytes, at version: UInt32 = StateMachine.newestVersion,
-    known: (String) -> [ModuleState.Subscription] = { _ in [] }
-  ) throws(Refusal) {
+  /// Parses the manifest of a new module.
+  init(parsing bytes: Bytes, at version: UInt32 = StateMachine.newestVersion) throws(Refusal) {
+    try self.init(unnamed: bytes, at: version)
+    try completeNames(since: [])
+  }
+
+  /// Does the part of parsing that does not depend on the state. `completeNames` must follow.
+  init(unnamed bytes: Bytes, at version: UInt32) throws(Refusal) {
     self.version = version
     if let refusal = ManifestCheck.sizeRefusal(bytes) { throw refusal }
     let json: JSON
@@ -60,7 +62,11 @@ struct Manifest {
       }
       routes.append(route)
     }
-    nameListeners(since: known(name))
+  }
+
+  /// - Parameter old: the module's current listeners, which keep their names.
+  mutating func completeNames(since old: [ModuleState.Subscription]) throws(Refusal) {
+    nameListeners(since: old)
     try refuseDuplicateNames()
   }
 

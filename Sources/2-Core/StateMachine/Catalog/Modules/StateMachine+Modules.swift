@@ -114,12 +114,6 @@ extension StateMachine {
     return (manifest.name, definitions.map { ($0.name, $0.handler) })
   }
 
-  func manifest(of request: ApplyModuleRequest) throws(Refusal) -> Manifest {
-    try Manifest(parsing: request.manifest, at: version) { name in
-      modules.index(ofName: name).map { modules.modules[$0].subscriptions } ?? []
-    }
-  }
-
   /// Returns whether all jobs of the module exist. A manually deleted job does not count, even
   /// while it has live executions.
   private func hasJobs(of module: ModuleState) -> Bool {

@@ -80,11 +80,9 @@ extension StateMachine {
     return Set(warnings).sorted { $0.message < $1.message }
   }
 
-  /// Returns warnings about a manifest's recipients. Most manifests have no `notify` key, and those
-  /// are not parsed.
+  /// Returns warnings about a manifest's recipients.
   public func noticeWarnings(about request: ApplyModuleRequest) -> [Warning] {
-    guard request.manifest.contains("\"notify\"".utf8), let manifest = try? manifest(of: request)
-    else { return [] }
+    guard let manifest = try? manifest(of: request) else { return [] }
     return noticeWarnings(
       for: manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition))
   }
