@@ -29,8 +29,12 @@ final class NodeCluster {
 
   private static let count = Mutex(0)
 
-  private init(_ change: @escaping (inout NodeOptions) -> Void) throws {
-    host = try NodeHost(services: ClusterTests.serve)
+  typealias Services = @Sendable (Node, inout Router) -> Void
+
+  private init(_ services: @escaping Services, _ change: @escaping (inout NodeOptions) -> Void)
+    throws
+  {
+    host = try NodeHost(services: services)
     client = TestClient(host.group.next())
     self.change = change
     let number = NodeCluster.count.withLock { count in
@@ -42,9 +46,10 @@ final class NodeCluster {
 
   /// Starts `count` nodes, of which the first founds the cluster, and waits until all are voters.
   static func start(
-    _ count: Int, _ change: @escaping (inout NodeOptions) -> Void = { _ in }
+    _ count: Int, _ change: @escaping (inout NodeOptions) -> Void = { _ in },
+    services: @escaping Services = ClusterTests.serve
   ) async throws -> NodeCluster {
-    let cluster = try NodeCluster(change)
+    let cluster = try NodeCluster(services, change)
     for index in 0..<count {
       cluster.add { $0.founds = index == 0 }
       try await cluster.start(index)

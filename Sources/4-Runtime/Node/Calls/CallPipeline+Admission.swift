@@ -47,6 +47,7 @@ extension CallPipeline {
     if let refusal = method.refusal(ofFieldsIn: request) { return call.fail(refusal) }
     if call.isLong { principal.opened(call) }
     if let answersLocally = method.answersLocally, answersLocally(call) { return }
+    if case .read = method.kind, readObstacle != nil { return routeImpairedRead(call) }
     route(call, as: method.kind)
   }
 

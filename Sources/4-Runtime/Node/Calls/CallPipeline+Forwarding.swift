@@ -54,14 +54,18 @@ extension CallPipeline {
 
   /// Handles a change or loss of the leader. Pending calls that are safe to retry are sent to the
   /// new leader, because a frozen or partitioned old leader would hold them until the caller's
-  /// deadline. Streams that were proxied to an earlier leader are ended.
+  /// deadline. The other calls wait while the old leader is healthy.
+  /// Streams that were proxied to an earlier leader are ended.
   func leaderChanged(to leader: NodeID?) {
     for stream in Array(passedStreams) where stream.leader != leader {
       stream.end(node.leaderChanged(to: leader))
     }
     guard let leader else { return }
-    for pending in Array(forwardedCalls.values)
-    where pending.leader != leader && pending.call.mayRepeat {
+    for pending in Array(forwardedCalls.values) where pending.leader != leader {
+      guard pending.call.mayRepeat else {
+        watchFormerLeader(pending.leader)
+        continue
+      }
       pending.isAbandoned = true
       pending.upstream?.cancel()
       wait(pending.call)

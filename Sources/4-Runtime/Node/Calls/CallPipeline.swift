@@ -1,5 +1,6 @@
 public import GRPC
 public import Messages
+import Raft
 import Units
 
 /// Takes every call from `GRPC` to its handler, and tracks the calls that are still pending.
@@ -27,6 +28,13 @@ final class CallPipeline {
   var forwardedCalls: [ObjectIdentifier: ForwardedCall] = [:]
   /// Streams that are proxied to the leader.
   var passedStreams: Set<PassedStream> = []
+  /// For each former leader that still has forwarded calls, its consecutive failed health checks.
+  var failedProbes: [NodeID: Int] = [:]
+
+  /// This node's impairment when it was last checked. Nil on the leader.
+  var followerImpairment: Impairment?
+  /// The impairment that keeps this node from serving reads, if any.
+  var readObstacle: Impairment?
 
   var overload = OverloadEpisodes()
 
@@ -44,12 +52,14 @@ final class CallPipeline {
 
   func serve(
     _ definition: Messages.Method, _ kind: MethodKind, into router: inout Router,
-    checksLargeRequests: Bool = false, answersLocally: ((NodeCall) -> Bool)? = nil,
+    checksLargeRequests: Bool = false, isForwardable: Bool = false,
+    answersLocally: ((NodeCall) -> Bool)? = nil,
     _ handler: @escaping (NodeCall) -> Void
   ) {
     let method = ServedMethod(
       definition, kind, in: self, answersLocally: answersLocally, handler)
     method.checksLargeRequests = checksLargeRequests
+    method.isForwardable = isForwardable
     methods.append(method)
     guard method.isStream else {
       router.unary(method.path) { [unowned self] request, call in receive(call, request, method) }
@@ -114,11 +124,16 @@ extension Node {
   ///   the stream ends with UNAVAILABLE and the name of the new leader.
   /// - Parameter checksLargeRequests: whether the handler enforces field limits itself. If false,
   ///   requests and stream messages that exceed `FieldCount` or `TextBound` never reach it.
+  /// - Parameter isForwardable: whether an impaired follower may forward this unary `.read` to the
+  ///   leader. The handler must give the same response on every node, and to forwarded calls.
   public func serve(
     into router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
-    checksLargeRequests: Bool = false, _ handler: @escaping (NodeCall) -> Void
+    checksLargeRequests: Bool = false, isForwardable: Bool = false,
+    _ handler: @escaping (NodeCall) -> Void
   ) {
-    pipeline.serve(method, kind, into: &router, checksLargeRequests: checksLargeRequests, handler)
+    pipeline.serve(
+      method, kind, into: &router, checksLargeRequests: checksLargeRequests,
+      isForwardable: isForwardable, handler)
   }
 
   /// The call counts of each method since this node started, in order of registration. Streams

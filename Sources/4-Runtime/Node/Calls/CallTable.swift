@@ -5,6 +5,9 @@ import Units
 /// Calls that the replica has not answered yet. Slots are reused, so that a call allocates nothing
 /// here.
 struct CallTable {
+  /// Whether the call that a query belongs to may be repeated.
+  enum ClientRead { case repeatable, unrepeatable }
+
   struct Pending {
     /// Nil if the result is sent to `call` unchanged.
     var completion: NodeCompletion?
@@ -12,6 +15,8 @@ struct CallTable {
     var call: NodeCall?
     /// For a write: the failpoint to pass before the answer is sent.
     var failpoint: Failpoint?
+    /// Set for a query that a client is waiting for.
+    var clientRead: ClientRead?
     /// For a join request: called with the new node's ID instead of `completion`.
     var joined: ((NodeID) -> Void)?
 
@@ -56,11 +61,11 @@ struct CallTable {
     return pending
   }
 
-  /// Removes and returns all open calls, in no particular order.
-  mutating func removeAll() -> [Pending] {
+  /// Removes and returns the open calls that match, in no particular order.
+  mutating func removeAll(where matches: (Pending) -> Bool = { _ in true }) -> [Pending] {
     var all: [Pending] = []
     for index in slots.indices {
-      guard let pending = slots[index].pending else { continue }
+      guard let pending = slots[index].pending, matches(pending) else { continue }
       all.append(pending)
       slots[index].pending = nil
       slots[index].generation &+= 1

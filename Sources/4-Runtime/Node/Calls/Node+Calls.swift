@@ -52,16 +52,22 @@ extension Node {
     completion: @escaping NodeCompletion
   ) {
     var (query, completion) = (query, completion)
+    var clientRead: CallTable.ClientRead?
     if let call {
       if let refusal = call.refusal {
         return turn.atEnd { [completion] in completion(.failure(refusal)) }
       }
+      if pipeline.blocksReads(freshness) {
+        let failure = pipeline.impairedFailure(mayRepeat: call.mayRepeat)
+        return turn.atEnd { [completion] in completion(.failure(failure)) }
+      }
+      clientRead = call.mayRepeat ? .repeatable : .unrepeatable
       query.principal = call.requester.principal.name
       // This node may apply a revocation while it catches up for the read.
       completion = { [completion] answer in completion(call.refusal.map { .failure($0) } ?? answer)
       }
     }
-    guard let id = reserveCallID(completion, nil) else { return }
+    guard let id = reserveCallID(completion, nil, clientRead: clientRead) else { return }
     let consistency: ReadConsistency =
       switch freshness {
       case .linearizable: .linearizable
@@ -75,7 +81,7 @@ extension Node {
   /// calls, returns nil and calls the completion at the end of the turn.
   func reserveCallID(
     _ completion: NodeCompletion?, _ call: NodeCall?, _ failpoint: Failpoint? = nil,
-    joined: ((NodeID) -> Void)? = nil
+    clientRead: CallTable.ClientRead? = nil, joined: ((NodeID) -> Void)? = nil
   ) -> CallID? {
     let refusal: Failure
     if end != nil {
@@ -83,7 +89,9 @@ extension Node {
     } else if replicaBox == nil {
       refusal = .notJoined
     } else if let id = pipeline.unanswered.add(
-      CallTable.Pending(completion: completion, call: call, failpoint: failpoint, joined: joined))
+      CallTable.Pending(
+        completion: completion, call: call, failpoint: failpoint, clientRead: clientRead,
+        joined: joined))
     {
       return id
     } else {

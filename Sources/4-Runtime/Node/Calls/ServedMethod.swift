@@ -23,6 +23,8 @@ final class ServedMethod {
   let handler: (NodeCall) -> Void
   /// Whether the handler enforces the field limits of a large request itself.
   var checksLargeRequests = false
+  /// Whether an impaired follower forwards this read to the leader.
+  var isForwardable = false
   private(set) var counts: MethodCounts
   private let metrics: MethodMetrics?
   private let turn: Turn

@@ -66,6 +66,7 @@ extension Node {
       checkElectionTimeout()
     }
     checkTransfer()
+    pipeline.checkImpairment()
     if before != leader || wasLeading != isLeading {
       turn.atEnd { [weak self] in self?.pipeline.routeWaiting() }
       notifyListeners()

@@ -10,6 +10,9 @@ extension Node {
     replicaBox?.read { body($0.machine) }
   }
 
+  /// Spares the event loop from parsing a manifest that is about to be checked and applied.
+  public func cache(_ manifest: ParsedManifest) { replicaBox?.cache(manifest) }
+
   /// Whether any event types are defined. Read for every publish.
   public var hasEventTypes: Bool { replicaBox?.read { $0.machine.hasEventTypes } ?? false }
 

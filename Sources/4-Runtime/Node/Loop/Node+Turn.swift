@@ -78,5 +78,6 @@ extension Node {
     let isDue = turn.now >= alarm.due
     setAlarm(isDue ? .distantFuture : alarm.due)
     if isDue { step(.timer) }
+    pipeline.checkImpairment()
   }
 }
