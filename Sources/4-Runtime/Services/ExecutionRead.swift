@@ -13,7 +13,7 @@ struct ExecutionRead {
 
   func register(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
-    node.serve(into: &router, method, .read) { call in
+    node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
         let freshness = try context.freshness(call)
         let request = try? GetExecutionRequest(decoding: call.request)

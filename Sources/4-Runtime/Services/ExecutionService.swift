@@ -51,7 +51,7 @@ struct ExecutionService {
   /// waiting exist only in memory, so they are added here.
   private func list(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
-    node.serve(into: &router, method, .read) { call in
+    node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
         let query = Query(.listExecutions, call.request)
         node.query(query, try context.freshness(call), for: call) { answer in

@@ -30,7 +30,7 @@ struct JobVersionService {
     hide: @escaping @Sendable (inout Answer) -> Void
   ) {
     let node = context.node
-    node.serve(into: &router, method, .read) { call in
+    node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
         node.query(Query(kind, call.request), try context.freshness(call), for: call) { answer in
           guard case .success(let bytes) = answer.result else { return call.finish(answer) }

@@ -24,7 +24,8 @@ struct ScheduleService {
       try Checks.json(request.payload, request.contentType, at: "payload")
     }
     context.registerWrite(&router, Method.skipDueTimes, .skipDueTimes)
-    context.node.serve(into: &router, Method.forecast, .read) { [context] call in
+    context.node.serve(into: &router, Method.forecast, .read, isForwardable: true) {
+      [context] call in
       do throws(Failure) {
         try ForecastCall.start(call, context)
       } catch {
@@ -35,7 +36,8 @@ struct ScheduleService {
     context.registerRead(&router, Method.listSchedules, .listSchedules)
     context.registerRead(&router, Method.listSkips, .listSkips)
     registerCalendars(into: &router)
-    context.node.serve(into: &router, Method.previewSchedule, .read) { [context] call in
+    context.node.serve(into: &router, Method.previewSchedule, .read, isForwardable: true) {
+      [context] call in
       do throws(Failure) {
         try PreviewCall.start(call, context)
       } catch {

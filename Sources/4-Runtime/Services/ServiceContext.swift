@@ -67,9 +67,9 @@ struct ServiceContext {
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
     proceed: ((Command) -> Void)? = nil, _ convert: @escaping RequestConverter
   ) {
-    let isBatch = kind == .enqueueBatch || kind == .applyJobs
-    let inlineLimit = isBatch ? ServiceContext.largeBatchSize : ServiceContext.largeRequestSize
-    if call.request.count > inlineLimit { return handleLarge(call, method, kind, proceed, convert) }
+    if ServiceContext.isExpensive(call.request, kind) {
+      return handleLarge(call, method, kind, proceed, convert)
+    }
     do throws(Failure) {
       let converted = try convert(call.request, node.machineVersion)
       let header = try header(converted?.kind ?? kind, call, method)
@@ -88,12 +88,28 @@ struct ServiceContext {
   /// of the same size. Several batches that arrive in one turn would delay the leader's heartbeats.
   static let largeBatchSize = 2 << 10
 
+  /// Whether a request must be checked on another thread. Size alone does not decide that, because a few
+  /// lines of YAML can expand to a megabyte, and a short masking rule to a large automaton.
+  @inline(__always)
+  static func isExpensive(_ request: Bytes, _ kind: CommandKind) -> Bool {
+    switch kind {
+    case .applyModule: true
+    case .enqueueBatch: request.count > largeBatchSize
+    case .applyJobs: request.count > largeBatchSize || Checks.hasMaskingRules(inJobsOf: request)
+    case .createJob, .updateJob:
+      request.count > largeRequestSize || Checks.hasMaskingRules(inJobsOf: request)
+    case .updateSettings:
+      request.count > largeRequestSize || Checks.hasMaskingRules(inSettingsOf: request)
+    default: request.count > largeRequestSize
+    }
+  }
+
   private func handleLarge(
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
     _ proceed: ((Command) -> Void)?, _ convert: @escaping RequestConverter
   ) {
     let (request, version) = (call.request, node.machineVersion)
-    let isAccepted = node.runOffLoop(bytes: request.count) {
+    let isAccepted = node.runOffLoop(bytes: max(request.count, ServiceContext.largeBatchSize)) {
       ServiceContext.checkLarge(request, method, convert, version)
     } then: { result in
       do throws(Failure) {
@@ -169,7 +185,7 @@ struct ServiceContext {
 
   /// Registers a read whose query body is the request, byte for byte.
   func registerRead(_ router: inout Router, _ method: Messages.Method, _ kind: QueryKind) {
-    node.serve(into: &router, method, .read) { call in
+    node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
         node.query(Query(kind, call.request), try freshness(call), for: call) { call.finish($0) }
       } catch {

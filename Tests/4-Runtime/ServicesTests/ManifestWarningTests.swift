@@ -6,7 +6,7 @@ import Units
 @testable import Services
 
 @Suite struct ManifestWarningTests {
-  @Test func limitThatNoWorkerEnforcesBringsAWarning() {
+  @Test func limitThatNoWorkerEnforcesBringsAWarning() throws {
     let manifest = """
       {"capabilities": {"jobs": {"handlers": [
         {"name": "a", "resources": {"network": false, "memoryBytes": 1}},
@@ -14,7 +14,7 @@ import Units
         {"name": "b", "retries": 1, "isolation": "sandbox", "resources": {"network": false}}]},
        "events": {"listeners": [{"handler": "on.sh", "writablePaths": ["/srv"]}]}}}
       """
-    let warnings = ModuleDeploys.ignoredKeyWarnings(in: Bytes(manifest.utf8))
+    let warnings = ModuleDeploys.ignoredKeyWarnings(in: try JSON(parsing: Bytes(manifest.utf8)))
     #expect(
       warnings.map { $0.message.components(separatedBy: " has no effect")[0] } == [
         "'a': resources.network", "'flow': concurrencyPerKey", "'on.sh': writable_paths",

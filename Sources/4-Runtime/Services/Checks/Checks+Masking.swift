@@ -4,6 +4,16 @@ internal import StateMachine
 internal import Units
 
 extension Checks {
+  /// Whether a job in an encoded request sets `masking.rules`.
+  static func hasMaskingRules(inJobsOf request: Bytes) -> Bool {
+    WireView(request).messages(1).contains { $0.messages(59).contains { $0.last(2) != nil } }
+  }
+
+  /// Whether an encoded request sets `settings.redaction_rules`.
+  static func hasMaskingRules(inSettingsOf request: Bytes) -> Bool {
+    WireView(request).messages(1).contains { $0.last(39) != nil }
+  }
+
   static func masking(rules: [String], at path: String) throws(Failure) {
     if let first = failures(ofRules: rules, field: { "\(path)[\($0)]" }).first { throw first }
   }

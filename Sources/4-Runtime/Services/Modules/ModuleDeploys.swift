@@ -11,17 +11,45 @@ struct ModuleDeploys {
 
   private static let maxWarnings = 100
 
+  /// Everything that can be derived from a request without the state, and so on another thread.
+  private struct Prepared: Sendable {
+    let request: ApplyModuleRequest
+    let manifest: ParsedManifest
+    let json: JSON
+    let warnings: [Warning]
+
+    init(_ body: Bytes, at version: UInt32) {
+      request = (try? ApplyModuleRequest(decoding: body)) ?? ApplyModuleRequest()
+      manifest = ParsedManifest(request.manifest, at: version)
+      json = (try? JSON(parsing: request.manifest)) ?? .null
+      warnings = ModuleDeploys.ignoredKeyWarnings(in: json)
+    }
+  }
+
   func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
-    let node = context.node
-    let request = (try? ApplyModuleRequest(decoding: command.body)) ?? ApplyModuleRequest()
+    let version = context.node.machineVersion
+    context.checkOffLoop(bytes: command.body.count, refused: { completion(.failure($0)) }) {
+      submit(command, $0, call, completion)
+    } work: {
+      Prepared(command.body, at: version)
+    }
+  }
+
+  private func submit(
+    _ command: Command, _ prepared: Prepared, _ call: NodeCall,
+    _ completion: @escaping NodeCompletion
+  ) {
+    let (node, request) = (context.node, prepared.request)
+    node.cache(prepared.manifest)
     let idle =
-      ModuleDeploys.ignoredKeyWarnings(in: request.manifest)
-      + node.warnings(aboutSecretsIn: request.manifest)
+      prepared.warnings + node.warnings(aboutSecretsIn: prepared.json)
       + (node.readMachine { $0.noticeWarnings(about: request) } ?? [])
     guard let hash = ContentHash(text: request.bundle) else {
       return submit(command, warnings: idle, call, completion)
     }
     inspector.inspect(hash, for: call) { result in
+      // Other deploys may have displaced the manifest in the meantime.
+      node.cache(prepared.manifest)
       do throws(Failure) {
         guard let contents = try result.get() else {
           return submit(command, warnings: idle, call, completion)
@@ -66,10 +94,10 @@ struct ModuleDeploys {
     }
   }
 
-  /// Reads the manifest's text, because a decoded message cannot distinguish `"network": false`
+  /// Reads the manifest's JSON, because a decoded message cannot distinguish `"network": false`
   /// from an absent key.
-  static func ignoredKeyWarnings(in manifest: Bytes) -> [Warning] {
-    let capabilities = (try? JSON(parsing: manifest))?["capabilities"]
+  static func ignoredKeyWarnings(in manifest: JSON) -> [Warning] {
+    let capabilities = manifest["capabilities"]
     var warnings: [Warning] = []
     for case .array(let items)? in [
       capabilities?["jobs"]?["handlers"], capabilities?["events"]?["listeners"],

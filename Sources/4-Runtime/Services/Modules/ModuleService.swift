@@ -57,7 +57,7 @@ struct ModuleService {
   private func apply(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node)
-      // A large request is converted on another thread.
+      // The request is converted on another thread.
       let converted = Mutex<ManifestSource?>(nil)
       context.handle(call, method, .applyModule) { command in
         let source = converted.withLock { $0 }

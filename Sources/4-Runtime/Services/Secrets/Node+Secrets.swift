@@ -48,10 +48,8 @@ extension Node {
     }
   }
 
-  func warnings(aboutSecretsIn manifest: Bytes) -> [Warning] {
-    guard let root = try? JSON(parsing: manifest), let parts = root["capabilities"] else {
-      return []
-    }
+  func warnings(aboutSecretsIn root: JSON) -> [Warning] {
+    guard let parts = root["capabilities"] else { return [] }
     func items(of list: JSON?) -> [JSON] { if case .array(let items)? = list { items } else { [] } }
     let lists: [JSON?] = [
       parts["jobs"]?["handlers"], parts["events"]?["listeners"], parts["routes"],
