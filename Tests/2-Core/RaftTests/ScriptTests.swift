@@ -60,6 +60,7 @@ extension ScriptTests {
     ("bug-24-a-damaged-node.txt", .acknowledgesDamaged),
     ("bug-24-a-damaged-node.txt", .campaignsDamaged),
     ("18-the-end-of-a-log-is-lost.txt", .keepsForgotten),
+    ("16-slow-votes.txt", .fixedElectionTimeout),
     ("19-steady-reads.txt", .skipsPeriodicWork),
     ("bug-08b-an-answer-to-an-earlier-term.txt", .answersOldTerms),
   ])

@@ -145,17 +145,22 @@ private struct RandomMessages {
       body = .appendResponse(
         AppendResponse(.rejected(previous: LogIndex(number()), hint: position())))
     case 3:
-      body = .heartbeat(
-        Heartbeat(
-          commit: LogIndex(number()), round: number(), sentAt: Monotonic(nanoseconds: number()),
-          rank: UInt16(below(65_536)), roundTrip: TimeSpan(microseconds: Int64(number() >> 1))))
+      var heartbeat = Heartbeat(
+        commit: LogIndex(number()), round: number(), sentAt: Monotonic(nanoseconds: number()),
+        rank: UInt16(below(65_536)), roundTrip: TimeSpan(microseconds: Int64(number() >> 1)))
+      heartbeat.isCutOff = below(2) == 0
+      body = .heartbeat(heartbeat)
     case 4:
-      body = .heartbeatResponse(
-        HeartbeatResponse(
-          round: number(), sentAt: Monotonic(nanoseconds: number()),
-          persisted: LogIndex(number()), matched: LogIndex(number()),
-          clock: Instant(microseconds: Int64(bitPattern: number())),
-          disk: DiskLevel(rawValue: UInt8(below(3))) ?? .normal))
+      var response = HeartbeatResponse(
+        round: number(), sentAt: Monotonic(nanoseconds: number()),
+        persisted: LogIndex(number()), matched: LogIndex(number()),
+        clock: Instant(microseconds: Int64(bitPattern: number())),
+        disk: DiskLevel(rawValue: UInt8(below(3))) ?? .normal)
+      response.health = NodeHealth(
+        impairment: Impairment(rawValue: UInt8(below(6))),
+        fitness: NodeHealth.Fitness(rawValue: UInt8(below(3))) ?? .fit,
+        syncTime: .milliseconds(Int64(below(100_000))))
+      body = .heartbeatResponse(response)
     case 5: body = .readIndexRequest(ReadIndexRequest(number: number()))
     case 6:
       body = .readIndexResponse(

@@ -31,6 +31,18 @@ struct PulseThreadTests {
     #expect(hasRecovered)
   }
 
+  @Test(arguments: loops.map(\.0)) func loopWorksIfItGetsAHundredthOfACore(_ share: Int64) {
+    var watch = LoopWatch()
+    let (start, second) = (Monotonic.zero + .hours(1), TimeSpan.seconds(1))
+    _ = watch.work(turnEndedAt: .zero, cpuTime: .zero, now: start)
+    let inOneTurn = watch.work(
+      turnEndedAt: .zero, cpuTime: .milliseconds(share), now: start + second)
+    #expect(inOneTurn == (share >= 10 ? second : .zero))
+    let later = start + second * 2
+    let inManyTurns = watch.work(turnEndedAt: later, cpuTime: .milliseconds(share * 2), now: later)
+    #expect(inManyTurns == .zero)
+  }
+
   @Test func leaderOutlastsLongTurnsButIsReplacedIfItHangs() async throws {
     let cluster = try await NodeCluster.start(3) { $0.electionTimeout = .seconds(1) }
     try await cluster.waitForPulseStreams([2, 2, 2])
@@ -38,7 +50,10 @@ struct PulseThreadTests {
     let followers = [(leader + 1) % 3, (leader + 2) % 3]
     let term = await cluster.onLoop(leader) { $0.term }
     for blocked in [[leader], followers] {
-      for index in blocked { cluster.nodes[index]?.eventLoop.execute { usleep(2_300_000) } }
+      let end = Clock.monotonic + .milliseconds(2_300)
+      for index in blocked {
+        cluster.nodes[index]?.eventLoop.execute { while Clock.monotonic < end {} }
+      }
       for index in blocked { _ = await cluster.onLoop(index) { $0.term } }
       #expect(try await cluster.write(leader).code == .ok)
     }

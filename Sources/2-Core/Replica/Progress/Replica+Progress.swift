@@ -22,27 +22,33 @@ extension Replica {
   }
 
   /// A turn that is long because of its work would probably be as long on another leader. It counts
-  /// only if it endangers running attempts, and only by half.
+  /// only if it holds up urgent work, and only by half.
   private func timeLost(in stall: TimeSpan, isBlocked: Bool) -> TimeSpan {
     guard stall >= limits.raft.electionTimeout, !mutations.contains(.ignoresSlowLoop) else {
       return .zero
     }
     if isBlocked { return stall }
-    let endangersAttempts =
-      machine.counts.running > 0 && stall * 10 >= max(machine.settings.ttl, .seconds(10))
-    return endangersAttempts ? .microseconds(stall.microseconds / 2) : .zero
+    guard stall * 10 >= max(machine.settings.ttl, .seconds(10)), hasUrgentWork else { return .zero }
+    return .microseconds(stall.microseconds / 2)
+  }
+
+  /// Whether attempts need their renewals, or a scheduled time or a deadline has come.
+  private var hasUrgentWork: Bool {
+    machine.counts.running > 0 || machine.soonestWakeUp ?? .distantFuture <= clock
   }
 
   /// A leader cannot judge itself in the middle of a turn, and a worker stops its attempts if its
   /// renewals go unconfirmed for two thirds of the session TTL. A follower gives up a busy leader in time
-  /// to prevent that, unless it would do no better.
+  /// to prevent that. It waits longer if it was slow itself, and so might do no better.
   mutating func receive(_ pulse: Pulse) {
+    let isBusy = pulse.busy > limits.raft.heartbeat * 2
     if !pulse.isLeader {
-      leadership.progress.followers[pulse.from]?.isBusy = pulse.busy > limits.raft.heartbeat * 2
+      leadership.progress.followers[pulse.from]?.isBusy = isBusy
+    } else if isBusy {
+      let quarters: Int64 = now < progress.recoversAt ? 3 : 2
+      if pulse.busy * 4 > machine.settings.ttl * quarters, hasUrgentWork { return }
     }
-    let endangersAttempts =
-      pulse.isLeader && pulse.busy * 2 > machine.settings.ttl && machine.counts.running > 0
-    if !endangersAttempts || now < progress.recoversAt { raftStep(.pulse(pulse)) }
+    raftStep(.pulse(pulse))
   }
 
   /// - Parameters:
