@@ -344,7 +344,7 @@ add(
   "Tests/1-Values",
   [
     tests("UnitsTests", ["Units"]),
-    tests("MessagesTests", ["Messages", "Units"], exclude: ["Fixtures"]),
+    tests("MessagesTests", ["TestKit", "Messages", "Units"], exclude: ["Fixtures"]),
   ])
 
 add(
