@@ -1,14 +1,51 @@
+import Dispatch
 import GRPC
 import Messages
-import Node
+import StateMachine
 import Testing
 import Units
 
+@testable import Node
 @testable import Services
 
-/// The tail of a log, continued by `FollowExecution`.
+/// Where a stream of `FollowExecution` begins.
 @Suite(.serialized) struct FollowTests {
   typealias Executions = Methods.ExecutionService
+
+  @Test func streamBeginsWithTheStateOnArrivalEvenIfItChangesDuringTheRead() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await ServicesTests.job(cluster)
+    let id = try await WorkStreamTests.enqueue(cluster)
+    let record = try #require(RecordID(text: id))
+    // All threads that read the store are blocked until the execution has changed.
+    let changed = DispatchSemaphore(value: 0)
+    defer { changed.signal() }
+    let isBlocked: Bool = await withCheckedContinuation { blocked in
+      cluster.nodes[0].onLoop { node in
+        guard let threads = node.disk?.state else { return blocked.resume(returning: false) }
+        _ = node.watch(execution: record) { _ in changed.signal() }
+        for _ in 0..<32 {
+          CombinedRead.start([.get([0])], threads) { _ in
+            changed.wait()
+            changed.signal()
+          }
+        }
+        blocked.resume(returning: true)
+      }
+    }
+    try #require(isBlocked)
+    let request = FollowExecutionRequest(execution: id).encoded()
+    let stream = try await cluster.open(0, Executions.followExecution, request, closes: true)
+    let _: Execution = try await cluster.ask(
+      0, Executions.cancelExecution, CancelExecutionRequest(execution: id))
+    #expect(try await stream.waitForEnd()?.code == .ok)
+    let states = try await stream.received().messages.compactMap { bytes -> Execution? in
+      let item = try FollowExecutionResponse(decoding: bytes).item
+      return if case .state(let state)? = item { state } else { nil }
+    }
+    #expect(states.map(\.state) == [.pending, .cancelled])
+    try await cluster.stop()
+  }
 
   @Test("a follower continues after the tail, regardless of when and how the tail was read")
   func tailThenFollow() async throws {

@@ -82,6 +82,9 @@ final class ExecutionFollower {
               """,
               retryAfter: .seconds(1)), .zero)
         }
+        // The execution may have changed during this read, which the watch has missed. The next read
+        // finds that change, so the state that the call found on arrival must be sent now.
+        sendChanges(of: state)
         readChanges()
       }
     }
