@@ -14,9 +14,10 @@ struct Waiter {
   var render: (NodeAnswer) -> NodeAnswer = { $0 }
 
   /// How long before the deadline the current state is returned. Standard gRPC clients round up the
-  /// timeout that they send by as much as 1%, but give up at their own, earlier deadline.
+  /// timeout that they send by as much as 1%, but give up at their own, earlier deadline. The rest
+  /// covers the round trip and the last read of the store, also on a busy node.
   private static func margin(_ left: TimeSpan) -> TimeSpan {
-    .microseconds(min(left.microseconds / 4, 50_000 + left.microseconds / 100))
+    .microseconds(min(left.microseconds / 4, 250_000 + left.microseconds / 100))
   }
 
   static func await(
