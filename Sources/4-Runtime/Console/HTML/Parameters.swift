@@ -7,6 +7,10 @@ struct Parameters: Hashable, Sendable {
   struct Pair: Hashable, Sendable {
     var name: String
     var value: String
+
+    /// Compares bytes, as `merge` does. `==` alone would accept other Unicode normalization forms,
+    /// but it rejects the other names of a large form much faster.
+    func isNamed(_ other: String) -> Bool { name == other && name.utf8.elementsEqual(other.utf8) }
   }
 
   static let maxNameBytes = 256
@@ -41,14 +45,14 @@ struct Parameters: Hashable, Sendable {
   mutating func removeAll(where isRemoved: (Pair) -> Bool) { pairs.removeAll(where: isRemoved) }
 
   func value(_ name: String) -> String? {
-    pairs.first { $0.name.utf8.elementsEqual(name.utf8) }?.value
+    pairs.first { $0.isNamed(name) }?.value
   }
 
   /// Returns an empty string if the parameter is absent.
   subscript(name: String) -> String { value(name) ?? "" }
 
   mutating func set(_ name: String, _ value: String?) {
-    pairs.removeAll { $0.name.utf8.elementsEqual(name.utf8) }
+    pairs.removeAll { $0.isNamed(name) }
     if let value { pairs.append(Pair(name: name, value: value)) }
   }
 
