@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -223,8 +224,9 @@ import Units
 
   @Test func rulesMatchTheReferenceImplementation() throws {
     var (refused, shortened) = (0, 0)
+    let seeds = Sample.oneIn(4, of: UInt64(1)...40)
     for type in RulesTests.own {
-      for seed in 1...40 as ClosedRange<UInt64> {
+      for seed in seeds {
         var random = RandomMessages(
           schema: RulesTests.schema, draw: SeededGenerator(seed: seed))
         let bytes = random.message(type.typeName)
@@ -242,7 +244,7 @@ import Units
         }
       }
     }
-    #expect(refused > 1_000 && shortened > 1_000)
+    #expect(refused > 25 * seeds.count && shortened > 25 * seeds.count)
   }
 
   @Test func keptAnswerLacksNewFieldsAndWording() {

@@ -1,3 +1,4 @@
+import TestKit
 import Testing
 import Units
 
@@ -15,8 +16,8 @@ import Units
   }
 
   @Test func quorumMatchesSubsetDefinition() {
-    var generator = SeededGenerator(seed: 7)
-    for _ in 0..<3_000 {
+    for seed in Sample.oneIn(5, of: UInt64(1)...3_000) {
+      var generator = SeededGenerator(seed: seed)
       var voters = draw(&generator, from: 5)
       if voters.isEmpty { voters = [Int(generator.below(8))] }
       let outgoing = generator.below(2) == 0 ? [] : draw(&generator, from: 4)

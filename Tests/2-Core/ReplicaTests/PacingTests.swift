@@ -166,18 +166,21 @@ import Units
 
   // MARK: The store
 
-  @Test(arguments: [(Int64(5_000), true), (100, false)])
-  func writesAreSmallUnlessTheLoadIsHeavy(microsecondsApart: Int64, areSmall: Bool) {
-    let leader = SoloLeader()
+  @Test(arguments: [(1, true), (50, false)])
+  func writesAreSmallUnlessTheLoadIsHeavy(callsPerTurn: Int, areSmall: Bool) {
+    var limits = ReplicaLimits()
+    limits.overlayAge = .milliseconds(500)
+    let leader = SoloLeader(limits: limits)
     func enqueue(for duration: TimeSpan) {
-      for _ in 0..<duration.microseconds / microsecondsApart {
-        leader.send(SoloLeader.enqueue())
-        leader.wait(.microseconds(microsecondsApart))
+      for _ in 0..<duration.microseconds / 5_000 {
+        for _ in 0..<callsPerTurn { leader.step(.command(leader.newCall(), SoloLeader.enqueue())) }
+        leader.turn()
+        leader.wait(.milliseconds(5))
       }
     }
     enqueue(for: .milliseconds(250))
     let before = leader.writes.count
-    enqueue(for: ReplicaLimits().overlayAge + .milliseconds(250))
+    enqueue(for: limits.overlayAge)
     let writes = leader.writes.dropFirst(before)
     #expect(!writes.isEmpty)
     #expect(

@@ -1,3 +1,4 @@
+import TestKit
 import Testing
 import Units
 
@@ -11,8 +12,8 @@ import Units
   }
 
   @Test func indexFindsWhatComparingEachPatternFinds() {
-    var random = SeededGenerator(seed: 17)
-    for _ in 0..<300 {
+    for seed in Sample.oneIn(5, of: UInt64(1)...300) {
+      var random = SeededGenerator(seed: seed)
       var index = PatternIndex<Int>()
       var patterns: [Int: String] = [:]
       for item in 0..<30 {

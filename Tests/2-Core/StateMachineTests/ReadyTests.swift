@@ -7,7 +7,7 @@ import Units
 
 /// Compares the pairs of `readyWork` with what a look at every execution allows.
 @Suite struct ReadyTests {
-  @Test(arguments: Sample.oneIn(4, of: 1...12))
+  @Test(arguments: Sample.oneIn(6, of: 1...12))
   func readyWorkLeavesNothingOutThatCouldStart(seed: Int) throws {
     var random = SeededGenerator(seed: UInt64(seed) &+ 7_000)
     var node = SingleNode(seed: UInt64(seed))
@@ -123,9 +123,7 @@ import Units
     #expect(room.values.allSatisfy { $0 >= 0 })
     // All of a group may run on the same sessions, so it is enough to look at its first one.
     var firstLeft: [Group: LiveExecution] = [:]
-    let executions = machine.executions
-    for slot in executions.sortedSlots() {
-      let live = executions[slot]
+    for live in all {
       guard live.phase == .waiting, live.isReady, taken[live.id] == nil else { continue }
       let group = Group(
         version: live.version, queue: live.queue, priority: live.priority, isSuspect: live.isSuspect

@@ -1,3 +1,4 @@
+import Glibc
 import Messages
 import Testing
 import Units
@@ -11,19 +12,26 @@ final class KeyOrder {
 
   func keys(_ range: Keys.Range, of store: [Bytes: Bytes], _ changes: Int) -> ArraySlice<Bytes> {
     if changes != self.changes {
-      keys = store.keys.sorted { $0.lexicographicallyPrecedes($1) }
+      keys = store.keys.sorted(by: precedes)
       self.changes = changes
     }
     func place(_ bound: Bytes) -> Int {
       var (low, high) = (0, keys.count)
       while low < high {
         let middle = (low + high) / 2
-        if keys[middle].lexicographicallyPrecedes(bound) { low = middle + 1 } else { high = middle }
+        if precedes(keys[middle], bound) { low = middle + 1 } else { high = middle }
       }
       return low
     }
     return keys[place(range.lower)..<max(place(range.lower), place(range.upper))]
   }
+}
+
+/// Equals `lexicographicallyPrecedes`, whose generic code is very slow without optimization.
+private func precedes(_ left: Bytes, _ right: Bytes) -> Bool {
+  // Safe because both arrays have at least that many bytes.
+  let order = unsafe memcmp(left, right, min(left.count, right.count))
+  return order == 0 ? left.count < right.count : order < 0
 }
 
 /// A node by itself: a state machine with a store, driven entry by entry under simulated time.
@@ -226,12 +234,9 @@ struct SingleNode {
     var all = store
     all[Keys.meta] = machine.metaRecord()
     var loader = StateMachine.Loader()
-    for key in all.keys.sorted(by: { $0.lexicographicallyPrecedes($1) })
-    where !key.lexicographicallyPrecedes(Keys.decisions.lower)
-      && key.lexicographicallyPrecedes(Keys.decisions.upper)
-    {
-      try loader.add(key, all[key] ?? [])
-    }
+    let range = Keys.decisions
+    let keys = all.keys.filter { !precedes($0, range.lower) && precedes($0, range.upper) }
+    for key in keys.sorted(by: precedes) { try loader.add(key, all[key] ?? []) }
     return try loader.finish()
   }
 }
