@@ -17,8 +17,8 @@ run_schedule() {
   stop_on_failure
 
   alone target filter
-  # The first lane is CPU-bound, while the second lane mostly waits.
-  side_by_side 'unit seeds' 'unit-io smoke'
+  # The first lane is CPU-bound, while the second lane mostly waits until it reaches the seeds.
+  side_by_side unit 'unit-io smoke seeds'
   alone swift-library
 
   # A plain tools/test must also finish on a machine that is never idle.

@@ -126,12 +126,12 @@ step_simulator() {
     tests tools/simulate --seeds 0..1999
     tests tools/simulate --determinism --seeds 0..23
   else
+    tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))
     for ((seed = first; seed < first + 200; seed += 10)); do
       if [ $seed -ge $((first + 40)) ] && has_idle_time_ended; then break; fi
       tests tools/simulate --debug --no-build --seeds $seed..$((seed + 9))
     done
     echo "ran $((seed - first)) seeds"
-    tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))
   fi
 }
 
@@ -166,7 +166,7 @@ step_power_cuts() {
   tests tools/powercut --no-build --seed 1 --points $points
 }
 
-describe python slow clients "a stock Python gRPC client through every node"
+describe python slow clients "a stock Python gRPC client through every node" "every field's case, instead of a quarter"
 step_python() { python_tests grpc; }
 
 describe py-library slow clients "the Python library: its wheel, the guide's programs, TLS, a killed leader" \
@@ -179,7 +179,8 @@ step_py_library() {
 describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"
 step_rest() { python_tests rest; }
 
-describe handlers slow clients "handlers in TypeScript, JavaScript and Python on real nodes"
+describe handlers slow clients "handlers in TypeScript, JavaScript and Python on real nodes" \
+  "every mistake in a function, instead of a third"
 step_handlers() { python_tests handlers; }
 
 describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running"
@@ -192,11 +193,13 @@ describe notices slow clients "notifications from three nodes to a real SMTP ser
 step_notices() { python_tests notices; }
 
 describe console slow console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
-  "forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
+  "forms, search, schedules, logs, bad input, axe, the estate's whole history, and screenshots in .build/screenshots"
 step_console() {
-  local cases=(test_jobs test_access test_cluster test_proxy test_overview test_events test_notices test_budget)
+  local cases=(test_jobs test_access test_cluster test_proxy test_events test_notices)
   cases+=(test_runner test_single_sign_on test_parameter_forms)
   cases+=(test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
+  # These come last, because their estate keeps running jobs until the suite ends.
+  cases+=(test_overview test_budget)
   [ "$full" = no ] || cases=()
   python_tests console "${cases[@]}"
 }
@@ -219,7 +222,7 @@ step_package() {
 }
 
 describe hosts slow hosts "as root: jobs and their limits on Debian's kernel with cgroup v2, under QEMU" \
-  "the same with systemd and the package"
+  "every kind of control group, and the same with systemd and the package"
 step_hosts() {
   is_root || { skip "the emulated host needs root"; return; }
   tests Tests/HostTests/run --bin $bin

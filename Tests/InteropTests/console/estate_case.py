@@ -15,6 +15,7 @@ from browser import ConsoleTest
 from datacenter import Site
 from nodes import BIN, CONSOLE_OFFSET, ROOT, free_port
 from rest_api import API
+from samples import SAMPLE
 from walk import Walk
 
 # What a page of the estate may cost, with an empty cache.
@@ -50,6 +51,8 @@ def shared_estate():
     atexit.register(shutil.rmtree, directory)
     port = free_port((0, CONSOLE_OFFSET))
     command = [ROOT / "tools/estate", "--dir", directory, "--bin", BIN, "--port", str(port)]
+    if SAMPLE is not None:
+        command.append("--thin")
     process = subprocess.Popen(command, stdout=subprocess.PIPE)
     atexit.register(process.communicate)
     atexit.register(process.terminate)

@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from nodes import BIN, eventually
+from samples import one_in
 
 from . import (  # noqa: F401, they add their cases
     cases_calendars,
@@ -75,6 +76,8 @@ class Fields(unittest.TestCase):
         ]
         # A node of a debug build gets slow with thousands of jobs and workers, so each takes a share.
         shares = [sent[start : start + 100] for start in range(0, len(sent), 100)]
+        # A sample has whole shares, so each case finds the same records as in a full run.
+        shares = one_in(4, shares)
         with ThreadPoolExecutor(2) as pool:
             objections = [one for found in pool.map(objections_to, shares) for one in found]
         self.assertEqual(len(objections), 0, "\n" + "\n".join(objections))

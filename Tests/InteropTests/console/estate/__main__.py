@@ -38,10 +38,10 @@ GRANTS = {
 }
 
 
-def make(node: Node) -> tuple[dict[str, Any], list[Worker]]:
+def make(node: Node, is_thin: bool) -> tuple[dict[str, Any], list[Worker]]:
     plan = Plan(int(time.time() - 30) // 60 * 60)
     history = History(node, plan)
-    history.play()
+    history.play(is_thin)
     node.stop()
     node.start()
     node.post("/secrets", name="db-password", value=base64.b64encode(b"an example").decode())
@@ -76,7 +76,7 @@ def work(worker: Worker, stopping: threading.Event) -> None:
     worker.close()
 
 
-def serve(node: Node) -> None:
+def serve(node: Node, is_thin: bool) -> None:
     record = node.directory / "estate.json"
     if record.exists():
         facts = json.loads(record.read_text())
@@ -84,7 +84,7 @@ def serve(node: Node) -> None:
         node.start()
         workers = list(connect(node, Plan(facts["end"])).values())
     else:
-        facts, workers = make(node)
+        facts, workers = make(node, is_thin)
     facts["url"] = f"http://127.0.0.1:{node.connection.port}"
     record.touch(0o600)
     record.write_text(json.dumps(facts, indent=2))
@@ -106,6 +106,7 @@ def main() -> None:
     parser.add_argument("--dir", type=Path, required=True, help="for the data and the node's log")
     parser.add_argument("--bin", type=Path, default=BIN, help="the programs (default .build/debug)")
     parser.add_argument("--port", type=int, default=7611, help="the console's is 80 above (7611)")
+    parser.add_argument("--thin", action="store_true", help="give healthy jobs only 4 days of runs")
     options = parser.parse_args()
     interrupt_on_signals()
     directory, programs = options.dir.resolve(), options.bin.resolve()
@@ -119,7 +120,7 @@ def main() -> None:
         with contextlib.ExitStack() as stack:
             node = Node(stack.enter_context(cluster))
             stack.callback(node.stop)
-            serve(node)
+            serve(node, options.thin)
     except (EstateError, ClusterError, OSError) as error:
         sys.exit(f"tools/estate: {error}")
     except KeyboardInterrupt:

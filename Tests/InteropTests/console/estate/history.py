@@ -29,11 +29,11 @@ class History:
         """Earlier runs are enqueued, since a schedule cannot be thinned and takes longer to fire."""
         return self.plan.end - (DAY if isinstance(job.timing, At) else 120) - 1
 
-    def play(self) -> None:
+    def play(self, is_thin: bool) -> None:
         node, plan = self.node, self.plan
         starts: dict[float, list[Job]] = defaultdict(list)
         for job in plan.jobs.values():
-            for due in plan.due_times(job):
+            for due in plan.thin_due_times(job) if is_thin else plan.due_times(job):
                 starts[due].append(job)
         releases = sorted({self.now, *map(self.scheduled_since, plan.jobs.values())})
         stuck = {plan.end - 2 * HOUR * (n + 1) + 17.0: job for n, job in enumerate(plan.stuck)}

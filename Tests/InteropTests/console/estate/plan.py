@@ -146,6 +146,13 @@ class Plan:
     def due_times(self, job: Job) -> list[int]:
         return due_times(job.timing, job.module.zone, self.end) if job.timing else []
 
+    def thin_due_times(self, job: Job) -> list[int]:
+        """Omits the old successes of healthy jobs, which are most of the history."""
+        times = self.due_times(job)
+        if job in self.failing + self.recovered:
+            return times
+        return [t for t in times if t > self.end - 4 * DAY or t in (times[-1], job.broken[0])]
+
     def outcome(self, job: Job, start: float) -> tuple[float, str]:
         """The seconds that a run takes, and its error. Some jobs get slower over the month."""
         random = Random(f"{job.name} {start}")
