@@ -156,6 +156,17 @@ groups:
             {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}
           runbook: docs/operate/alarms.md#carilloncertificateends
 
+      - alert: CarillonClockJumped
+        expr: abs(carillon_clock_error_seconds) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $labels.job }}: the cluster's time and the clock of {{ $labels.instance }} differ by
+            {{ $value | humanizeDuration }}
+          runbook: docs/operate/alarms.md#carillonclockjumped
+
       - alert: CarillonClockSkew
         expr: |
           max by (job, member) (abs(last_over_time(carillon_member_clock_offset_seconds[2m]))) > 0.5

@@ -119,6 +119,7 @@ class Access(ConsoleTest):
             ("/jobs/export/run", "runner"),
             ("/events/-/publish", "publisher"),
             ("/cluster/members/-/add", "admin"),
+            ("/cluster/confirm-time", "admin"),
         ]:
             with self.subTest(path):
                 self.assertEqual(self.open(path).status, 403)

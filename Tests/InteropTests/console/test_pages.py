@@ -145,6 +145,7 @@ FORMS = [
     ("module-disable", "/modules/datacenter/disable", "clusterctl module disable"),
     ("module-rollback", "/modules/datacenter/rollback", "rollback datacenter 2.3.0"),
     ("module-delete", "/modules/datacenter/delete", "clusterctl module delete"),
+    ("confirm-time", "/cluster/confirm-time", "clusterctl cluster confirm-time"),
     ("member-add", "/cluster/members/-/add", "clusterctl member add"),
     ("member-lead", "/cluster/members/n3/lead", "clusterctl leader transfer n3"),
     ("member-promote", "/cluster/members/n3/promote", "clusterctl member promote n3"),

@@ -315,6 +315,7 @@ for name, fields, test in [
         "alerts omit_jobs",
         "InteropTests/rest/test_alerts.py:test_the_api_gives_alerts_on_request",
     ),
+    ("ConfirmTime", "validate_only", "InteropTests/rest/test_clocks.py:test_the_way_back"),
     ("UpdateZones", "force", CLUSTER),
     (
         "SaveSnapshot",

@@ -86,6 +86,7 @@ class Members(Story):
 
     alarms = (
         "CarillonClockSkew",
+        "CarillonClockJumped",
         "CarillonMemberLags",
         "CarillonSlowSyncs",
         "CarillonMixedVersions",
@@ -102,8 +103,10 @@ class Members(Story):
         self.clock.write_text("-5")
         self.disk.write_text("delay 5000000")
         self.fires("CarillonClockSkew", member="n2")
+        self.clock.write_text("+3600")
         self.fires("CarillonMemberLags", member="n3")
         self.fires("CarillonSlowSyncs", instance=n3.instance)
+        self.fires("CarillonClockJumped", instance=n2.instance)
         self.clock.write_text("+0")
         self.disk.write_text("")
         self.ends("CarillonClockSkew", "CarillonMemberLags")
