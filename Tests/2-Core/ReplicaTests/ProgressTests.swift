@@ -57,7 +57,7 @@ import Units
       simulation.nodes[index].diskDelays[.slowStateRead] = forever
       simulation.step(index, .query(CallID(1 << 42), Query(.listExecutions, []), .stale))
     case .loop:
-      let limp = Limp(stall: .seconds(2), run: .milliseconds(100), betweenTurns: 0, hangs: true)
+      let limp = Limp(stall: .seconds(2), run: .milliseconds(100), betweenTurns: 0)
       simulation.stall(index, limp)
     case .replication:
       for other in 0..<3 where other != index {
