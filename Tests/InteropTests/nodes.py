@@ -25,7 +25,7 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, Self, TypeVar
+from typing import Any, ClassVar, Self, TypeVar
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(os.environ.get("CARILLON_BIN", ROOT / ".build/debug")).resolve()
@@ -232,8 +232,11 @@ class Process:
 class Node(Process):
     """A clusterd that keeps its ports across restarts. Changed attributes apply to the next start."""
 
+    default_environment: ClassVar[Mapping[str, str]] = {}
+
     def __init__(self, cluster: "Cluster", name: str, port: int, *flags: Argument) -> None:
         super().__init__(cluster, name, *flags)
+        self.environment.update(self.default_environment)
         self.port, self.address = port, f"{HOST}:{port}"
         self.console_port, self.metrics_port = port + CONSOLE_OFFSET, port + METRICS_OFFSET
         self.data = cluster.directory / name

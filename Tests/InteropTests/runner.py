@@ -10,6 +10,7 @@ import unittest
 from typing import Any
 
 import nodes
+from samples import SAMPLE
 
 SLOWEST = 10
 CLEANUP_SECONDS = 20
@@ -72,6 +73,9 @@ def clean_up(status: int) -> None:
 
 def main(suite: str, tests: list[str]) -> None:
     nodes.interrupt_on_signals()
+    if SAMPLE is not None:
+        # A new node fills three log segments with zeros, which are 192 MiB at the default size.
+        nodes.Node.default_environment = {"CARILLON_DISK_SEGMENT": str(9 << 20)}
     with tempfile.TemporaryDirectory() as stubs:
         try:
             if suite == "grpc":

@@ -80,6 +80,8 @@ final class LiveCluster: Sendable {
     addresses = try await Ports.free(3 + spare)
     client = try await Client.connect(
       to: addresses, on: MultiThreadedEventLoopGroup.singleton.any())
+    // Small segments, because a new node fills three of them with zeros.
+    let settings = settings.isEmpty && !control ? #""disk": {"segment": \#(9 << 20)},"# : settings
     let configuration = "{\(settings)" + #""log": {"level": "info"}, "drain": {"seconds": 2}}"#
     try configuration.write(
       toFile: directory.path + "/clusterd.json", atomically: true, encoding: .utf8)

@@ -46,6 +46,8 @@ package final class NodeHost: Sendable {
     // It has no zone data, which a new cluster would otherwise read.
     options.zoneDirectory = directory.path
     options.server.drainGrace = .milliseconds(200)
+    // A new node fills three segments with zeros, which at the default size takes longer than most tests.
+    options.limits.logSegment = .mebibytes(9)
     adjust(&options)
     return options
   }
