@@ -84,7 +84,7 @@ static pid_t fork_sandbox(int channel) {
 }
 
 // Opens the switch that kills the handler's process group if the keeper dies. Its descriptors are copied
-// above those that `arrange_keeper_descriptors` overwrites. A sandbox ends with its PID namespace instead.
+// above those that `arrange_keeper_descriptors` overwrites. A sandbox has a PID namespace instead.
 static struct carillon_kill_switch open_kill_switch(const carillon_spawn_t *spawn) {
   if (spawn->confinement.is_sandbox) return (struct carillon_kill_switch){{-1, -1}};
   struct carillon_kill_switch made = carillon_open_kill_switch();

@@ -1,5 +1,5 @@
-// Makes the kernel kill a process group when the process that holds two descriptors dies, even by SIGKILL.
-// The descriptors are connected sockets whose I/O signal is SIGKILL, so whichever is closed first makes the
+// Makes the kernel kill a process group when the holder of two descriptors dies, even by SIGKILL.
+// The descriptors are connected sockets whose I/O signal is SIGKILL, so the first to close makes the
 // other send that signal. A pipe would work too, but could be reopened and written to through /proc.
 #define _GNU_SOURCE
 #include "AfterFork.h"

@@ -4,7 +4,7 @@ import Units
 
 /// Lets a worker take back a start that it has sent to its supervisor, even if the supervisor hangs.
 ///
-/// A permit is a number in memory that both processes share. A new process takes the permit just before it
+/// A permit is a number in memory that both processes share. A new process takes it just before it
 /// runs its program, and the worker takes it to withdraw the attempt. Taking is atomic, so exactly one of
 /// them succeeds. The type is safe because every index is reduced to the size of the mapping.
 @safe public final class StartPermits {

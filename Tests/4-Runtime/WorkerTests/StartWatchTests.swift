@@ -17,18 +17,18 @@ import Units
   }
 
   static let scenes = [
-    Scene(fate: "blocked 10000"),
-    Scene(trialTime: .seconds(1), passes: false, fate: "blocked 3000"),
+    Scene(fate: "blocked 6000"),
+    Scene(trialTime: .seconds(1), passes: false, fate: "blocked 2000"),
     Scene(timeout: .seconds(4), fate: "blocked 3000"),
-    Scene(isStopped: true, fate: "blocked 3000"),
-    Scene(handBacks: 3, fate: "blocked 48000"),
-    Scene(downloadTime: .hours(1), fate: "blocked 10000"),
-    Scene(unpackTime: .seconds(60), fate: "blocked 68000"),
+    Scene(isStopped: true, fate: "blocked 2000"),
+    Scene(handBacks: 3, fate: "blocked 30000"),
+    Scene(downloadTime: .hours(1), fate: "blocked 6000"),
+    Scene(unpackTime: .seconds(60), fate: "blocked 65000"),
     Scene(trialTime: .zero, fate: "stalled 30000"),
     Scene(trialTime: .zero, timeout: .seconds(4), fate: "waits"),
     Scene(trialTime: .zero, handBacks: 2, fate: "waits"),
     Scene(trialTime: .zero, downloadTime: .seconds(60), fate: "stalled 90000"),
-    Scene(trialTime: .seconds(7), downloadTime: .hours(1), fate: "waits"),
+    Scene(trialTime: .seconds(4), downloadTime: .hours(1), fate: "waits"),
   ]
 
   @Test(arguments: scenes) func onlyAttemptsWithoutProgressAreHandedBack(_ scene: Scene) {

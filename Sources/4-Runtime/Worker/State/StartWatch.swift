@@ -2,15 +2,16 @@ import Units
 
 /// Decides what to do about attempts that have not started yet. This is a pure value.
 ///
-/// A delay alone does not show whether the host or the job is at fault, so it leads to a trial attempt. If
+/// A delay alone does not show whether the host or the job is at fault, so it leads to a trial. If
 /// the trial hangs or fails too, all waiting attempts are handed back. If it passes, an attempt is handed
 /// back only after a longer time without progress.
 struct StartWatch: Sendable {
   struct Limits: Sendable {
     var checkInterval = TimeSpan.milliseconds(500)
     /// How long an attempt may wait before a trial begins.
-    var delay = TimeSpan.seconds(2)
-    var trial = TimeSpan.seconds(8)
+    var delay = TimeSpan.seconds(1)
+    /// With `delay`, this is well below the time after which a dead worker's attempts would move.
+    var trial = TimeSpan.seconds(5)
     /// The time from the end of one trial to the next.
     var trialInterval = TimeSpan.seconds(5)
     /// How long an attempt may make no progress although the trials pass.
@@ -37,7 +38,7 @@ struct StartWatch: Sendable {
     var stalled: [UInt64] = []
   }
 
-  /// An execution that stalls more often would probably stall on every host, so it is left to its timeout.
+  /// An execution that stalls more often would probably stall anywhere, so it is left to its timeout.
   private static let maxStalls = 2
 
   let limits: Limits
