@@ -236,8 +236,8 @@ final class LabNode {
   var lastLogLines: String {
     let text = System.text(logPath) ?? ""
     let lines = text.split(separator: "\n")
-    // A crash is shown with the stacks of all threads.
-    let crash = lines.lastIndex { $0.hasPrefix("*** Program crashed") }
+    // Asterisks mark the start of a crash report, which is shown with the stacks of all threads.
+    let crash = lines.lastIndex { $0.hasPrefix("*** ") }
     return lines[(crash ?? max(0, lines.count - 8))...].map { "  \($0)" }.joined(separator: "\n")
   }
 }
