@@ -167,7 +167,7 @@ public final class Turn {
   /// Periodic work of a server or client connection, done as long as the owner holds this object.
   /// `Turn` refers weakly to this object and not to its owner, since every retain of an object that
   /// was ever referenced weakly takes the slow path.
-  final class Ticker {
+  public final class Ticker {
     fileprivate let body: (Monotonic) -> Void
     fileprivate init(_ body: @escaping (Monotonic) -> Void) { self.body = body }
   }
@@ -180,7 +180,7 @@ public final class Turn {
 
   /// Calls `body` ten times a second for as long as the result is retained. `body` must not retain
   /// it.
-  func tick(_ body: @escaping (Monotonic) -> Void) -> Ticker {
+  public func tick(_ body: @escaping (Monotonic) -> Void) -> Ticker {
     let ticker = Ticker(body)
     tickers.append(WeakTicker(ticker: ticker))
     if !isTicking { scheduleTick() }
@@ -199,6 +199,7 @@ public final class Turn {
     let now = now
     tickers.removeAll { $0.ticker == nil }
     for ticker in tickers { ticker.ticker?.body(now) }
-    if !tickers.isEmpty { scheduleTick() }
+    // A ticker that was added meanwhile has already scheduled the next tick.
+    if !tickers.isEmpty, !isTicking { scheduleTick() }
   }
 }

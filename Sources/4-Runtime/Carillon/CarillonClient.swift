@@ -19,7 +19,7 @@ public final class CarillonClient: Sendable {
   private let endpoints: String
   private let hasWarned = Atomic(false)
 
-  /// Creates a client, which connects when the first call is made.
+  /// Creates a client, which connects in the background and learns the addresses of the other nodes.
   ///
   /// - Parameter endpoints: a comma-separated list of one or more nodes as `host:port`. The default
   ///   is the environment variable `CARILLON_ENDPOINTS`.
@@ -32,6 +32,7 @@ public final class CarillonClient: Sendable {
     logger = options.logger
     base = try await Client.connect(
       to: addresses, options: resolved, on: MultiThreadedEventLoopGroup.singleton.next())
+    base.followMembers()
   }
 
   /// Ends all calls and subscriptions. A client also closes its connections when it is deallocated.

@@ -92,6 +92,7 @@ public struct CarillonWorker: Sendable {
       let channel = ClusterChannel(
         turn: Turn(eventLoop: eventLoop), addresses: addresses, options: resolved,
         seed: .random(in: 0 ... .max))
+      channel.followMembers()
       worker.value = InProcessLoop(
         hello, handlers: bodies, channel: channel, logger: options.logger)
       worker.value?.start {

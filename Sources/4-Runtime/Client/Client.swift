@@ -89,6 +89,12 @@ public struct Client: Sendable {
       eventLoop: eventLoop)
   }
 
+  /// See `ClusterChannel.followMembers`. Call this before the first call.
+  public func followMembers() {
+    let channel = channel
+    eventLoop.execute { channel.value.followMembers() }
+  }
+
   /// The address that calls go to first.
   public func preferredAddress() async throws -> Address {
     let channel = channel

@@ -10,13 +10,13 @@ public import Units
 public final class ClusterChannel {
   public let turn: Turn
   public let options: ClientOptions
-  public private(set) var addresses: [Address]
+  public var addresses: [Address] { book.addresses }
+  var book: AddressBook
   /// The index of the address that calls go to first.
   public private(set) var preferred = 0
   private var connections: [ClientConnection?]
-  /// The number of addresses that the user specified. They come first in `addresses`, and the
-  /// others were learnt from responses.
-  private let given: Int
+  /// Nil unless the channel follows the members.
+  private var watch: MemberWatch?
   private var generator: SeededGenerator
   private(set) var isClosed = false
   var slowMethods = SlowMethods()
@@ -27,50 +27,82 @@ public final class ClusterChannel {
   /// The backoff for learnt addresses is longer, because they may not be reachable from this host.
   static let maxLearntBackoff = TimeSpan.seconds(30)
 
-  /// The maximum number of addresses, including those learnt from trailers.
-  static let maxAddresses = 64
-
   /// - Parameter addresses: at least one address.
   /// - Parameter seed: the seed for the backoff jitter.
   public init(turn: Turn, addresses: [Address], options: ClientOptions, seed: UInt64) {
     precondition(!addresses.isEmpty, "a channel needs an address")
     turn.eventLoop.assertInEventLoop()
     self.turn = turn
-    self.addresses = addresses
+    book = AddressBook(given: addresses)
     self.options = options
-    given = addresses.count
-    connections = Array(repeating: nil, count: addresses.count)
+    connections = Array(repeating: nil, count: addresses.count + AddressBook.maxLearned)
     generator = SeededGenerator(seed: seed)
   }
+
+  /// Connects to all members of the cluster, follows changes of the membership, and moves calls away
+  /// from unhealthy nodes. Call this before the first call, and call `stopFollowingMembers` or `close`
+  /// before releasing the channel.
+  ///
+  /// - Parameter onMembers: called after each change, and every few seconds while a node responds.
+  public func followMembers(
+    remembered: KnownMembers? = nil, onMembers: ((KnownMembers) -> Void)? = nil
+  ) {
+    if let remembered { book.remember(remembered) }
+    watch = MemberWatch(self, onMembers: onMembers)
+    watch?.startDueChecks()
+  }
+
+  public func stopFollowingMembers() { watch.take()?.stop() }
+
+  var followsMembers: Bool { watch != nil }
 
   /// Returns the connection to the address at `index`, opening it if necessary.
   public func connection(_ index: Int) -> ClientConnection {
     if let made = connections[index] { return made }
     var options = options
     options.maxBackoff =
-      index < given
+      index < book.given
       ? min(options.maxBackoff, ClusterChannel.maxBackoff) : ClusterChannel.maxLearntBackoff
     let made = ClientConnection(turn: turn, address: addresses[index], options: options)
     connections[index] = made
     if isClosed { made.close() } else { made.connect() }
+    if let watch { made.onEvent = { [weak watch] in watch?.handle($0, at: index) } }
     return made
+  }
+
+  /// Closes the selected connections, whose calls end with UNAVAILABLE.
+  func closeConnections(where isSelected: (Int, ClientConnection) -> Bool) {
+    // All are detached first, because the completion of a call may start another call.
+    var closing: [ClientConnection] = []
+    for index in addresses.indices {
+      guard let connection = connections[index], isSelected(index, connection) else { continue }
+      (connections[index], connection.onEvent) = (nil, nil)
+      watch?.forget(index)
+      // The next connection has to be checked before it is used.
+      if book.states[index].isMember { book.states[index] = .down }
+      closing.append(connection)
+    }
+    for connection in closing { connection.close() }
   }
 
   /// Sends calls to `address` first. An address that the user did not specify is added unless the
   /// limit is reached, and is only preferred once it is connected. Behind a port forward, the
   /// cluster's own addresses may be unreachable while the user's address works.
   public func prefer(_ address: Address) {
-    if let index = addresses.firstIndex(of: address) {
-      if isUsable(index) { preferred = index }
-    } else if addresses.count < ClusterChannel.maxAddresses {
-      addresses.append(address)
-      connections.append(nil)
-      _ = connection(addresses.count - 1)
-    }
+    guard addresses[preferred] != address, let index = book.add(address) else { return }
+    if isUsable(index) { preferred = index } else { _ = connection(index) }
   }
 
-  private func isUsable(_ index: Int) -> Bool {
-    index < given || connections[index]?.state == .ready
+  func isUsable(_ index: Int) -> Bool {
+    followsMembers
+      ? book.isUsable(index) : index < book.given || connections[index]?.state == .ready
+  }
+
+  /// Moves on if the preferred address is no longer usable.
+  func updatePreferred() {
+    guard !isUsable(preferred) else { return }
+    let other = next(after: preferred)
+    preferred = other == preferred ? 0 : other
   }
 
   /// The indices of the addresses that calls may go to.
@@ -88,9 +120,17 @@ public final class ClusterChannel {
     if preferred == index { preferred = next(after: index) }
   }
 
+  /// Avoids an address at which a response is overdue, until it responds on a new connection. A load
+  /// balancer may send that connection to another node.
+  public func suspect(_ index: Int) {
+    avoid(index)
+    watch?.recheck(index)
+  }
+
   /// Ends all open calls and closes the channel permanently.
   public func close() {
     isClosed = true
+    stopFollowingMembers()
     for connection in connections { connection?.close() }
   }
 

@@ -18,7 +18,7 @@ final class SharedChannel: Sendable {
   deinit {
     if isClosed.load(ordering: .acquiring) { return }
     let box = box
-    box.eventLoop.execute { box.value = nil }
+    box.eventLoop.execute { box.value.take()?.stopFollowingMembers() }
   }
 
   /// Call this on the channel's event loop.

@@ -21,9 +21,10 @@ struct TLSRefusals {
 
   /// Whether the addresses at all these indexes reject connections and will continue to do so.
   func areFinal(at indexes: [Int], _ now: Monotonic) -> Bool {
-    indexes.allSatisfy { index in
-      guard let refusal = addresses[index] else { return false }
-      return !refusal.isSilent || now - refusal.since >= TLSRefusals.silence
-    }
+    !indexes.isEmpty
+      && indexes.allSatisfy { index in
+        guard let refusal = addresses[index] else { return false }
+        return !refusal.isSilent || now - refusal.since >= TLSRefusals.silence
+      }
   }
 }

@@ -78,7 +78,10 @@ public final class UnaryCall {
     ) {
       guard self.completion != nil, let first = self.open.first else { return }
       let last = self.open.last?.index ?? first.index
-      self.attempt(at: self.channel.next(after: last))
+      let next = self.channel.next(after: last)
+      // If the other members are unreachable, another attempt would only add to this node's load.
+      let isRepeat = self.channel.followsMembers && self.open.contains { $0.index == next }
+      if !isRepeat { self.attempt(at: self.channel.isUsable(next) ? next : self.channel.preferred) }
       self.scheduleHedge(after: duration * 2)
     }
   }
@@ -146,7 +149,7 @@ public final class UnaryCall {
       in: .microseconds(wait.microseconds)
     ) {
       guard self.completion != nil else { return }
-      self.attempt(at: index)
+      self.attempt(at: self.channel.isUsable(index) ? index : self.channel.preferred)
     }
   }
 

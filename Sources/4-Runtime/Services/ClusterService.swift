@@ -49,6 +49,7 @@ struct ClusterService {
       }
     }
     registerChanges(into: &router)
+    node.serveEndpoints(into: &router)
     node.serve(into: &router, Method.release, .write) { ReleaseCall.start($0, context) }
     node.serve(into: &router, Method.confirmTime, .leader) { ConfirmTimeCall.start($0, context) }
     node.serve(into: &router, Method.updateZones, .leader) { call in

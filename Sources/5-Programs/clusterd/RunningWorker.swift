@@ -32,10 +32,12 @@ final class RunningWorker: Sendable {
 
   /// - Parameter awaitsTrial: Whether a failed trial attempt makes the start fail. A node passes
   ///   false, because the cluster needs its vote even if it cannot run jobs.
+  /// - Parameter savesMembers: False for a node's built-in worker, which can always ask its node.
   /// - Throws: If the worker's directory cannot be used or the supervisor cannot be started.
   static func start(
     _ options: WorkerOptions, addresses: [Address], client: ClientOptions, logger: Logger,
-    awaitsTrial: Bool = false, onTrialReport: (@Sendable (TrialReport?) -> Void)? = nil
+    awaitsTrial: Bool = false, savesMembers: Bool = false,
+    onTrialReport: (@Sendable (TrialReport?) -> Void)? = nil
   ) async throws -> RunningWorker {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let pool = NIOThreadPool(numberOfThreads: 1)
@@ -57,6 +59,11 @@ final class RunningWorker: Sendable {
         worker.onTrialReport = onTrialReport
         if awaitsTrial { worker.onTrial = { trial.completeWith($0) } } else { trial.succeed() }
         try worker.start()
+        if savesMembers {
+          channel.followMembers(savingIn: options.directory, logger: logger)
+        } else {
+          channel.followMembers()
+        }
         return NIOLoopBound(worker, eventLoop: loop)
       }.get()
       running = RunningWorker(worker, group, pool, finished)

@@ -255,7 +255,8 @@ struct WorkerService: Service {
     var options = options
     tracing.attach(to: &options)
     let worker = try await RunningWorker.start(
-      options, addresses: addresses, client: client, logger: logger, awaitsTrial: true)
+      options, addresses: addresses, client: client, logger: logger, awaitsTrial: true,
+      savesMembers: true)
     logger.notice("worker", metadata: ["name": "\(options.name)", "slots": "\(options.capacity)"])
     let watching = certificates.map { certificates in Task { await certificates.run() } }
     Daemon.manager?.show("worker \(options.name), \(options.capacity) slots")

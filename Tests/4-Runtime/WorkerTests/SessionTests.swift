@@ -25,8 +25,11 @@ import Units
     var worker = SimulatedWorker()
     worker.step(.report(.ready(enforced: [], unenforced: [])))
     var waits: [Int64] = []
-    for _ in 0..<12 {
-      worker.run(2_000)
+    for round in 0..<12 {
+      // A new session needs a commit, which takes seconds on slow disks.
+      worker.run((8_000 << Int64(min(round, 2))) - 10)
+      #expect(!worker.actions.contains(.disconnect))
+      worker.run(10)
       #expect(worker.actions.contains(.disconnect))
       // The worker does not reconnect at once, and waits longer each time.
       #expect(!worker.actions.contains(.connect))
@@ -106,7 +109,7 @@ import Units
   @Test func leavesASilentStreamBeforeTheLeaseEnds() {
     var worker = SimulatedWorker.connected()
     worker.lease(5)
-    worker.run(7_499)
+    worker.run(5_999)
     #expect(!worker.actions.contains(.disconnect))
     worker.run(2)
     #expect(worker.actions.contains(.disconnect))
@@ -114,6 +117,17 @@ import Units
     #expect(worker.hello?.held == [HeldLease(execution: "E5", token: 5, ended: false)])
     // The handler keeps running.
     #expect(!worker.commands.contains(worker.killCommand(5)))
+  }
+
+  @Test func triesTwoMoreNodesBeforeTheLeaseEndsAndGivesTheSecondMoreTime() {
+    var worker = SimulatedWorker.connected()
+    worker.run(6_001)
+    worker.run(2_100)
+    #expect(worker.hello?.session == "s1")
+    worker.run(3_500)
+    #expect(!worker.actions.contains(.disconnect))
+    worker.welcome()
+    #expect(worker.state.link == .open && worker.state.welcomeTimeout == .seconds(2))
   }
 
   @Test func keepsLeasesAndHandlersThroughAReconnect() {

@@ -311,6 +311,11 @@ for name, fields, test in [
     ),
     ("GetStatus", "local", CLUSTER),
     (
+        "GetEndpoints",
+        "known_tag include_urls",
+        "InteropTests/library/test_members.py:test_everyone_follows_when_all_nodes_are_replaced",
+    ),
+    (
         "GetStatus",
         "alerts omit_jobs",
         "InteropTests/rest/test_alerts.py:test_the_api_gives_alerts_on_request",

@@ -50,6 +50,17 @@ class Protocol(unittest.TestCase):
         self.now = now
         self.session.tick(now)
 
+    def test_the_wait_for_a_welcome_suits_a_slow_cluster(self):
+        for reason, waits in ("", [2, 4, 8, 8]), ("", [2]), ("SESSION_EXPIRED", [8, 16]):
+            self.close(reason=reason)
+            for wait in waits:
+                self.session.hello(self.now)
+                self.now += wait
+                self.assertFalse(self.session.is_silent(self.now - 0.1))
+                self.assertTrue(self.session.is_silent(self.now))
+                self.close()
+            self.connect()
+
     def test_a_lease_counts_from_the_sending_of_its_beat(self):
         short, long = self.grant(), self.grant(without_contact={"seconds": 60})
         self.at(3)

@@ -97,7 +97,7 @@ def retried(
             keys + nodes.metadata(),
         )
         if call.code() == grpc.StatusCode.OK:
-            nodes.follow(trailers(call).get("carillon-leader", ""))
+            nodes.members.follow(trailers(call).get("carillon-leader", ""))
             return method.response.FromString(call.result())
         error = error_of_call(call)
         if error.is_outage:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ipaddress
 import logging
 import os
 import re
@@ -15,6 +14,8 @@ from typing import Any, TypedDict
 import grpc
 
 from ._errors import Error
+from ._members import Members, is_address, is_loopback
+from ._watch import Watch
 
 logger = logging.getLogger("carillon")
 _OPTIONS = [
@@ -39,8 +40,8 @@ class Nodes:
         for name in given.keys() - Credentials.__annotations__.keys():
             raise TypeError(f"unexpected keyword argument {name!r}")
         self.addresses = _addresses(endpoints or os.environ.get("CARILLON_ENDPOINTS", ""))
-        #: The address to use for the next call.
-        self.preferred = self.addresses[0]
+        self.members = Members(self.addresses)
+        self._watch: Watch | None = None
         self._files = (
             given.get("authority") or os.environ.get("CARILLON_TLS_AUTHORITY"),
             given.get("key") or os.environ.get("CARILLON_TLS_KEY"),
@@ -58,16 +59,22 @@ class Nodes:
         if (
             (self._token or self._token_file)
             and not self._tls
-            and not all(map(_is_loopback, self.addresses))
+            and not all(map(is_loopback, self.addresses))
         ):
             raise ValueError(
                 "sending a token to a remote node requires TLS: pass the CA certificate as authority="
             )
+        self.members.is_local_only = bool(self._token or self._token_file) and not self._tls
         self._channels: dict[str, grpc.Channel] = {}
         self._lock = threading.RLock()  # A signal handler may close the client.
         self.users: set[Any] = set()
         self._is_closed = False
         self._warned: dict[str, float] = {}
+
+    @property
+    def preferred(self) -> str:
+        """The address to use for the next call."""
+        return self.members.preferred
 
     def warn(self, text: str) -> None:
         """Logs a warning, but repeats the same text at most once a minute."""
@@ -91,33 +98,39 @@ class Nodes:
         with self._lock:
             if self._is_closed and not self.users:
                 raise ValueError("the client is closed")
+            if self._watch is None:
+                self._watch = Watch(self)
             if address not in self._channels:
-                try:
-                    self._tls = self._read_tls()
-                except OSError:
-                    pass  # The files may be being replaced, so keep the previous credentials.
-                self._channels[address] = (
-                    grpc.secure_channel(address, self._tls, _options(address))
-                    if self._tls
-                    else grpc.insecure_channel(address, _options(address))
-                )
+                known = self.members.states
+                self._channels = {key: one for key, one in self._channels.items() if key in known}
+                self._channels[address] = self.connect(address)
             return self._channels[address]
 
-    def follow(self, leader: str) -> None:
-        """Prefers the leader if it is one of the given endpoints. Any other node forwards calls."""
-        if leader in self.addresses:
-            self.preferred = leader
+    def connect(self, address: str) -> grpc.Channel:
+        try:
+            self._tls = self._read_tls()
+        except OSError:
+            pass  # The files may be being replaced, so keep the previous credentials.
+        if self._tls:
+            return grpc.secure_channel(address, self._tls, _options(address))
+        return grpc.insecure_channel(address, _options(address))
+
+    def stop_watching(self) -> None:
+        """Stops following the members until the next call."""
+        with self._lock:
+            if self._watch:
+                self._watch.stop()
+            self._watch = None
 
     def avoid(self, address: str, error: Error) -> None:
+        self.members.avoid(address)
         with self._lock:
-            if self.preferred == address:
-                self.preferred = self.addresses[
-                    (self.addresses.index(address) + 1) % len(self.addresses)
-                ]
             # A new channel drops the dead connection, resets grpcio's backoff, and picks up renewed
             # certificates. The old channel closes after its last call.
             if not error.reason:
                 self._channels.pop(address, None)
+                if self._watch:
+                    self._watch.recheck(address)
 
     def retain(self, user: object) -> None:
         """Postpones `close` until `release`, so that a loop can finish its current delivery."""
@@ -135,6 +148,8 @@ class Nodes:
     def close(self) -> None:
         with self._lock:
             self._is_closed = True
+            if not self.users:
+                self.stop_watching()
             while self._channels and not self.users:
                 self._channels.popitem()[1].close()
 
@@ -158,15 +173,14 @@ def _addresses(endpoints: str | Sequence[str]) -> list[str]:
     parts = endpoints.split(",") if isinstance(endpoints, str) else endpoints
     addresses = list(dict.fromkeys(part.strip() for part in parts))
     for address in addresses:
-        found = re.fullmatch(r"(?:[\w.-]+|\[[\w:.%]+\]):(\d{1,5})", address)
-        if not found or not 0 < int(found[1]) < 65536:
+        if not is_address(address):
             raise ValueError(f"invalid address {address!r}: use HOST:PORT")
     return addresses
 
 
 def _options(address: str) -> list[tuple[str, int]]:
     """Keeps grpcio from using `http_proxy` and `https_proxy`, which are meant for the web."""
-    uses_proxy = bool(os.environ.get("grpc_proxy")) and not _is_loopback(address)
+    uses_proxy = bool(os.environ.get("grpc_proxy")) and not is_loopback(address)
     return [*_OPTIONS, ("grpc.enable_http_proxy", int(uses_proxy))]
 
 
@@ -182,11 +196,3 @@ def _checked(token: str) -> str:
             "invalid token: use the single ASCII word that 'clusterctl access grant -o name' prints"
         )
     return token.strip()
-
-
-def _is_loopback(address: str) -> bool:
-    host = address.rpartition(":")[0].strip("[]")
-    try:
-        return ipaddress.ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost"

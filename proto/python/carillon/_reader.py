@@ -23,7 +23,9 @@ from ._values import Delivery, Seconds, duration, seconds, to_seconds
 
 #: A reader that stops lets its poll finish, because cancelling it could lose a response with deliveries.
 _POLL_SECONDS = 1
-#: How long an extension or a release is retried.
+#: How long an extension is retried. The second try has enough time for a cluster with slow disks.
+_EXTEND_SECONDS = 7
+#: How long a release is retried.
 _RETRY_SECONDS = 3
 #: By default, one delivery is extended for this many seconds, so that a loop that hangs loses it.
 MAX_TIME = 3600
@@ -195,7 +197,7 @@ class Reader:
             return
         request = api.ExtendDeliveriesRequest(consumer=self._consumer, marks=deliveries.marks(held))
         with self._tolerating("extend"):
-            answer = run(retried(self._nodes, deliveries.EXTEND, request, _RETRY_SECONDS))
+            answer = run(retried(self._nodes, deliveries.EXTEND, request, _EXTEND_SECONDS))
             # Another reader may already have these events.
             lost = {mark.offset for mark in answer.unknown}
             self._waiting = deque(one for one in self._waiting if one.event.offset not in lost)

@@ -30,7 +30,7 @@ extension CallPipeline {
       }
     }
     var callTrace: CallTrace?
-    if method.isAPI, traces != nil || node.logger.logLevel <= .debug {
+    if method.isAccounted, traces != nil || node.logger.logLevel <= .debug {
       callTrace = CallTrace(incoming, isForwarded: isForwarded, traces?.tracer, node.logger)
     }
     let requester = Requester(
@@ -39,7 +39,7 @@ extension CallPipeline {
     let call = NodeCall(requester, method, request)
     if let refusal { return isCurrent ? call.fail(refusal) : recheck(call, refusal) }
     // A forwarded call was already counted by the node that forwarded it.
-    if !isForwarded, method.isAPI {
+    if !isForwarded, method.isAccounted {
       do { try count(call) } catch { return call.fail(error) }
     }
     // The quota comes first, so that calls above it do not use capacity that other clients need.

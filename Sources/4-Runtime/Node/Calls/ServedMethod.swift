@@ -31,6 +31,10 @@ final class ServedMethod {
   private var lastPosition = LogPosition.zero
   private var lastTrailers = Metadata()
   let isNewWork: Bool
+  /// Whether calls are traced and count against quotas. This excludes `GetEndpoints`, which libraries
+  /// call in the background.
+  let isAccounted: Bool
+  private let isTimed: Bool
 
   init(
     _ definition: Messages.Method, _ kind: MethodKind, in pipeline: CallPipeline,
@@ -46,6 +50,9 @@ final class ServedMethod {
     renewsSession = [Methods.WorkerService.work, Methods.WorkerService.keepAlive]
       .contains { $0.path == definition.path }
     isNewWork = definition.isNewWork
+    let isBackground = definition.path == Methods.ClusterService.getEndpoints.path
+    isAccounted = definition.role != .unspecified && !isBackground
+    isTimed = definition.isUnary && !isBackground
     isAlwaysLong =
       definition.role != .unspecified
       && (!definition.isUnary || polls.contains { $0.path == definition.path })
@@ -105,7 +112,7 @@ final class ServedMethod {
     guard let metrics, !call.requester.isForwarded else { return }
     // Reads the real clock, because by the turn's clock a call that finishes in the turn of its
     // arrival takes no time.
-    let isTimed = !call.isLong && definition.isUnary
+    let isTimed = !call.isLong && self.isTimed
     metrics.count(seen, duration: isTimed ? Clock.monotonic - call.call.start : nil)
   }
 }

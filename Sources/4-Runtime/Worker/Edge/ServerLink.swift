@@ -16,6 +16,8 @@ final class ServerLink {
   private let channel: ClusterChannel
   private let metadata: Metadata
   private var call: ClientCall?
+  /// The index of the address of the latest stream.
+  private var index = 0
   /// Increases with each stream, so that callbacks from earlier streams are ignored.
   private var generation = 0
   /// The details of the status that ended the last stream.
@@ -35,7 +37,7 @@ final class ServerLink {
   func open() {
     close()
     let number = generation
-    let index = channel.preferred
+    index = channel.preferred
     let handlers = ClientStreamHandlers(
       onMessage: { [weak self] bytes in
         guard let self, generation == number else { return }
@@ -49,21 +51,23 @@ final class ServerLink {
       },
       onEnd: { [weak self] reply in
         guard let self, generation == number else { return }
-        ended(reply, index)
+        ended(reply)
       })
     call = channel.connection(index).stream(
       ServerLink.work, metadata: metadata, deadline: .distantFuture, handlers: handlers)
   }
 
-  private func ended(_ reply: Reply, _ index: Int) {
+  private func ended(_ reply: Reply) {
     call = nil
     let leader = reply.trailers["carillon-leader"].flatMap { Address($0) }
     if let leader, leader != channel.addresses[index] { channel.prefer(leader) }
     if !reply.status.isOK { channel.avoid(index) }
     let failure = (try? Google.Status(decoding: reply.status.details)).map { Failure($0) }
     lastFailure = failure
+    // ABORTED means that a slow node has delivered an abandoned stream late. The session is still valid.
+    let isExpired = failure?.reason == .sessionExpired && reply.status.code != .aborted
     onEnd?(
-      reply.status.description, failure?.reason == .sessionExpired,
+      reply.status.description, isExpired,
       ServerLink.refusal(reply.status, failure))
   }
 
@@ -90,7 +94,7 @@ final class ServerLink {
   /// Abandons the stream, and uses another address next time.
   func abandon() {
     close()
-    channel.avoid(channel.preferred)
+    channel.suspect(index)
   }
 
   func prefer(_ address: String) {
@@ -102,6 +106,12 @@ final class ServerLink {
     let old = call
     call = nil
     old?.cancel()
+  }
+
+  func shutDown() {
+    onEnd = nil
+    close()
+    channel.stopFollowingMembers()
   }
 
   // MARK: Bundles

@@ -157,8 +157,7 @@ public final class WorkerLoop {
     traces.endAll()
     recovery.close()
     stops.close()
-    server.onEnd = nil
-    server.close()
+    server.shutDown()
     supervisor.close()
   }
 

@@ -31,6 +31,7 @@ extension WorkerState {
       attempts.removeAll { $0.isOver }
     }
     ttl = welcome.ttl
+    missedWelcomes = 0
     if welcome.logBudget > 0 { logBudget = welcome.logBudget }
     beats = []
     knownCredit = 0
@@ -145,10 +146,11 @@ extension WorkerState {
     case .waiting, .finished: return
     case .backingOff(let until): if now >= until { sendHello(now, &actions) }
     case .awaitingWelcome(let since):
-      if now >= since + settings.welcomeTimeout {
+      if now >= since + welcomeTimeout {
         actions.append(.disconnect)
         // Back off, so that an unresponsive server is not contacted continuously.
-        waitLongerToReconnect("no response within \(settings.welcomeTimeout)", now, &actions)
+        waitLongerToReconnect("no response within \(welcomeTimeout)", now, &actions)
+        missedWelcomes += 1
       }
     case .open: checkOpenStream(now, &actions)
     }

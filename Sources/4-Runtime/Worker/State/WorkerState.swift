@@ -15,8 +15,6 @@ struct WorkerState: Sendable {
   struct Settings: Sendable {
     /// The maximum number of concurrent attempts.
     var capacity = 4
-    /// How long to wait for a `Welcome` before another address is tried.
-    var welcomeTimeout = TimeSpan.seconds(2)
     var firstBackoff = TimeSpan.milliseconds(20)
     var maxBackoff = TimeSpan.seconds(1)
     /// How long the worker may be without a stable session before it logs a warning. An election,
@@ -126,6 +124,8 @@ struct WorkerState: Sendable {
   var link = Link.waiting
   var session = ""
   var ttl = TimeSpan.seconds(10)
+  /// The number of timeouts since the last `Welcome`.
+  var missedWelcomes = 0
   var lastGrant: UInt64 = 0
   /// The attempts, in the order in which they were granted.
   var attempts: [Attempt] = []
@@ -257,7 +257,7 @@ struct WorkerState: Sendable {
     switch link {
     case .waiting, .finished: break
     case .backingOff(let until): consider(until)
-    case .awaitingWelcome(let since): consider(since + settings.welcomeTimeout)
+    case .awaitingWelcome(let since): consider(since + welcomeTimeout)
     case .open:
       consider(nextBeatTime)
       if let oldest = beats.first { consider(oldest.sent + beatTimeout) }
@@ -281,7 +281,12 @@ struct WorkerState: Sendable {
 
   /// How long a heartbeat may stay unconfirmed before the stream is abandoned. This leaves time to
   /// try another node before the lease expires.
-  var beatTimeout: TimeSpan { TimeSpan(microseconds: ttl.microseconds / 2) }
+  var beatTimeout: TimeSpan { TimeSpan(microseconds: ttl.microseconds / 3) }
+
+  /// How long to wait for a `Welcome` before another address is tried. Resuming a session is urgent and
+  /// needs no commit. A new session needs one, and would be left behind if the worker gave up too early.
+  /// The time doubles after each timeout, so that a slow cluster is eventually given enough.
+  var welcomeTimeout: TimeSpan { .seconds((session.isEmpty ? 8 : 2) << min(missedWelcomes, 2)) }
 
   var held: [HeldLease] {
     attempts.filter { $0.stop != .void }.map {

@@ -55,6 +55,7 @@ class Loop:
         self._session = Session(hello, self._start, self._note)
         self._lock = threading.Lock()
         self._stream: Stream | None = None
+        self._address = ""
         self._stream_type: type[Stream] = DirectStream
         self._is_leaving = self._has_left = self._has_connected = False
         self._ended = threading.Event()
@@ -84,6 +85,7 @@ class Loop:
             self._ready.put(None)
             for thread in threads:
                 thread.join()
+            self._nodes.stop_watching()
         if self._failure:
             raise self._failure
 
@@ -120,7 +122,9 @@ class Loop:
                         level,
                     )
                 session.tick(now)
-                if self._stream and session.is_silent(now):
+                if self._stream and (
+                    session.is_silent(now) or self._nodes.members.should_leave(self._address)
+                ):
                     self._stream.cancel()
                 if session.running:
                     last_work = now
@@ -139,7 +143,7 @@ class Loop:
 
     def _connect(self) -> None:
         while True:
-            address = self._nodes.preferred
+            address = self._address = self._nodes.preferred
             error = self._read(address)
             with self._lock:
                 self._stream = None

@@ -120,7 +120,7 @@ class Runner:
         """Retries a call until the attempt is stopped, so that a leader change does not fail it."""
         while True:
             try:
-                return run(retried(self.nodes, replace(method, needs_key=False), request, 5))
+                return run(retried(self.nodes, replace(method, needs_key=False), request, 7))
             except Error as error:
                 if not (error.is_outage or error.retry_after) or attempt.signal.wait(
                     error.retry_after or 0.1

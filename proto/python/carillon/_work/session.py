@@ -50,6 +50,7 @@ class Session:
         self._hello, self._start, self._warn = hello, start, warn
         self._id = ""
         self._ttl = 10.0
+        self._missed_welcomes = 0
         self._last_grant = self._sequence = self._beat_number = self._known_credit = 0
         self._hello_time = self._lease_end = self._beat_time = 0.0
         self._drain_time = math.inf
@@ -119,6 +120,8 @@ class Session:
             self._drain_time = now + seconds(response.drain.deadline_time) - wall
 
     def closed(self, error: Error, now: float) -> None:
+        if not self.is_open and self.is_silent(now):
+            self._missed_welcomes += 1
         self.is_open = False
         # ABORTED means that a stream that we had abandoned arrived late. The session is still valid.
         if error.reason == "SESSION_EXPIRED" and error.code != StatusCode.ABORTED:
@@ -142,7 +145,11 @@ class Session:
     def is_silent(self, now: float) -> bool:
         """Whether to abandon the stream now, while there is still time to renew leases on another node."""
         if not self.is_open:
-            return now >= self._hello_time + 2
+            # Resuming a session is urgent and needs no commit. A new session needs one, and would be left
+            # behind if we gave up too early. The time doubles, so that a slow cluster is given enough.
+            return now >= self._hello_time + (
+                (2 if self._id else 8) << min(self._missed_welcomes, 2)
+            )
         return now >= min(self._beats.values(), default=self._beat_time) + self._ttl / 3
 
     def forget(self, now: float) -> None:
@@ -168,7 +175,7 @@ class Session:
             elif attempt.change is not None:
                 attempt.retry_time = math.inf
                 self._outbox.append(attempt.change)
-        self.is_open = True
+        self.is_open, self._missed_welcomes = True, 0
         self._offer_capabilities(welcome)
 
     def _offer_capabilities(self, answer: api.Welcome | api.WorkResponse.Beat) -> None:

@@ -1,0 +1,136 @@
+internal import GRPC
+internal import Messages
+
+/// The addresses of a cluster with what is known about each, and the rules for which of them calls
+/// may use. An address keeps its index until it is removed.
+struct AddressBook {
+  enum State: Hashable {
+    /// The first check has not ended yet.
+    case unchecked
+    case healthy
+    /// The node has asked clients to prefer another one.
+    case unhealthy
+    /// The node is a member, but no longer accepts this client's credentials.
+    case refusing
+    /// There is no connection, or it is not known which cluster it leads to.
+    case down
+    /// The node has not responded in time.
+    case silent
+    /// The node belongs to another cluster.
+    case foreign
+    /// The member was removed, and its index may be reused.
+    case vacant
+
+    var isMember: Bool { self == .healthy || self == .unhealthy || self == .refusing }
+  }
+
+  static let maxLearned = 64
+
+  private(set) var addresses: [Address]
+  var states: [State]
+  /// The number of addresses that the user specified. They come first, and are never removed.
+  let given: Int
+  /// The ID of the cluster, or an empty string while it is unknown.
+  private(set) var cluster = ""
+  /// Whether `cluster` comes from an earlier process, and no given address has confirmed it.
+  private var isRemembered = false
+  /// The remembered addresses that no running node has named since.
+  private var unconfirmed: Set<Address> = []
+  private var configurationIndex: UInt64 = 0
+
+  init(given: [Address]) {
+    addresses = given
+    self.given = given.count
+    states = given.map { _ in .unchecked }
+  }
+
+  var learned: [Address] {
+    (given..<addresses.count).filter { states[$0] != .vacant }.map { addresses[$0] }
+  }
+
+  /// Whether new calls may go to the address. A learned address must first prove that it is reachable
+  /// and belongs to this cluster. A given address is only skipped while a better one exists.
+  func isUsable(_ index: Int) -> Bool {
+    let state = states[index]
+    if state == .healthy || index < given && state == .unchecked { return true }
+    return !states.contains(.healthy) && (state.isMember || index < given && state != .foreign)
+  }
+
+  /// Whether the open calls at the address should be ended, so that they continue on a healthy node.
+  func shouldLeave(_ index: Int) -> Bool {
+    [.unhealthy, .silent, .foreign].contains(states[index]) && states.contains(.healthy)
+  }
+
+  /// Adds an address that a node has named. Returns its index, or nil if the address is ignored.
+  @discardableResult
+  mutating func add(_ address: Address) -> Int? {
+    unconfirmed.remove(address)
+    let known = addresses.firstIndex(of: address)
+    if let known, states[known] != .vacant { return known }
+    // For a remote client, such an address would lead to the client's own host.
+    guard !address.isLocal || addresses[..<given].contains(where: \.isLocal) else { return nil }
+    if let index = known ?? states.firstIndex(of: .vacant) {
+      (addresses[index], states[index]) = (address, .unchecked)
+      return index
+    }
+    guard addresses.count < given + AddressBook.maxLearned else { return nil }
+    addresses.append(address)
+    states.append(.unchecked)
+    return addresses.count - 1
+  }
+
+  mutating func remember(_ members: KnownMembers) {
+    (cluster, isRemembered) = (members.cluster, true)
+    for address in members.addresses { add(address) }
+    unconfirmed = Set(learned)
+  }
+
+  /// Records a node's response to `GetEndpoints`.
+  mutating func record(_ response: Endpoints, from index: Int) {
+    if response.cluster != cluster {
+      // The given addresses decide which cluster is meant. But while that cluster responds, a client
+      // does not leave it just because the address of a former node was reassigned.
+      let hasMembers = states.indices.contains { $0 != index && states[$0].isMember }
+      let isStarting = isRemembered && states[index] == .unchecked
+      guard cluster.isEmpty || index < given && (isStarting || !hasMembers) else {
+        states[index] = .foreign
+        return
+      }
+      if !cluster.isEmpty { removeLearned(except: []) }
+      (cluster, configurationIndex) = (response.cluster, 0)
+    }
+    if index < given { isRemembered = false }
+    states[index] = response.healthy ? .healthy : .unhealthy
+    guard response.configurationIndex >= configurationIndex else { return }
+    let members = response.addresses.prefix(AddressBook.maxLearned).compactMap { Address($0) }
+    // A node that is cut off may have an outdated list, or a change that will never be committed.
+    if response.healthy {
+      configurationIndex = response.configurationIndex
+      removeLearned(except: members)
+    }
+    for address in members { add(address) }
+  }
+
+  /// Records that `GetEndpoints` has failed.
+  mutating func record(_ code: Status.Code, from index: Int) {
+    let state: State =
+      switch code {
+      // Nodes before release 0.5.0 cannot identify their cluster, so another node has to vouch for them.
+      case .unimplemented: unconfirmed.contains(addresses[index]) ? .down : .healthy
+      case .deadlineExceeded: .silent
+      case .unauthenticated where states[index].isMember: .refusing
+      default: .down
+      }
+    states[index] = state
+  }
+
+  private mutating func removeLearned(except members: [Address]) {
+    for index in given..<addresses.count where !members.contains(addresses[index]) {
+      states[index] = .vacant
+    }
+  }
+}
+
+extension Address {
+  fileprivate var isLocal: Bool { isLoopback || host == "0.0.0.0" || host == "::" }
+}

@@ -1,0 +1,14 @@
+public import GRPC
+
+/// What a channel has learned about its cluster, which a later process can start from.
+public struct KnownMembers: Hashable, Sendable {
+  /// The ID of the cluster.
+  public var cluster: String
+  /// The members' addresses, without those that the user specified.
+  public var addresses: [Address]
+
+  public init(cluster: String, addresses: [Address]) {
+    self.cluster = cluster
+    self.addresses = addresses
+  }
+}

@@ -1,0 +1,127 @@
+"""What a client knows about each address of its cluster, and the rules for choosing one."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+import threading
+from typing import Literal
+
+from grpc import StatusCode
+
+from . import api
+
+MAX_LEARNED = 64
+#: "refusing" is a member that no longer accepts our credentials, and "foreign" a node of another cluster.
+State = Literal["unchecked", "healthy", "unhealthy", "refusing", "down", "silent", "foreign"]
+_OF_MEMBERS = ("healthy", "unhealthy", "refusing")
+
+
+class Members:
+    def __init__(self, given: list[str]) -> None:
+        self._given = given
+        self.preferred = given[0]
+        #: Replaced whenever its keys change, so that it can be read without the lock.
+        self.states: dict[str, State] = dict.fromkeys(given, "unchecked")
+        #: Whether remote members are ignored, because a token would travel to them without TLS.
+        self.is_local_only = False
+        self._cluster, self._index = "", 0
+        self._lock = threading.RLock()
+
+    def usable(self) -> list[str]:
+        """A learned address must first prove that it is reachable and belongs to this cluster."""
+        states = self.states
+        if "healthy" in states.values():
+            unchecked = [one for one in self._given if states[one] == "unchecked"]
+            return [one for one in states if states[one] == "healthy" or one in unchecked]
+        given = [one for one in self._given if states[one] != "foreign"]
+        return [one for one in states if states[one] in _OF_MEMBERS or one in given] or self._given
+
+    def should_leave(self, address: str) -> bool:
+        """Whether a stream at this address should continue on a healthy node."""
+        is_bad = self.states.get(address) in ("unhealthy", "silent", "foreign", None)
+        return is_bad and "healthy" in self.states.values()
+
+    def follow(self, leader: str) -> None:
+        """Prefers the leader if it is one of the given endpoints. Any other node forwards calls."""
+        if leader != self.preferred and leader in self._given:
+            with self._lock:
+                if leader in self.usable():
+                    self.preferred = leader
+
+    def avoid(self, address: str) -> None:
+        with self._lock:
+            if self.preferred == address:
+                usable = self.usable()
+                position = usable.index(address) + 1 if address in usable else 0
+                self.preferred = usable[position % len(usable)]
+
+    def answered(self, address: str, response: api.Endpoints) -> None:
+        with self._lock:
+            if response.cluster != self._cluster:
+                # The given addresses decide which cluster is meant. But while that cluster responds, a
+                # client does not leave it just because the address of a former node was reassigned.
+                others = (state for one, state in self.states.items() if one != address)
+                has_members = self._cluster and any(state in _OF_MEMBERS for state in others)
+                if address not in self._given or has_members:
+                    return self._set(address, "foreign")
+                self._cluster, self._index = response.cluster, 0
+                self._keep([])
+            if response.configuration_index >= self._index:
+                named = [one for one in response.addresses[:MAX_LEARNED] if self._admits(one)]
+                if response.healthy:
+                    self._index = response.configuration_index
+                # A node that is cut off may have an outdated list, so it cannot remove a member.
+                self._keep(named if response.healthy else [*self.states, *named])
+            self._set(address, "healthy" if response.healthy else "unhealthy")
+
+    def failed(self, address: str, code: StatusCode) -> None:
+        with self._lock:
+            if code == StatusCode.UNIMPLEMENTED:  # The node is older than release 0.5.0.
+                self._set(address, "healthy")
+            elif code == StatusCode.UNAUTHENTICATED and self.states.get(address) in _OF_MEMBERS:
+                self._set(address, "refusing")
+            else:
+                self._set(address, "silent" if code == StatusCode.DEADLINE_EXCEEDED else "down")
+
+    def reset(self) -> None:
+        """Keeps the addresses but forgets their states, which nothing is keeping up to date."""
+        with self._lock:
+            self.states = dict.fromkeys(self.states, "unchecked")
+            self._set(self.preferred, "unchecked")
+
+    def _admits(self, address: str) -> bool:
+        # For a remote client, a local address would lead to the client's own host.
+        if _is_local(address) and not any(map(_is_local, self._given)):
+            return False
+        return is_address(address) and (is_loopback(address) or not self.is_local_only)
+
+    def _keep(self, learned: list[str]) -> None:
+        addresses = list(dict.fromkeys(self._given + learned))[: len(self._given) + MAX_LEARNED]
+        self.states = {one: self.states.get(one, "unchecked") for one in addresses}
+
+    def _set(self, address: str, state: State) -> None:
+        if address in self.states:
+            has_returned = state == "healthy" and self.states[address] != state
+            self.states[address] = state
+            if has_returned and address in self._given and self.preferred not in self._given:
+                self.preferred = address
+        if self.preferred not in self.usable():
+            self.avoid(self.preferred)
+
+
+def is_address(text: str) -> bool:
+    found = re.fullmatch(r"(?:[\w.-]+|\[[\w:.%]+\]):(\d{1,5})", text)
+    return found is not None and 0 < int(found[1]) < 65536
+
+
+def is_loopback(address: str) -> bool:
+    host = address.rpartition(":")[0].strip("[]")
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
+
+
+def _is_local(address: str) -> bool:
+    return is_loopback(address) or address.startswith(("0.0.0.0:", "[::]:"))
