@@ -81,7 +81,7 @@ groups:
             and on (job, method)
             last_over_time(carillon_call_duration_seconds_count{method!~"PeerService.*"}[2m])
           )
-          / sum by (job) (rate(carillon_calls_total{method!~"PeerService.*"}[5m])) > 0.05
+          / sum by (job) (rate(carillon_calls_total{method!~"PeerService.*|.*GetEndpoints"}[5m])) > 0.05
         for: 7m
         labels:
           severity: critical

@@ -47,6 +47,25 @@ extension ProcessTests {
       }
     }
 
+    @Test func clientAndWorkerOutliveTheOnlyNodeThatTheyWereGiven() async throws {
+      try await withCluster { cluster, _, _ in
+        let leader = try await cluster.leader()
+        let endpoint = cluster.addresses[leader].description
+        let client = try await CarillonClient(endpoint, options: seen.options)
+        var worker = CarillonWorker(endpoint, options: seen.options)
+        worker.handle("before") { _ in 1 }
+        worker.handle("after") { _ = try await $0.client.publish("moved", ["n": 1]) }
+        try await worker.running {
+          #expect(try await client.finish("before").state == .completed)
+          cluster.kill(leader)
+          #expect(try await client.finish("after").state == .completed)
+          for try await event in client.events("moved", from: 0).prefix(1) {
+            #expect(event.name == "moved")
+          }
+        }
+      }
+    }
+
     @Test func eachMistakeEndsOnlyItsAttempt() async throws {
       try await withCluster { _, client, worker in
         worker.handle("throws") { _ in throw Broken() }
