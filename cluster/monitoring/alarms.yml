@@ -9,10 +9,37 @@
 groups:
   - name: carillon-cluster
     rules:
+      # An impaired leader stays in office only if no healthier voter can take over.
+      - alert: CarillonNoProgress
+        expr: |
+          (
+            last_over_time(carillon_stall_seconds[2m]) > 0
+            or (last_over_time(carillon_impaired[2m]) == 1 and last_over_time(carillon_is_leader[2m]) == 1)
+          )
+          unless on (job) (carillon_is_leader == 1 and carillon_ready == 1)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }}: the leader {{ $labels.instance }} is running, but is not making progress"
+          runbook: docs/operate/alarms.md#carillonnoprogress
+
+      # Uses the maximum, because a failing disk completes an operation now and then.
+      - alert: CarillonNodeImpaired
+        expr: |
+          max by (job, member, cause) (max_over_time(carillon_member_impaired[2m])) == 1
+        for: 4m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: node {{ $labels.member }} is impaired (cause: {{ $labels.cause }})"
+          runbook: docs/operate/alarms.md#carillonnodeimpaired
+
       # Also fires if no node can be scraped, provided that the job's name begins with "carillon".
       - alert: CarillonNoLeader
         expr: |
           count by (job) (up{job=~"carillon.*"} or carillon_ready) unless on (job) carillon_ready == 1
+          unless on (job) ALERTS{alertname="CarillonNoProgress", alertstate="firing"}
         for: 2m
         labels:
           severity: critical
@@ -24,12 +51,15 @@ groups:
       - alert: CarillonNodeDown
         expr: |
           up{job=~"carillon.*"} == 0
-          or (carillon_ready == 0 and on (job) max_over_time(carillon_ready[2m]) == 1)
+          or (
+            carillon_ready == 0 and on (job) max_over_time(carillon_ready[2m]) == 1
+            unless max_over_time(carillon_impaired[2m]) == 1
+          )
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }}: node {{ $labels.instance }} is down or cannot reach the leader"
+          summary: "{{ $labels.job }}: node {{ $labels.instance }} is down or not ready"
           runbook: docs/operate/alarms.md#carillonnodedown
 
       - alert: CarillonNoVoterToSpare

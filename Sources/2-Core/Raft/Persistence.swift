@@ -24,6 +24,7 @@ struct Persistence: Sendable {
   /// The duration of recent syncs. It rises at once and falls gradually, because a slow disk is often
   /// erratic.
   private(set) var syncTime = TimeSpan.zero
+  private(set) var lastSyncs = (TimeSpan.zero, TimeSpan.zero, TimeSpan.zero)
   /// Messages whose term or vote is not durable yet, in order.
   var delayed: Deque<(number: UInt64, message: Message)> = []
   /// The maximum number of delayed messages. Further ones are dropped, because a node with such a
@@ -55,7 +56,8 @@ struct Persistence: Sendable {
       pending.removeFirst()
     }
     if number > durable {
-      syncTime = max(now - syncingSince, .microseconds(syncTime.microseconds / 4 * 3))
+      lastSyncs = (now - syncingSince, lastSyncs.0, lastSyncs.1)
+      syncTime = max(lastSyncs.0, .microseconds(syncTime.microseconds / 4 * 3))
       (durable, syncingSince) = (number, now)
     }
     return last

@@ -260,6 +260,12 @@ extension Raft {
 
   /// How long recent syncs of the log took.
   public var syncTime: TimeSpan { persistence.syncTime }
+  /// The shortest of the last three syncs, or zero after a minute without any. Reports use it, so that
+  /// one slow sync does not leave a warning on an idle node.
+  public var sustainedSyncTime: TimeSpan {
+    let last = persistence.lastSyncs
+    return now < persistence.syncingSince + .minutes(1) ? min(last.0, last.1, last.2) : .zero
+  }
   /// How long the sync in progress has lasted, or zero if there is none.
   public var syncWait: TimeSpan {
     persistence.pending.isEmpty ? .zero : now - persistence.syncingSince

@@ -268,7 +268,8 @@ extension Replica {
       overlayChanges: overlay.total, attachedSessions: leadership.sessions.attached,
       damaged: raft.damaged.count, firstDamaged: raft.firstDamaged,
       peers: raft.peers, isDisputed: digests.isDisputed, impairment: impairment,
-      peerImpairments: peerImpairments, syncTime: progress.health.syncTime)
+      peerImpairments: peerImpairments, syncTime: progress.health.syncTime,
+      sustainedSyncTime: raft.sustainedSyncTime)
   }
 
   /// The state is durable up to this index.

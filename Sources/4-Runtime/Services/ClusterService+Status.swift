@@ -58,7 +58,7 @@ extension ClusterService {
           merged.members[index].up = false
         }
         let marked = ClusterService.markingDown(silentVoters, in: merged)
-        completion(withTotals(ClusterService.markingPlaintext(marked)))
+        completion(ClusterService.withTotals(ClusterService.markingPlaintext(marked)))
       }
     }
   }
@@ -124,6 +124,8 @@ extension ClusterService {
     if before.role == .leaving { status.members[index].role = .leaving }
     status.members[index].up = true
     for warning in theirs.codedWarnings where !status.warnings.contains(warning.message) {
+      // These warnings are derived again from the merged status.
+      if ProgressReport.warningCodes.contains(warning.code) { continue }
       status.codedWarnings.append(warning)
     }
     copy(before, to: &status.members[index])
@@ -145,6 +147,7 @@ extension ClusterService {
       status.leaderSinceTime = theirs.leaderSinceTime
       status.committed = theirs.committed
       status.lateP99 = theirs.lateP99
+      status.stallDuration = theirs.stallDuration
       status.workers = theirs.workers
       status.changeInProgress = theirs.changeInProgress
     }
@@ -153,16 +156,22 @@ extension ClusterService {
   /// Copies the facts about a member that only the leader knows.
   private func copy(_ known: ClusterMember, to member: inout ClusterMember) {
     if known.match > 0 { member.match = known.match }
+    if member.uptime == nil { member.applied = member.match }
+    // A member's own report is more specific, because the leader may only see that entries are missing.
+    if member.impairment == .unspecified { member.impairment = known.impairment }
     if let seen = known.seenTime { member.seenTime = seen }
     if let duration = known.roundTrip { member.roundTrip = duration }
     member.snapshotPercent = max(member.snapshotPercent, known.snapshotPercent)
     member.agreedIndex = max(member.agreedIndex, known.agreedIndex)
   }
 
-  private func withTotals(_ status: ClusterStatus) -> ClusterStatus {
+  static func withTotals(_ status: ClusterStatus) -> ClusterStatus {
     var status = status
-    let newest = status.members.map(\.applied).max() ?? 0
+    let applied = status.members.map(\.applied).max() ?? 0
+    // Uncommitted entries count too. Otherwise no member would lag while nothing is replicated.
+    let written = status.members.first { $0.name == status.leader }?.persisted ?? 0
     for index in status.members.indices where status.members[index].up {
+      let newest = status.members[index].name == status.leader ? applied : max(applied, written)
       status.members[index].lag = newest - min(newest, status.members[index].applied)
     }
     // A member may have applied its own promotion slightly earlier or later than this node.
@@ -173,7 +182,9 @@ extension ClusterService {
     status.voters = UInt32(status.members.filter(\.voter).count)
     status.votersUp = UInt32(status.members.filter { $0.voter && $0.up }.count)
     let majority = status.voters / 2 + 1
-    status.tolerates = status.votersUp >= majority ? status.votersUp - majority : 0
+    let healthy = UInt32(
+      status.members.count { $0.voter && $0.up && $0.impairment == .unspecified })
+    status.tolerates = healthy >= majority && status.stallDuration == nil ? healthy - majority : 0
     return status
   }
 
@@ -186,8 +197,9 @@ extension ClusterService {
     status.term = own.term.rawValue
     status.leader = own.leader.map { name(of: $0) } ?? ""
     let now = node.wallClock
-    status.leaderSinceTime = own.leader == nil ? nil : now - own.leaderFor
+    status.leaderSinceTime = own.leader == nil ? nil : Node.wallClock - own.leaderFor
     status.time = Node.wallClock
+    status.stallDuration = own.stall
     status.committed = own.commitIndex.rawValue
     status.machineVersion = UInt64(node.machineVersion)
     status.zones = node.zones?.release ?? ""
@@ -215,7 +227,7 @@ extension ClusterService {
         }
       }
     }
-    return withTotals(status)
+    return ClusterService.withTotals(status)
   }
 
   func describe(_ member: MemberStatus, _ own: NodeStatus) -> ClusterMember {
@@ -243,7 +255,8 @@ extension ClusterService {
     result.sinceTime = member.since == .epoch ? nil : member.since
     result.snapshotPercent = UInt32(member.snapshotPercent ?? 0)
     result.roundTrip = member.roundTrip
-    if let silence = member.silence { result.seenTime = context.node.wallClock - silence }
+    result.impairment = member.impairment
+    if let silence = member.silence { result.seenTime = Node.wallClock - silence }
     guard member.id == own.node else {
       result.applied = member.match.rawValue
       return result
@@ -258,6 +271,7 @@ extension ClusterService {
     result.disk = ClusterService.describe(own.disk)
     result.version = own.version
     result.uptime = own.uptime
+    result.syncDuration = own.syncTime > NodeStatus.slowSync ? own.syncTime : nil
     result.draining = own.isDraining
     result.workers = UInt32(own.workerSlots)
     // A node's built-in worker has the node's name. After a crash, its previous session remains for

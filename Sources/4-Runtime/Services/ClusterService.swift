@@ -24,6 +24,8 @@ struct ClusterService {
             // The alerts about absent hosts report the same problem.
             status.codedWarnings.removeAll { $0.code == .workersOnAbsentHosts }
           }
+          status = ProgressReport(status: status)
+            .annotatedStatus(withAlerts: !status.alertCounts.isEmpty)
           call.respond(status.encoded(), at: node.appliedPosition)
         }
       } catch {

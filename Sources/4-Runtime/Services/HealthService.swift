@@ -3,8 +3,8 @@ internal import Messages
 internal import Node
 internal import Units
 
-/// Implements `grpc.health.v1.Health`. The status is NOT_SERVING while the node is draining or
-/// cannot reach a leader.
+/// Implements `grpc.health.v1.Health`. The status is NOT_SERVING while the node is draining,
+/// cannot reach a leader, or makes no progress.
 struct HealthService {
   let context: ServiceContext
 
@@ -38,7 +38,8 @@ struct HealthService {
   }
 
   private var answer: Health.HealthCheckResponse {
-    Health.HealthCheckResponse(status: context.node.isServing ? .serving : .notServing)
+    let isHealthy = context.node.isServing && context.node.progressProblem == nil
+    return Health.HealthCheckResponse(status: isHealthy ? .serving : .notServing)
   }
 
   /// Sends the status now and after each change. An unknown service is reported as unknown but

@@ -73,7 +73,7 @@ import Units
         "quorum", "version", "cgroups", "isolation", "member", "clock", "lag", "sync", "disk",
         "files",
         "certificate",
-        "zones",
+        "zones", "progress",
       ])
   }
 
@@ -106,6 +106,19 @@ import Units
     expect(["/quorum warning"], saying: "third voter") { $0.members.removeLast() }
     expect([]) { $0.members.removeLast(2) }
     expect(["n1/quorum bad"], saying: "not joined a cluster") { $0.members = [] }
+  }
+
+  @Test func impairedVotersAndStallsFailTheProgressCheck() {
+    expect(["/quorum warning", "n3/progress bad"], saying: "check the disk of n3") {
+      $0.members[2].impairment = .stateWrite
+    }
+    expect(["/quorum bad", "n1/progress bad"], saying: "n1 cannot sync") {
+      $0.members.removeLast(2)
+      ($0.leader, $0.members[0].impairment) = ("n1", .logSync)
+    }
+    expect(["/quorum bad", "/progress bad"], saying: "n2 has completed no write for 9s") {
+      $0.leaderStatus = ClusterStatus(leader: "n2", stallDuration: .seconds(9))
+    }
   }
 
   @Test func clocks() {
@@ -145,7 +158,7 @@ import Units
 
   @Test func machine() {
     expect(["n1/sync warning"]) { $0.host?.syncs = [.milliseconds(21)] }
-    expect(["n1/sync bad"]) { $0.host?.syncs = [.milliseconds(251)] }
+    expect(["n1/sync warning"]) { $0.host?.syncs = [.milliseconds(1_500)] }
     expect(["n1/sync bad"], saying: "Input/output") { $0.host?.syncError = "Input/output error" }
     expect(["n1/sync bad"], saying: "did not finish") { $0.host = nil }
     expect(["n1/disk warning"]) { $0.space.free = .mebibytes(2_047) }

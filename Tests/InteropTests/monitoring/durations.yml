@@ -17,6 +17,38 @@ tests:
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonNoLeader", job="carillon-b"}', value: 1}]
 
+  - name: a leader that is stalled or impaired is not called missing or down
+    interval: 1m
+    input_series:
+      - {series: 'carillon_ready{job="carillon-a", instance="a1"}', values: 1 0x8}
+      - {series: 'carillon_stall_seconds{job="carillon-a", instance="a1"}', values: 0+60x9}
+      - {series: 'carillon_ready{job="carillon-b", instance="b1"}', values: 1 0x8}
+      - {series: 'carillon_is_leader{job="carillon-b", instance="b1"}', values: 1x9}
+      - {series: 'carillon_impaired{job="carillon-b", instance="b1"}', values: 0 1x8}
+    promql_expr_test:
+      - eval_time: 9m
+        expr: count without (alertstate, severity) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        exp_samples:
+          - {labels: '{alertname="CarillonNoProgress", job="carillon-a", instance="a1"}', value: 1}
+          - {labels: '{alertname="CarillonNoProgress", job="carillon-b", instance="b1"}', value: 1}
+
+  - name: an impaired follower fires one alarm, and a leader that is replaced after a stall fires none
+    interval: 1m
+    input_series:
+      - {series: 'carillon_ready{job="carillon", instance="n1"}', values: 1x9}
+      - {series: 'carillon_is_leader{job="carillon", instance="n1"}', values: 0 1x8}
+      - {series: 'carillon_ready{job="carillon", instance="n2"}', values: 0x9}
+      - {series: 'carillon_impaired{job="carillon", instance="n2"}', values: 1x9}
+      - {series: 'carillon_member_impaired{job="carillon", instance="n1", member="n2", cause="log_sync"}', values: 1x9}
+      - {series: 'carillon_member_impaired{job="carillon", instance="n2", member="n2", cause="log_sync"}', values: 1x9}
+      - {series: 'carillon_stall_seconds{job="carillon", instance="n3"}', values: 6 stale}
+      - {series: 'carillon_member_impaired{job="carillon", member="n3", cause="event_loop"}', values: 1 stale}
+    promql_expr_test:
+      - eval_time: 9m
+        expr: count without (alertstate, severity) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        exp_samples:
+          - {labels: '{alertname="CarillonNodeImpaired", job="carillon", member="n2", cause="log_sync"}', value: 1}
+
   - name: a cluster that was never scraped
     interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-"""One healthy cluster, and seven with real faults. They run at the same time."""
+"""One healthy cluster, and eight with real faults. They run at the same time."""
 
 from clusters import MIB, Story
 from flood import SLOW_SYNC, Flood
@@ -82,12 +82,13 @@ class Quorum(Story):
 
 
 class Members(Story):
-    """n2 has a wrong clock and another release, and n3 a disk that takes seconds for a sync."""
+    """n2 has a wrong clock and another release, and n3 a disk that hangs for a while."""
 
     alarms = (
         "CarillonClockSkew",
         "CarillonClockJumped",
         "CarillonMemberLags",
+        "CarillonNodeImpaired",
         "CarillonSlowSyncs",
         "CarillonMixedVersions",
     )
@@ -101,12 +102,14 @@ class Members(Story):
         n1, n2, n3 = self.nodes
         self.lead(n1)
         self.clock.write_text("-5")
-        self.disk.write_text("delay 5000000")
+        self.disk.write_text("delay 40000000")
         self.fires("CarillonClockSkew", member="n2")
         self.clock.write_text("+3600")
         self.fires("CarillonMemberLags", member="n3")
         self.fires("CarillonSlowSyncs", instance=n3.instance)
         self.fires("CarillonClockJumped", instance=n2.instance)
+        self.fires("CarillonNodeImpaired", member="n3", cause="log_sync")
+        self.fires("CarillonNoVoterToSpare")
         self.clock.write_text("+0")
         self.disk.write_text("")
         self.ends("CarillonClockSkew", "CarillonMemberLags")
@@ -120,6 +123,26 @@ class Members(Story):
     def meanwhile(self):
         event = {"name": "test.written", "source": "test"}
         self.nodes[0].api.ask("POST", "/events", event, {"Carillon-Timeout": "2s"})
+
+
+class Stall(Story):
+    """The disk of the only node hangs, so no other node can take over."""
+
+    size = 1
+    alarms = ("CarillonNoProgress",)
+
+    def prepare(self):
+        self.disk = self.nodes[0].use_slow_disk()
+
+    def story(self):
+        (n1,) = self.nodes
+        self.disk.write_text("delay 40000000")
+        n1.api.ask("POST", "/events", {"name": "test.written"}, {"Carillon-Timeout": "1s"})
+        self.fires("CarillonNoProgress", instance=n1.instance)
+        self.fires("CarillonNodeImpaired", member="n1", cause="log_sync")
+        self.fires("CarillonSlowSyncs", instance=n1.instance)
+        self.disk.write_text("")
+        self.ends(*self.alarms)
 
 
 class Disk(Story):
@@ -278,4 +301,4 @@ class Overload(Story):
         self.ends(*self.alarms)
 
 
-FAULTY = [Quorum, Members, Disk, Work, Consumers, Fleet, Overload]
+FAULTY = [Quorum, Members, Stall, Disk, Work, Consumers, Fleet, Overload]

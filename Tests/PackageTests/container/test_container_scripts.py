@@ -70,7 +70,7 @@ class ScriptTests(unittest.TestCase):
         self.stand_in("sleep", "exec /bin/sleep 0.05")
         self.stand_in("carillon-probe", '[ "$2" != n2 ] || echo "$METRICS"')
         cases = [
-            # the lag of n1, n2 …, None for one that is down; the objection
+            # the lag of n1, n2 …, None for one that is down; the objection; the impaired nodes
             ([0, 0, 0], None),
             ([0, 0, None], "only 2 of 3 voters are up"),
             ([None, 0, 0], None),
@@ -80,18 +80,22 @@ class ScriptTests(unittest.TestCase):
             ([0, 0, 0, 20000, None], "n4 has not caught up"),
             ([0, 0], None),
             ([], None),
+            ([0, 0, 0], None, "n1"),
+            ([0, 0, 0], "n3 is impaired", "n3"),
         ]
-        for lags, objection in cases:
+        for lags, objection, *impaired in cases:
             up = sum(lag is not None for lag in lags)
             lines = [
                 f"carillon_is_leader {int(bool(lags))}",
                 f"carillon_voters {len(lags)}",
                 f"carillon_voters_up {up}",
-                f"carillon_voters_tolerated {up - len(lags) // 2 - 1}",
+                f"carillon_voters_tolerated {up - len(impaired) - len(lags) // 2 - 1}",
             ]
             for number, lag in enumerate(lags, 1):
                 lines.append(f'carillon_member_up{{member="n{number}"}} {int(lag is not None)}')
                 lines.append(f'carillon_member_lag_entries{{member="n{number}"}} {lag or 0}')
+            for name in impaired:
+                lines.append(f'carillon_member_impaired{{member="{name}",cause="log_sync"}} 1')
             with self.subTest(lags):
                 environment = {**self.environment, "METRICS": "\n".join(lines)}
                 seconds = 2 if objection else 30

@@ -139,4 +139,6 @@ public struct ReplicaStatus: Hashable, Sendable {
   public var peerImpairments: [NodeID: Impairment]
   /// How long the syncs of this node's log take.
   public var syncTime: TimeSpan
+  /// Like `syncTime`, but unaffected by a single slow sync. Warnings use this value.
+  public var sustainedSyncTime: TimeSpan
 }

@@ -15,11 +15,18 @@ enum StatusStrip {
         you run <code>clusterctl release</code>.
         """)
     }
+    for warning in status.codedWarnings where shows(warning) {
+      let title = warning.code == .noProgress ? "No progress" : "Impaired node"
+      alarms += .callout(.failed, "<b>\(title):</b> \(warning.message).")
+    }
     if visit.node.isStale {
+      let problem =
+        status.votersUp > status.voters / 2
+        ? "cannot catch up with a leader" : "cannot reach a quorum"
       alarms += .callout(
         .failed,
         """
-        <b>This node cannot reach a quorum.</b> Pages may be out of date, and you cannot make \
+        <b>This node \(problem).</b> Pages may be out of date, and you cannot make \
         changes here. \(HTML.link("View node status", .cluster))
         """)
     }
@@ -35,14 +42,22 @@ enum StatusStrip {
       """
   }
 
+  /// Whether the strip shows this warning, so that pages need not repeat it.
+  static func shows(_ warning: Warning) -> Bool {
+    warning.code == .noProgress || warning.code == .memberImpaired
+  }
+
   static func health(_ status: ClusterStatus) -> HTML {
+    let impaired = status.members.count { $0.voter && $0.up && $0.impairment != .unspecified }
     let look: Badge.Look =
-      status.leader.isEmpty
+      status.leader.isEmpty || status.stallDuration != nil
       ? .failed
-      : status.votersUp < status.voters ? .warning : status.tolerates == 0 ? .quiet : .done
+      : status.votersUp < status.voters || impaired > 0
+        ? .warning : status.tolerates == 0 ? .quiet : .done
     return .line(
       Badge.html(status.leader.isEmpty ? "No leader" : "Leader: \(status.leader)", look),
       "\(status.votersUp) of \(status.voters) up",
+      impaired == 0 ? nil : Badge.html("\(impaired) impaired", .failed),
       status.tolerates == 0
         ? Badge.html("No redundancy", .warning) : "Tolerates \(status.tolerates.of("node failure"))"
     )

@@ -21,8 +21,17 @@ enum OverviewPage {
     }
   }
 
+  private static let clusterVerdict = "The cluster needs attention"
+
   static func render(_ visit: RequestContext) async throws -> Page {
     let status = try await visit.status()
+    // The sections would each wait for the disk, and so hold back the alert about that disk.
+    if status.members.contains(where: { $0.name == status.node && $0.impairment == .stateRead }) {
+      let advice = HTML.callout(
+        .warning, "The overview is unavailable on this node. Open the console on another node.",
+        actions: visit.button("View cluster", .cluster, for: .viewer))
+      return Page(clusterVerdict, [.heading(.text(clusterVerdict)), advice])
+    }
     var parts = Parts()
     let attention = try await parts.load("Job health") { try await FailingJobsTable(visit) }
     let alerts = try await parts.load("Alerts") { try await ClusterAlerts(visit) }
@@ -47,13 +56,14 @@ enum OverviewPage {
     ])
     // The alerts about absent hosts report the same problem.
     let warnings = status.codedWarnings.filter { alerts == nil || $0.code != .workersOnAbsentHosts }
+      .filter { !StatusStrip.shows($0) }
     let isClusterWell =
       down.isEmpty && status.warnings.isEmpty && !status.held && !status.leader.isEmpty
     let verdict: String
-    if let needy, !status.leader.isEmpty {
+    if let needy, !status.leader.isEmpty, !status.codedWarnings.contains(where: StatusStrip.shows) {
       verdict = needy
     } else if !isClusterWell || visit.node.isStale {
-      verdict = "The cluster needs attention"
+      verdict = clusterVerdict
     } else if approvals?.executions.isEmpty == false {
       verdict = "Executions are waiting for approval"
     } else if !parts.failures.isEmpty || summary.note != nil {

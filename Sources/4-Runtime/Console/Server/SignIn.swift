@@ -14,10 +14,10 @@ enum SignIn {
   static let noMajority: HTTPProblem = {
     var failure = Failure(
       .unavailable, .notReady,
-      "This node cannot reach a quorum, which is required for signing in.")
+      "This node has no working leader or cannot reach a quorum. Both are required for signing in.")
     failure.hint =
       """
-      Run 'clusterctl status' to see which nodes are down; it works without a quorum. Start \
+      Run 'clusterctl status' to see which nodes are down or impaired; it needs no quorum. Fix \
       those nodes and reload this page, or open the console on another node.
       """
     return HTTPProblem(.serviceUnavailable, failure)

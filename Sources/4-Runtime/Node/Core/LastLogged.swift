@@ -1,3 +1,4 @@
+import Raft
 import Units
 
 /// The last log message about each recurring problem, kept so that the problem is logged only once.
@@ -15,4 +16,8 @@ struct LastLogged {
   /// The warnings about the certificate files in use and about certificates that expire soon.
   var certificateWarnings: [String] = []
   var idleWorkers: Set<RecordID> = []
+  var impairments: [NodeID: Impairment] = [:]
+  var isStalled = false
+  /// When slow syncs may be logged again.
+  var nextSlowSyncs = Monotonic.zero
 }

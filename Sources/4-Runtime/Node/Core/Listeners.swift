@@ -13,8 +13,8 @@ struct Listeners {
 }
 
 extension Node {
-  /// Calls `body` on the loop whenever `isServing` or `leaderID` may have changed. Pass the result
-  /// to `removeListener`.
+  /// Calls `body` on the loop whenever `isServing`, `leaderID` or `progressProblem` may have changed.
+  /// Pass the result to `removeListener`.
   @discardableResult
   public func onChange(_ body: @escaping () -> Void) -> ListenerID { listeners.add(body) }
 

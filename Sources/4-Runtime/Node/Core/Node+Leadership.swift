@@ -144,14 +144,12 @@ extension Node {
   var whyNoLeader: String {
     guard let leader = leaderID else {
       let members = configuration.configuration
-      let absent = members.members.filter { member in
-        members.isVoter(member.id) && member.id != id
-          && peers.link(member.id)?.isConnected != true
+      let absent = members.members.map(\.id).filter {
+        $0 != id && peers.link($0)?.isConnected != true
       }
-      if absent.isEmpty { return "the cluster has no leader: an election is in progress" }
-      return "the cluster has no leader, and \(options.name) cannot reach "
-        + absent.map { "\(name(of: $0.id)) (\($0.id))" }.joined(separator: ", ")
-        + ": electing a leader requires a majority of the voters"
+      let syncTime = replicaBox?.status.syncTime ?? .zero
+      return MissingLeader(node: id, configuration: members, absent: absent, syncTime: syncTime)
+        .text { name(of: $0) }
     }
     return leader == id
       ? "\(options.name) has just been elected leader and has not committed its first entry yet"

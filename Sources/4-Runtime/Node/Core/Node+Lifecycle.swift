@@ -103,6 +103,8 @@ extension Node {
       ])
     updateAccess()
     watchAccess()
+    watchProgress()
+    peers.pulses.logHangs(to: logger)
     step(.timer)
     notifyListeners()
     checkMembership()

@@ -89,6 +89,7 @@ public final class Node {
   // MARK: Status and logging
 
   var lateness = LatenessWindow()
+  var stallWatch = StallWatch()
   var zoneCache: (hash: Hash128, bundle: ZoneBundle)?
   var logged = LastLogged()
   let metrics: NodeMetrics?

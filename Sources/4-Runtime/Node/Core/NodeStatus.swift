@@ -1,4 +1,5 @@
 public import Certificates
+public import Messages
 public import Units
 
 /// A node's view of itself and its cluster, for `ClusterService.GetStatus`.
@@ -72,6 +73,13 @@ public struct NodeStatus: Sendable {
   public var certificateProblem: String?
   /// Problems with the certificate files in use that do not prevent the node from running.
   public var certificateWarnings: [String]
+  /// How long the recent syncs of the log have taken.
+  public var syncTime: TimeSpan
+  /// On the leader: how long it has applied none of its waiting entries. Nil while it makes progress.
+  public var stall: TimeSpan?
+
+  /// Syncs that take longer than this cause a warning.
+  public static let slowSync = TimeSpan.milliseconds(250)
 
   /// The kinds of connections that a node accepts from clients and other nodes.
   public enum Transport: Hashable, Sendable {
@@ -119,6 +127,8 @@ public struct MemberStatus: Hashable, Sendable {
   public var agreed: LogIndex
   /// When the cluster added the member.
   public var since: Instant
+  /// A node knows its own impairment, and the leader also knows those of the other members.
+  public var impairment = ClusterMember.Impairment.unspecified
 }
 
 /// A membership change. Only one can be in progress, and others are rejected with

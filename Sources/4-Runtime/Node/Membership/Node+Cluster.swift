@@ -205,7 +205,8 @@ extension Node {
       isDisputed: replica?.isDisputed ?? false, certificateEnd: certificateEnd,
       certificates: certificatesInUse, transport: transport,
       certificateProblem: certificates?.problem?.description,
-      certificateWarnings: certificateWarnings)
+      certificateWarnings: certificateWarnings, syncTime: replica?.sustainedSyncTime ?? .zero,
+      stall: role == .leader ? replica.flatMap(stall(of:)) : nil)
   }
 
   private var announced: [MemberStatus] {
@@ -242,7 +243,8 @@ extension Node {
       silence: isSelf || !isLeading ? nil : replicaBox?.read { $0.silence(of: member.id) },
       snapshotPercent: snapshots.senders[member.id]?.percent, roundTrip: peer?.roundTrip,
       agreed: replicaBox?.read { $0.agreement(of: member.id) } ?? .zero,
-      since: record?.since ?? .epoch)
+      since: record?.since ?? .epoch,
+      impairment: .init(isSelf ? replica?.impairment : replica?.peerImpairments[member.id]))
   }
 }
 

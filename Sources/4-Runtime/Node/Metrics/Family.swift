@@ -196,6 +196,15 @@ enum Family {
     "carillon_clock_error_seconds", .gauge,
     "The cluster's time minus the node's system clock after a jump, and otherwise 0.")
   static let ready = MetricFamily("carillon_ready", .gauge, "1 if /readyz returns 200.")
+  static let stall = MetricFamily(
+    "carillon_stall_seconds", .gauge,
+    "Time for which this leader has completed none of its waiting writes; 0 unless it is stalled.")
+  static let impaired = MetricFamily(
+    "carillon_impaired", .gauge, "1 if this node is running but cannot make progress.")
+  static let memberImpaired = MetricFamily(
+    "carillon_member_impaired", .gauge, labels: ["member", "cause"],
+    "1 if a member is impaired by this cause. Each node reports itself, and the leader reports all."
+  )
   static let term = MetricFamily(
     "carillon_term", .gauge, "Current Raft term, which increases with each election.")
   static let leaderChanges = MetricFamily(
@@ -225,7 +234,7 @@ enum Family {
     "carillon_voters_up", .gauge, "Voters that respond to the leader, including the leader itself.")
   static let votersTolerated = MetricFamily(
     "carillon_voters_tolerated", .gauge,
-    "Number of additional voters that can fail without losing the majority.")
+    "Number of additional voters that can fail without losing the majority of healthy voters.")
   static let memberUp = MetricFamily(
     "carillon_member_up", .gauge, labels: ["member"], "1 if a member responds to the leader.")
   static let memberLagEntries = MetricFamily(

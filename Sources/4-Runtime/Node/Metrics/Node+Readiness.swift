@@ -13,13 +13,14 @@ extension Node {
     if isStopping { return "\(options.name) is stopping" }
     if let invalidCertificate { return invalidCertificate }
     guard hasJoined else { return "\(options.name) has not joined a cluster yet" }
+    if snapshots.isInstalling { return "\(options.name) is catching up from a snapshot" }
+    if let progressProblem { return progressProblem }
     guard let leaderID else { return "\(options.name) has no leader" }
     guard isServing else {
       return leaderID == id
         ? "\(options.name) has been elected leader and is still applying the log"
         : "\(options.name) cannot reach the leader, \(name(of: leaderID))"
     }
-    if snapshots.isInstalling { return "\(options.name) is catching up from a snapshot" }
     return isLeading || metrics?.catchUp == .done ? nil : "\(options.name) is catching up"
   }
 

@@ -1,4 +1,5 @@
 import Certificates
+import Messages
 import StateMachine
 import Storage
 import Telemetry
@@ -20,6 +21,7 @@ extension NodeReading {
       writeMembers(to: &text)
     }
     writeConsensus(to: &text)
+    writeProgress(to: &text)
     writeNode(to: &text)
   }
 
@@ -96,7 +98,10 @@ extension NodeReading {
     let up = voters.count(where: \.isUp)
     text.add(Family.voters, count: voters.count)
     text.add(Family.votersUp, count: up)
-    text.add(Family.votersTolerated, count: max(0, up - (voters.count / 2 + 1)))
+    let healthy = voters.count { $0.isUp && $0.impairment == .unspecified }
+    text.add(
+      Family.votersTolerated,
+      count: status.stall == nil ? max(0, healthy - (voters.count / 2 + 1)) : 0)
     for member in members { text.add(Family.memberUp, [member.name], flag: member.isUp) }
     for member in members { text.add(Family.memberLagEntries, [member.name], count: member.lag) }
     for member in voters {
@@ -115,6 +120,21 @@ extension NodeReading {
     text.add(Family.appliedIndex, count: status.appliedIndex.rawValue)
     text.add(Family.disputed, flag: status.isDisputed)
     if let version = machineVersion.inForce { text.add(Family.machineVersion, count: version) }
+  }
+
+  private func writeProgress(to text: inout MetricsText) {
+    text.add(Family.stall, duration: status.stall ?? .zero)
+    text.add(Family.impaired, flag: members.contains { $0.isSelf && $0.impairment != .unspecified })
+    let causes: [ClusterMember.Impairment] = [
+      .logSync, .stateWrite, .stateRead, .eventLoop, .replication,
+    ]
+    for member in members where member.isSelf || status.role == .leader {
+      for cause in causes {
+        text.add(
+          Family.memberImpaired, [member.name, cause.protoName?.lowercased() ?? ""],
+          flag: member.isUp && member.impairment == cause)
+      }
+    }
   }
 
   private func writeNode(to text: inout MetricsText) {

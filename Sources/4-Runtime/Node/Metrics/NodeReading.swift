@@ -1,4 +1,5 @@
 import GRPC
+import Messages
 import Raft
 import Replica
 import StateMachine
@@ -18,6 +19,7 @@ struct NodeReading: Sendable {
   var namedJobs: [(id: RecordID, name: String)]
   var overloadRejections: UInt64 = 0
   var clockError = TimeSpan.zero
+  var members: [MemberReading] = []
   /// This property and the following ones are set only on the leader.
   var work: WorkStatistics?
   var consumers: [ConsumerStatistics] = []
@@ -25,12 +27,13 @@ struct NodeReading: Sendable {
   var delayedEvents = 0
   var notices = NoticeStatistics()
   var lastSuccesses: [(job: String, time: Instant)] = []
-  var members: [MemberReading] = []
 
   struct MemberReading: Sendable {
     var name: String
     var isVoter: Bool
     var isUp: Bool
+    var isSelf: Bool
+    var impairment: ClusterMember.Impairment
     var lag: UInt64
     var clockOffset: TimeSpan?
   }
@@ -48,6 +51,7 @@ extension Node {
       namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
     reading.clockError = clockError
     reading.overloadRejections = pipeline.overload.total
+    reading.members = reading.status.members.map { read($0, in: reading.status) }
     guard isLeading, end == nil, let replicaBox else { return reading }
     reading.work = replicaBox.read { $0.machine.workStatistics() }
     reading.consumers = replicaBox.read { $0.machine.consumerStatistics() }
@@ -55,7 +59,6 @@ extension Node {
     reading.delayedEvents = replicaBox.read { $0.machine.delayedEventCount }
     reading.notices = replicaBox.read { $0.machine.noticeStatistics }
     reading.lastSuccesses = replicaBox.read { $0.machine.lastSuccesses(maxCount: 10_000) }
-    reading.members = reading.status.members.map { read($0, in: reading.status) }
     return reading
   }
 
@@ -71,6 +74,7 @@ extension Node {
       name: isUnique ? member.name : member.name + member.id.description,
       isVoter: member.role == .voter,
       isUp: member.isConnected && member.silence ?? .zero <= Node.silenceOfDownMember,
+      isSelf: member.id == id, impairment: member.impairment,
       lag: commit - min(commit, member.match.rawValue),
       clockOffset: replicaBox?.read { $0.clockOffset(of: member.id) })
   }

@@ -1,4 +1,5 @@
 import CLinux
+import Logging
 import NIOCore
 import NIOPosix
 import Units
@@ -16,6 +17,7 @@ final class PulseThread {
   let activity: LoopActivity
   private let sender: NIOLoopBoundBox<PulseSender?>
   private let loop = PulseThread.group.next()
+  private var hangCheck: RepeatedTask?
 
   /// Must be called on the node's event loop.
   init(interval: TimeSpan) {
@@ -27,12 +29,32 @@ final class PulseThread {
   }
 
   deinit {
+    stopLoggingHangs()
     // The sender's connections must be released on their own thread.
     loop.execute { [sender] in
       sender.value?.disconnectAll()
       sender.value = nil
     }
   }
+
+  /// Logs each hang of the node's event loop once, which the loop cannot do itself.
+  func logHangs(to logger: Logger) {
+    let period = TimeSpan.seconds(5)
+    let delay = TimeAmount.microseconds(period.microseconds)
+    hangCheck = loop.scheduleRepeatedTask(initialDelay: delay, delay: delay) { [activity] _ in
+      let progressAt = activity.progressAt
+      let age = Clock.monotonic - progressAt
+      guard age >= period, age < period * 2 else { return }
+      logger.warning(
+        "no progress: the event loop is not responding",
+        metadata: [
+          "ms": "\(age.milliseconds)",
+          "what": "check the host for swapping and CPU starvation, or restart the node",
+        ])
+    }
+  }
+
+  func stopLoggingHangs() { hangCheck?.cancel() }
 
   /// Runs `body` on the pulse thread, in the order of the calls.
   func run(_ body: @escaping @Sendable (PulseSender) -> Void) {

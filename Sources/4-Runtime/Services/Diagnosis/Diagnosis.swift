@@ -38,8 +38,8 @@ struct Diagnosis {
       facts.host = host
       arrived()
     }
-    askMembers(call) { members, leaderWarnings in
-      (facts.members, facts.leaderWarnings) = (members, leaderWarnings)
+    askMembers(call) { members, leaderStatus in
+      (facts.members, facts.leaderStatus) = (members, leaderStatus)
       arrived()
     }
   }
@@ -93,7 +93,7 @@ struct Diagnosis {
 
   /// Queries the members with `GetStatus`, which every release supports.
   private func askMembers(
-    _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leaderWarnings: [Warning]) -> Void
+    _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leader: ClusterStatus?) -> Void
   ) {
     let own = node.status()
     var members = own.members.map { member in
@@ -101,11 +101,17 @@ struct Diagnosis {
         name: node.name(of: member.id), address: member.address,
         isVoter: member.role == .voter || member.role == .leaving)
     }
-    var leaderWarnings: [Warning] = []
-    /// Only the leader knows which members are silent and which are receiving a snapshot.
+    var leaderStatus: ClusterStatus?
     func learn(from status: ClusterStatus) {
+      for known in status.members where known.up && known.impairment != .unspecified {
+        guard let index = own.members.firstIndex(where: { $0.id.rawValue == known.id }),
+          known.uptime != nil || members[index].impairment == .unspecified
+        else { continue }
+        members[index].impairment = known.impairment
+      }
+      // Only the leader knows which members are silent and which are receiving a snapshot.
       guard status.leader == status.node, status.term >= own.term.rawValue else { return }
-      leaderWarnings = status.codedWarnings
+      leaderStatus = status
       let silent = ClusterService.silentVoters(status)
       for (index, member) in own.members.enumerated() {
         let known = status.members.first { $0.id == member.id.rawValue }
@@ -116,7 +122,7 @@ struct Diagnosis {
     var missing = 1
     func arrived() {
       missing -= 1
-      if missing == 0 { completion(members, leaderWarnings) }
+      if missing == 0 { completion(members, leaderStatus) }
     }
     for (index, member) in own.members.enumerated() {
       guard member.id != node.id else {

@@ -19,6 +19,8 @@ struct Facts {
     var isSilent = false
     /// The progress of a snapshot that the leader is sending to the member, or 0 if there is none.
     var snapshotPercent = 0
+    /// The member's impairment, according to the member itself or else to the leader.
+    var impairment = ClusterMember.Impairment.unspecified
   }
 
   /// A member's own report of its status.
@@ -78,8 +80,9 @@ struct Facts {
   var trial = WorkerTrial()
   /// Set while the cluster's time and this node's system clock disagree.
   var time: Finding?
-  /// The warnings in the leader's status.
-  var leaderWarnings: [Warning] = []
+  /// The leader's own status, or nil if no leader responded.
+  var leaderStatus: ClusterStatus?
+  var leaderWarnings: [Warning] { leaderStatus?.codedWarnings ?? [] }
   var certificate = Certificate()
   var space = Space()
   /// The measurements of the host, or nil if they timed out.

@@ -23,7 +23,14 @@ extension Findings {
     let voters = facts.members.filter(\.isVoter)
     let missing = voters.filter { $0.report == nil || $0.isSilent }.map(\.name)
     let (up, majority) = (voters.count - missing.count, voters.count / 2 + 1)
-    let count = "\(up) of \(voters.count) voters up"
+    let impaired = voters.filter { $0.impairment != .unspecified }.map(\.name)
+      .filter { !missing.contains($0) }
+    let healthy = up - impaired.count
+    let count =
+      "\(up) of \(voters.count) voters up"
+      + (impaired.isEmpty ? "" : " (\(Findings.list(impaired)) impaired)")
+    let repair =
+      impaired.isEmpty ? nil : "fix the failed progress check of \(Findings.list(impaired))"
     if up < majority {
       return .bad(
         "\(facts.name) sees \(count), but writes need \(majority)",
@@ -40,15 +47,32 @@ extension Findings {
     guard let leader = facts.leader else {
       return .bad(
         "\(count), but \(facts.name) sees no leader",
-        "an election takes a few seconds at most; if this persists, check the voters' logs")
+        repair
+          ?? "wait for the election, which slow disks delay; if this persists, check the voters' logs"
+      )
     }
-    if up > majority {
-      return .good("\(leader) is the leader; \(count), safe to lose \(up - majority)")
+    if healthy < majority || facts.leaderStatus?.stallDuration != nil {
+      return .bad(
+        "\(leader) is the leader; \(count), but no majority is making progress",
+        repair ?? "fix the cluster's failed progress check")
+    }
+    if healthy > majority {
+      return .good("\(leader) is the leader; \(count), safe to lose \(healthy - majority)")
     }
     if voters.count == 1 { return .good("\(leader) is the leader and the only voter") }
     return .warning(
       "\(leader) is the leader; \(count), and losing one more would stop all writes",
-      missing.isEmpty ? "add a third voter" : "bring \(Findings.list(missing)) back online")
+      missing.isEmpty
+        ? repair ?? "add a third voter" : "bring \(Findings.list(missing)) back online")
+  }
+
+  var progress: Finding? { facts.leaderStatus.flatMap { ProgressReport(status: $0).stall } }
+
+  func progress(of member: Facts.Member) -> Finding? {
+    // The leader sends entries to a dead member in vain too, which the check of its presence reports.
+    if member.report == nil, member.isSilent { return nil }
+    if member.impairment != .unspecified { return .impaired(member.name, member.impairment) }
+    return member.report == nil ? nil : .good("no impairment is reported")
   }
 
   func presence(of member: Facts.Member) -> Finding {
@@ -95,7 +119,8 @@ extension Findings {
 
   func lag(of member: Facts.Member) -> Finding? {
     guard let report = member.report else { return nil }
-    let newest = facts.members.compactMap { $0.report?.committed }.max() ?? 0
+    let committed = facts.members.compactMap { $0.report?.committed }.max() ?? 0
+    let newest = max(committed, facts.leaderStatus?.members.map(\.persisted).max() ?? 0)
     let lag = newest - min(newest, report.applied)
     let text =
       lag == 0 ? "up to date with the log" : "\(lag) log \(lag == 1 ? "entry" : "entries") behind"

@@ -4,7 +4,6 @@ internal import Units
 
 /// Checks of the responding node and its host.
 extension Findings {
-  static let badSync = TimeSpan.milliseconds(250)
   static let doubtfulSync = TimeSpan.milliseconds(20)
   /// Allows 384 files for the node itself and 1,000 for connections.
   static let fewFiles = 1_384
@@ -24,7 +23,7 @@ extension Findings {
       + Findings.text(sorted.last ?? .zero)
     guard median > Findings.doubtfulSync else { return .good(text, measured: median) }
     return Finding(
-      verdict: median > Findings.badSync ? .bad : .warning, text: text,
+      verdict: .warning, text: text,
       remedy:
         """
         every write waits for a sync: put the data directory on a local SSD that is not busy \

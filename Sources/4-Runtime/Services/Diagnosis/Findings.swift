@@ -11,7 +11,8 @@ struct Findings {
     // A node that has not joined a cluster reports only on itself.
     let cluster = facts.members.isEmpty ? facts.name : ""
     var found = [
-      quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
+      quorum.of(cluster, "quorum"), progress?.of("", "progress"),
+      version?.of("", "version"), groups?.of("", "cgroups"),
       keys?.of("", "keys"), secretKeys?.of("", "secrets"),
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
       starts?.of("", "starts"),
@@ -22,7 +23,7 @@ struct Findings {
     for member in facts.members {
       found += [
         presence(of: member).of(member.name, "member"), clock(of: member)?.of(member.name, "clock"),
-        lag(of: member)?.of(member.name, "lag"),
+        lag(of: member)?.of(member.name, "lag"), progress(of: member)?.of(member.name, "progress"),
       ]
     }
     let name = facts.name

@@ -8,7 +8,8 @@ struct DoctorCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor", abstract: "Check the cluster for problems and suggest fixes.",
     discussion: """
-      Checks the quorum, versions and Linux control groups (cgroups). On each node, it checks the clock, \
+      Checks the quorum, progress, versions and Linux control groups (cgroups). On each node, it checks \
+      for impairments, and checks the clock, \
       replication lag, disk sync latency, free space, open file limit, certificate and time zone data. \
       Also warns about unhealthy jobs, absent hosts, undelivered notifications, lagging consumers and \
       expiring tokens. The command works even if the cluster has no leader.

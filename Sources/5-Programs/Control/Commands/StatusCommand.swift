@@ -6,8 +6,8 @@ struct StatusCommand: WatchableCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show the cluster's leader, members, queues and alerts.",
     discussion: """
-      Alerts report unhealthy jobs, absent hosts, undelivered notifications, lagging consumers \
-      and expiring tokens. They do not affect the exit status.
+      Alerts report a lack of progress, impaired nodes, unhealthy jobs, absent hosts, undelivered \
+      notifications, lagging consumers and expiring tokens. They do not affect the exit status.
 
       Examples:
         clusterctl status
@@ -44,12 +44,16 @@ enum StatusText {
     let safety =
       status.votersUp < status.voters / 2 + 1
       ? "NO QUORUM"
-      : status.tolerates == 0
-        ? "no redundancy" : "can lose \(NumberText.count(UInt64(status.tolerates), "voter"))"
+      : status.stallDuration != nil || status.leader.isEmpty
+        ? "NO PROGRESS"
+        : status.tolerates == 0
+          ? "no redundancy" : "can lose \(NumberText.count(UInt64(status.tolerates), "voter"))"
+    let impaired = status.members.count { $0.voter && $0.up && $0.impairment != .unspecified }
     var lines = status.freezes.map { FreezeText.line($0, now: status.time ?? TimeText.now()) }
     lines += [
       "CLUSTER  \(name)   LEADER \(leader)   "
-        + "\(status.votersUp) of \(status.voters) voters up   \(safety)"
+        + "\(status.votersUp) of \(status.voters) voters up"
+        + (impaired == 0 ? "" : ", \(impaired) impaired") + "   \(safety)"
     ]
     lines += MemberText.status(status.members).lines
     let busy = status.queues.filter { $0.pending + $0.running + $0.delayed + $0.blocked > 0 }
@@ -75,7 +79,12 @@ enum StatusText {
     lines.append(last)
     if let line = CertificateText.firstToEnd(in: status) { lines.append(line) }
     lines += HealthText.lines(status)
-    for warning in status.warnings { lines.append("warning: \(warning)") }
+    // A node of an earlier release passes on the other nodes' warnings, but has no such alerts.
+    let hasAlerts = status.alerts.contains { $0.kind == .noProgress || $0.kind == .impairedNode }
+    for warning in status.codedWarnings {
+      if hasAlerts, warning.code == .noProgress || warning.code == .memberImpaired { continue }
+      lines.append("warning: \(warning.message)")
+    }
     return lines
   }
 }

@@ -35,7 +35,7 @@ struct DoctorReport {
         check: "quorum", verdict: isLed ? .good : .bad,
         finding: isLed
           ? "\(status.leader) is the leader" : "\(status.node) does not know of a leader",
-        remedy: isLed ? "" : "bring a majority of the voters back online"))
+        remedy: isLed ? "" : "run 'clusterctl status' to see whether enough voters are up"))
   }
 
   /// Adds a warning for nodes before release 0.4.0, which do not check jobs and so must not report

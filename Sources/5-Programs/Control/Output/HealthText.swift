@@ -4,8 +4,11 @@ internal import Units
 /// Formats job health and the cluster's other alerts. The node decides their states and messages.
 enum HealthText {
   private static let maxRows = 5
-  /// The kinds of alert other than unhealthy jobs, each with its state and singular noun.
+  /// The kinds of alert, the most urgent first, each with its state and singular noun.
   private static let kinds: [(kind: Alert.Kind, state: String, noun: String)] = [
+    (.noProgress, "stalled", "no progress"),
+    (.impairedNode, "impaired", "impaired node"),
+    (.unhealthyJob, "", "unhealthy job"),
     (.absentHost, "away", "absent host"),
     (.unreachableRecipient, "undelivered", "unreachable recipient"),
     (.laggingConsumer, "lagging", "lagging consumer"),
@@ -37,14 +40,16 @@ enum HealthText {
     let states = ["FAILING", "OVERDUE", "STUCK", "STALE"].filter { count($0) > 0 }
       .map { "\(NumberText.grouped(count($0))) \($0.lowercased())" }.joined(separator: ", ")
     var (totals, rows) = ([String](), [String]())
-    for (kind, word, noun) in [(.unhealthyJob, "", "unhealthy job")] + kinds {
+    for (kind, word, noun) in kinds {
       let total = count(kind.protoName)
       guard total > 0 else { continue }
-      totals.append(NumberText.count(total, noun) + (kind == .unhealthyJob ? " (\(states))" : ""))
+      let counted = kind == .noProgress ? noun : NumberText.count(total, noun)
+      totals.append(counted + (kind == .unhealthyJob ? " (\(states))" : ""))
       let shown = status.alerts.filter { $0.kind == kind }.prefix(maxRows)
       for alert in shown {
         let state = kind == .unhealthyJob ? state(alert.health) : word
-        rows.append(row(state, "\(alert.subject): \(alert.message)"))
+        let namesSubject = kind == .noProgress || kind == .impairedNode
+        rows.append(row(state, namesSubject ? alert.message : "\(alert.subject): \(alert.message)"))
         if !alert.nextStep.isEmpty { rows.append(row("", alert.nextStep)) }
       }
       guard total > shown.count else { continue }
@@ -56,6 +61,7 @@ enum HealthText {
 
   private static func listCommand(of kind: Alert.Kind) -> String {
     switch kind {
+    case .impairedNode: "clusterctl doctor"
     case .absentHost: "clusterctl host list"
     case .unreachableRecipient: "clusterctl notification list --undelivered"
     case .laggingConsumer: "clusterctl consumer list --filter 'lagging = true'"

@@ -91,6 +91,7 @@ enum MemberText {
     }
     if !member.voter && member.replaces != 0 { role = "\(role) for \(id(member.replaces))" }
     if !member.up { return member.voter ? "down" : "\(role), down" }
+    if member.impairment != .unspecified { role += ", impaired" }
     if member.snapshotPercent > 0 { role += ", snapshot \(member.snapshotPercent) %" }
     return member.draining ? "\(role), draining" : role
   }

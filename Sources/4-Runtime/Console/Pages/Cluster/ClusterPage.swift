@@ -54,11 +54,8 @@ enum ClusterPage {
         ])
     }
     let spare =
-      status.leader.isEmpty
-      ? """
-      A majority of the voters is unavailable, so there is no leader. No changes are saved \
-      and no jobs start.
-      """
+      status.leader.isEmpty || status.stallDuration != nil
+      ? "No changes are saved and no jobs start until the cluster has a leader that makes progress."
       : status.tolerates == 0
         ? "The cluster stops if one more voter fails."
         : """
@@ -75,7 +72,8 @@ enum ClusterPage {
       [
         heading(actions: hasClockWarning ? [confirm, add] : [add], visit),
         #"<p class="verdict" data-state="\#(status.leader)">\#(StatusStrip.health(status))</p>"#,
-        #"<p class="about">\#(spare)</p>"#, .warnings(status.warnings),
+        #"<p class="about">\#(spare)</p>"#,
+        .warnings(status.codedWarnings.filter { !StatusStrip.shows($0) }.map(\.message)),
         table.html,
         .section(
           "Details",
@@ -106,10 +104,13 @@ enum ClusterPage {
         "clusterd --name \(member.name) --listen \(member.address) --data DIR --join \(others)"
       return "Start the node with \(HTML.code(line))"
     }
+    let cause = member.impairment.word.lowercased().split(separator: "_").joined(separator: " ")
     let isLow = member.disk == .low || member.disk == .critical
     return .line(
       member.name == status.node ? .muted("serving this page") : nil,
       member.up ? nil : member.seenTime.map { "last seen \(HTML.time($0))" },
+      member.up && member.impairment != .unspecified
+        ? Badge.html("Impaired: \(cause)", .failed) : nil,
       isLow ? Badge.html("Disk space \(member.disk.word.lowercased())", .warning) : nil,
       member.draining ? "shutting down" : nil,
       member.snapshotPercent > 0 ? "receiving a snapshot (\(member.snapshotPercent)%)" : nil,
@@ -120,7 +121,7 @@ enum ClusterPage {
   private static func actions(_ member: ClusterMember, _ visit: RequestContext) -> HTML {
     let link = members / member.name
     return HTML([
-      member.up && member.role == .follower
+      member.up && member.role == .follower && member.impairment == .unspecified
         ? visit.button("Make leader…", link / "lead", for: .admin) : "",
       member.role == .learner ? visit.button("Promote…", link / "promote", for: .admin) : "",
       visit.button("Remove…", link / "remove", for: .admin),
