@@ -284,7 +284,7 @@ step_failover() {
   local scenarios=(leader-kill-mixed all-down)
   [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice consumer-kills)
   if [ "$full" = yes ]; then
-    scenarios+=(slow-cluster slow-election hung-reads hung-writes hung-worker)
+    scenarios+=(slow-cluster uneven-syncs slow-election hung-reads hung-writes hung-worker)
     if is_root; then
       scenarios+=(power-cut clock-jump wrong-clock stop-cut-off wrong-mtu limping-leader)
     else

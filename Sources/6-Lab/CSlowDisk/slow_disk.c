@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/random.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <time.h>
@@ -39,8 +40,12 @@ int64_t carillon_slow_disk_setting(void) {
   if (strncmp(text, "error once", 10) == 0) return -2;
   if (strncmp(text, "error at ", 9) == 0) return ++syncs == strtoll(text + 9, NULL, 10) ? -1 : 0;
   if (strncmp(text, "error", 5) == 0) return -1;
-  if (strncmp(text, "delay ", 6) == 0) return strtoll(text + 6, NULL, 10);
-  return 0;
+  if (strncmp(text, "delay ", 6) != 0) return 0;
+  char *rest = NULL;
+  int64_t min = strtoll(text + 6, &rest, 10), max = strtoll(rest, NULL, 10);
+  uint64_t random = 0;
+  if (max <= min || getrandom(&random, sizeof random, 0) < 0) return min;
+  return min + (int64_t)(random % (uint64_t)(max - min));
 }
 
 // Records a delayed, hung or failed call by adding one byte to the ".struck" file.

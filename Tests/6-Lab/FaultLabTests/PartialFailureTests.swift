@@ -17,12 +17,12 @@ struct PartialFailureTests {
         at 0s mtu 1400 leader -> followers
         at 1s limp n1 2s 100ms
         at 2s hang-disk n1 state-reads
-        at 3s slow-disk all 1.5s
+        at 3s slow-disk all 1s to 1.5s
         """, path: "some.scenario")
     let actions: [Action] = [
       .mtu(bytes: 1_400, .leader, .followers, bothWays: false),
       .limp(.node(0), stopped: .seconds(2), running: .milliseconds(100)),
-      .hangDisk(.node(0), .stateReads), .slowDisk(.all, .milliseconds(1_500)),
+      .hangDisk(.node(0), .stateReads), .slowDisk(.all, .seconds(1), upTo: .milliseconds(1_500)),
     ]
     #expect(scenario.steps.map(\.action) == actions)
     #expect(actions.map(\.mayChangeLeader) == [true, true, true, false])
@@ -73,7 +73,7 @@ struct PartialFailureTests {
       return EtcdPlan.plans(for: scenarios).map(\.title)
     }
     let shared = ["wrong-mtu", "slow-cluster", "slow-election", "hung-writes"]
-    let others = ["limping-leader", "hung-reads", "hung-worker", "wrong-clock"]
+    let others = ["limping-leader", "uneven-syncs", "hung-reads", "hung-worker", "wrong-clock"]
     let partial = shared.map { "etcd default, \($0)" }
     let kills = ["default", "tuned"].map { "etcd \($0), kill -9 of the leader" }
     #expect(try titles(shared + others) == partial)

@@ -2,6 +2,7 @@
 // fdatasync, pread and mkdir. The file named by CARILLON_SLOW_DISK contains one setting:
 //
 //     delay MICROSECONDS  wait before each sync
+//     delay MIN MAX       wait for a random number of microseconds before each sync
 //     error               each sync fails with EIO and syncs nothing
 //     error once          only the next sync fails
 //     error at N          only the Nth sync of the process fails

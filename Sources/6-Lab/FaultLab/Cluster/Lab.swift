@@ -343,8 +343,10 @@ final class Lab {
   /// previous rate.
   private static let rightClock = "+0 x1"
 
-  func slowDisk(_ index: Int, _ duration: TimeSpan) throws {
-    try System.write("delay \(duration.microseconds)", to: diskFaultFile(index))
+  func slowDisk(_ index: Int, _ duration: TimeSpan, upTo maximum: TimeSpan? = nil) throws {
+    try System.write(
+      "delay \(duration.microseconds) \((maximum ?? duration).microseconds)",
+      to: diskFaultFile(index))
     slow.insert(index)
   }
 

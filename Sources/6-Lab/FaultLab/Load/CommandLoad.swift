@@ -33,10 +33,17 @@ struct CommandLoad: Sendable {
       if name == CommandLoad.long {
         job.command = "while \(job.command); do sleep 1; done"
         job.retry = RetryPolicy(retries: 0, onLost: .fail)
-      } else {
-        job.schedule = SetUp.cron
       }
       let _: Job = try await client.write(Methods.JobService.createJob, CreateJobRequest(job: job))
+    }
+    for name in CommandLoad.scheduled {
+      // The checkers recognize a schedule outside the history by the event of this call.
+      var schedule = Schedule()
+      schedule.name = "each-second"
+      schedule.job = name
+      schedule.timing = .cron(SetUp.cron)
+      let _: Schedule = try await client.write(
+        Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
     }
     let _: EnqueueResponse = try await client.write(
       Methods.ExecutionService.enqueue, EnqueueRequest(job: CommandLoad.long))

@@ -49,7 +49,7 @@ struct EtcdPlan: Sendable {
       switch step.action {
       case .kill(.leader): fault = .killLeader
       case .mtu(let bytes, .leader, .followers, bothWays: false): fault = .mtu(bytes: bytes)
-      case .slowDisk(.all, let delay): fault = .slowDisks(delay)
+      case .slowDisk(.all, let delay, upTo: nil): fault = .slowDisks(delay)
       case .hangDisk(.leader, .stateWrites): fault = .hangStateWrites
       default: return nil
       }

@@ -171,10 +171,10 @@ extension Run {
       }
     case .freeDisk(let nodes):
       for index in recordStep(text, try await nodeIndexes(nodes)) { try lab.freeDisk(index) }
-    case .slowDisk(let nodes, let duration):
+    case .slowDisk(let nodes, let duration, let maximum):
       for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {
         try await watch(text, .diskCalls(index))
-        try lab.slowDisk(index, duration)
+        try lab.slowDisk(index, duration, upTo: maximum)
       }
     case .hangDisk(let nodes, let calls):
       for index in running(text, recordStep(text, try await nodeIndexes(nodes))) {

@@ -321,7 +321,9 @@ public actor Run {
       for client in clients { await client.client.close() }
       throw error
     }
-    return LeaderWatch(clients, names: nodeNames, interval: .milliseconds(20))
+    // Frequent polls would take the CPU time that unoptimized workers need to start their commands.
+    let interval = TimeSpan.milliseconds(scenario.workerNodes.isEmpty ? 20 : 250)
+    return LeaderWatch(clients, names: nodeNames, interval: interval)
   }
 
   /// Runs the tries, and stops at the first one that fails. The report still contains everything
@@ -461,7 +463,7 @@ extension Action {
   /// they are made. A fault that slows all nodes equally must not change the leader.
   var mayChangeLeader: Bool {
     switch self {
-    case .burn, .slowDisk(.all, _), .transfer: false
+    case .burn, .slowDisk(.all, _, _), .transfer: false
     default: isFault
     }
   }

@@ -71,7 +71,13 @@ extension Action {
       self = .drift(nodes, permille: Int((rate * 1_000).rounded()))
     case "fill-disk": self = .fillDisk(try line.selector())
     case "free-disk": self = .freeDisk(try line.selector())
-    case "slow-disk": self = .slowDisk(try line.selector(), try line.duration())
+    case "slow-disk":
+      let (nodes, delay) = try (line.selector(), line.duration())
+      let maximum = line.hasWord("to") ? try line.duration() : nil
+      guard delay <= maximum ?? delay else {
+        throw line.wrong("the shorter delay must come first, as in 'slow-disk all 300ms to 1.5s'")
+      }
+      self = .slowDisk(nodes, delay, upTo: maximum)
     case "hang-disk":
       let choices = HungCalls.allCases.map { ($0.rawValue, $0) }
       self = .hangDisk(try line.selector(), try line.choice(choices, "a kind of disk call"))
@@ -278,7 +284,7 @@ extension Action {
       .pause(let nodes), .resume(let nodes), .failpoint(let nodes, _), .restartArmed(let nodes, _),
       .isolate(let nodes), .limp(let nodes, _, _), .hangDisk(let nodes, _),
       .clock(let nodes, _), .drift(let nodes, _), .fillDisk(let nodes), .freeDisk(let nodes),
-      .slowDisk(let nodes, _), .failDisk(let nodes, _), .powerCut(let nodes),
+      .slowDisk(let nodes, _, _), .failDisk(let nodes, _), .powerCut(let nodes),
       .corrupt(let nodes, _, _), .wipe(let nodes), .remove(let nodes):
       [nodes]
     case .cut(let from, let to, _), .lose(_, let from, let to, _), .mtu(_, let from, let to, _),

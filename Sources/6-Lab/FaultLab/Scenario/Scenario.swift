@@ -223,7 +223,8 @@ public enum Action: Hashable, Sendable {
   // Disks.
   case fillDisk(Selector)
   case freeDisk(Selector)
-  case slowDisk(Selector, TimeSpan)
+  /// Delays each sync by the duration, or by a random time between it and `upTo`.
+  case slowDisk(Selector, TimeSpan, upTo: TimeSpan? = nil)
   case hangDisk(Selector, HungCalls)
   /// Makes every sync fail, or only the next one.
   case failDisk(Selector, isOnce: Bool)

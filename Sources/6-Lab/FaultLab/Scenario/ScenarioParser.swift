@@ -60,7 +60,9 @@ extension Scenario {
 
   private mutating func addSyncsToLimits() throws(LabError) {
     var delay = TimeSpan.zero
-    for case .slowDisk(_, let own) in steps.map(\.action) { delay = max(delay, own) }
+    for case .slowDisk(_, let own, let maximum) in steps.map(\.action) {
+      delay = max(delay, maximum ?? own)
+    }
     for (index, limit) in limits.enumerated() where limit.syncs > 0 {
       guard delay > .zero else {
         throw ScenarioLine(path: path, number: limit.line, words: [])
