@@ -195,6 +195,8 @@ public final class WorkerLoop {
     }
     stops.processes.supervisorEnded()
     processes.removeAll()
+    // A new supervisor is not to blame for the time that its predecessor's trial took.
+    if case .running = trials.stage { trials.watch.extendTrial(now: BootClock.now) }
     (trials.stage, trials.ready) = (.awaitingSupervisor, nil)
     trials.watch.trialBegan(now: BootClock.now)
     watchStarts()

@@ -54,7 +54,7 @@ struct StartWatch: Sendable {
 
   mutating func trialBegan(now: Monotonic) { trialSince = trialSince ?? now }
 
-  /// A trial waits for the thread that unpacks bundles, which is not hanging while it writes files.
+  /// Restarts the trial's time limit, for example while it waits behind a bundle that is being unpacked.
   mutating func extendTrial(now: Monotonic) { if isTrialRunning { trialSince = now } }
 
   /// A trial that passes late counts too, because a host that is merely slow can still run jobs.
