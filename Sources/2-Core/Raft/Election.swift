@@ -164,8 +164,9 @@ extension Raft {
     }
     for slot in tracker.peers.indices { tracker.peers[slot].contact?.discount(duration, at: now) }
     extendForwardedReads(busy: duration)
-    // The disk's results are still unread too.
-    persistence.syncingSince = min(now, persistence.syncingSince + duration)
+    // The disk's results are still unread too. A part counts, or many stalls would hide a hung disk.
+    let excused = max(.zero, duration - limits.electionTimeout)
+    persistence.syncingSince = min(now, persistence.syncingSince + excused)
   }
 
   private var suspicionUnit: TimeSpan { max(limits.suspicionUnit, election.roundTrip * 2) }

@@ -30,8 +30,8 @@ final class FaultFreeCluster {
   let simulation: Simulation
   private var last: UInt64 = 1 << 41
 
-  init(_ adjust: @escaping @Sendable (inout FaultMix) -> Void = { _ in }) {
-    simulation = .withoutFaults(3, adjust)
+  init(nodes: Int = 3, _ adjust: @escaping @Sendable (inout FaultMix) -> Void = { _ in }) {
+    simulation = .withoutFaults(3, nodes: nodes, adjust)
     simulation.ask(ClientCommands.createJob("work"), .setup)
     wait(.seconds(2))
   }

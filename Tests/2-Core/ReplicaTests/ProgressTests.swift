@@ -98,6 +98,31 @@ import Units
     #expect(!hadElection && seen[leader].isEmpty && status(leader)?.peerImpairments.count == 2)
   }
 
+  /// The leader keeps a majority of followers, but one of them cannot store its entries.
+  @Test(arguments: [3, 5]) func leaderYieldsToVotersThatItCannotReach(_ count: Int) throws {
+    let cluster = FaultFreeCluster(nodes: count) {
+      ($0.sendsPulses, $0.limits) = (true, ReplicaLimits())
+    }
+    let (simulation, leader) = (cluster.simulation, try cluster.leader)
+    let others = (1..<count).map { (leader + $0) % count }
+    for other in others.suffix(count / 2) { simulation.network.cut(leader, other) }
+    if count == 3 {
+      simulation.network.loseLargePackets(leader, others[0])
+    } else {
+      simulation.nodes[others[0]].stalledUntil = simulation.now + .hours(1)
+    }
+    cluster.enqueueWithoutWaiting(leader, "\"\(String(repeating: "x", count: 5_000))\"")
+    cluster.wait(.milliseconds(6_500))
+    #expect(others.contains { simulation.nodes[$0].replica?.isReady == true })
+  }
+
+  @Test func shortStallsDoNotHideAHungDisk() {
+    impair(leader, by: .log)
+    simulation.stall(
+      leader, Limp(stall: .milliseconds(140), run: .milliseconds(15), betweenTurns: 0))
+    #expect(write(seconds: 5)[leader].contains(.log) && hadElection)
+  }
+
   @Test func impairedNodeStillWinsIfNoOtherCan() {
     impair(followers[0], by: .stateRead)
     simulation.network.cut(leader, followers[1])

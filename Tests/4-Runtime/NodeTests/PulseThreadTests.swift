@@ -31,16 +31,24 @@ struct PulseThreadTests {
     #expect(hasRecovered)
   }
 
-  @Test(arguments: loops.map(\.0)) func loopWorksIfItGetsAHundredthOfACore(_ share: Int64) {
+  /// The milliseconds for which a loop is blocked and then runs, and whether it is given up within 4 s.
+  private static let limps: [(Int64, Int64, Bool)] = [
+    (2_000, 100, true), (600, 50, true), (2_000, 2_000, false), (200, 50, false),
+  ]
+
+  @Test(arguments: limps)
+  func blocksAddUpAcrossTurns(_ block: Int64, _ run: Int64, _ isGivenUp: Bool) {
     var watch = LoopWatch()
-    let (start, second) = (Monotonic.zero + .hours(1), TimeSpan.seconds(1))
-    _ = watch.work(turnEndedAt: .zero, cpuTime: .zero, now: start)
-    let inOneTurn = watch.work(
-      turnEndedAt: .zero, cpuTime: .milliseconds(share), now: start + second)
-    #expect(inOneTurn == (share >= 10 ? second : .zero))
-    let later = start + second * 2
-    let inManyTurns = watch.work(turnEndedAt: later, cpuTime: .milliseconds(share * 2), now: later)
-    #expect(inManyTurns == .zero)
+    var (progressAt, cpuTime) = (Monotonic.zero, TimeSpan.zero)
+    let hungAt = stride(from: Int64(0), to: 20_000, by: 50).first { time in
+      let (now, runs) = (
+        Monotonic.zero + .hours(1) + .milliseconds(time), time % (block + run) < run
+      )
+      if runs { (progressAt, cpuTime) = (now, cpuTime + .milliseconds(5)) }
+      defer { #expect(time == 0 || (watch.work > .zero) == runs) }
+      return !watch.isAlive(progressAt: progressAt, cpuTime: cpuTime, now: now)
+    }
+    #expect(hungAt.map { $0 < 4_000 } == (isGivenUp ? true : nil))
   }
 
   @Test func leaderOutlastsLongTurnsButIsReplacedIfItHangs() async throws {

@@ -40,15 +40,32 @@ extension Replica {
       && (peer.replication != .snapshot || leadership.hasSnapshotFailed(to: peer.id))
   }
 
+  /// Whether the other voters might commit without this leader. Those that it cannot reach may be
+  /// healthy, but cannot win an election while the rest still follow it.
+  private var othersMayCommit: Bool {
+    raft.isQuorum(raft.peers.filter { !$0.isAlive || awaitsEntries($0) }.map(\.id))
+  }
+
+  /// Whether uncommitted entries wait for this leader's links, and not for voters that work on them.
+  private var isNetworkToBlame: Bool {
+    let (peers, own) = (raft.peers, raft.persistedIndex > raft.commitIndex ? [identity.node] : [])
+    if raft.isQuorum(own + peers.filter(awaitsEntries).map(\.id)) { return true }
+    let working = peers.filter { peer in
+      let cause =
+        peer.id == identity.node ? progress.health.impairment : health(of: peer)?.impairment
+      return peer.isAlive && cause != .log && cause != .loop
+        && leadership.level(of: peer.id) != .critical
+    }
+    return !raft.isQuorum(working.map(\.id)) && othersMayCommit
+  }
+
   mutating func sampleReplication(after elapsed: TimeSpan) {
     let commit = raft.commitIndex
-    var willing = raft.persistedIndex > commit ? [identity.node] : []
     var isCatchingUp = false
     leadership.progress.cutOff = []
     for peer in raft.peers where peer.id != identity.node {
       var follower = leadership.progress.followers[peer.id] ?? LeaderProgress.Follower()
       let awaits = awaitsEntries(peer)
-      if awaits { willing.append(peer.id) }
       if peer.isVoter, follower.match < peer.match, peer.match < max(commit, leadership.noop) {
         isCatchingUp = true
       }
@@ -63,7 +80,7 @@ extension Replica {
     leadership.progress.ownLog.sample(raft.persistedIndex, toward: commit, after: elapsed)
     leadership.progress.commit.sample(
       done: commit.rawValue, next: raft.last.index.rawValue,
-      after: commit < raft.last.index && raft.isQuorum(willing) ? elapsed : .zero)
+      after: commit < raft.last.index && isNetworkToBlame ? elapsed : .zero)
     if isCatchingUp || raft.mutations.contains(.ignoresStuckCommits) {
       leadership.progress.commit = Probe()
     }
@@ -78,12 +95,11 @@ extension Replica {
     }
     let since = leadership.progress.impairedSince ?? now
     leadership.progress.impairedSince = since
-    guard cause != .replication else {
+    if leadership.progress.commit.age >= limits.progressTimeout, othersMayCommit {
       // A request to take over would be stuck like the entries.
-      let isStuck = leadership.progress.commit.age >= limits.progressTimeout
-      if isStuck, raft.isQuorum(raft.peers.filter(awaitsEntries).map(\.id)) { raftStep(.stepDown) }
-      return
+      return raftStep(.stepDown)
     }
+    guard cause != .replication else { return }
     // Older reports do not count, because the fault may have struck all nodes. Recovering nodes are the
     // second choice, so that a load that overwhelms any leader does not keep moving the office.
     let healthy = raft.peers.filter { peer in

@@ -53,12 +53,14 @@ extension Replica {
 
   /// - Parameters:
   ///   - stall: The stall that has just ended. Disks and peers are not to blame for it, because their
-  ///     results are still unread.
+  ///     results are still unread. A part counts, or many stalls would hide a hung disk.
   ///   - lost: The part of the stall that counts against the loop.
   mutating func sampleProgress(stall: TimeSpan = .zero, lost: TimeSpan = .zero) {
-    let elapsed = min(max(.zero, now - progress.sampledAt - stall), .seconds(1))
+    let ran = min(max(.zero, now - progress.sampledAt - stall), .seconds(1))
+    let elapsed = ran + min(stall, limits.raft.electionTimeout)
     (progress.sampledAt, progress.nextSampleAt) = (now, now + ProgressWatch.interval)
-    progress.loop.sample(ran: elapsed, thenLost: lost, maximum: limits.progressTimeout)
+    progress.loop.sample(
+      ran: lost > .zero ? ran : ran + stall, thenLost: lost, maximum: limits.progressTimeout)
     sampleDisk(after: elapsed)
     if isLeader { sampleReplication(after: elapsed) }
     updateHealth()

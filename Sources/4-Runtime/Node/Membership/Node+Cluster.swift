@@ -89,7 +89,7 @@ extension Node {
     let began = term
     leadership.transfer = Transfer(completion: completion, startTerm: began)
     step(.transferLeadership(to: target))
-    let syncTime = min(replicaBox?.read { $0.status.syncTime } ?? .zero, .seconds(2))
+    let syncTime = min(replicaBox?.read { $0.raft.syncTime } ?? .zero, .seconds(2))
     let timeout = max(.seconds(2), options.electionTimeout * 2, syncTime * 5)
     turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(timeout.microseconds)) {
       [weak self] in

@@ -1,39 +1,39 @@
 import Raft
 import Units
 
-/// Distinguishes a busy event loop from one that hangs.
+/// Distinguishes a busy event loop from one that hangs or limps.
 ///
 /// Elapsed time cannot do that, because a turn lasts its CPU time multiplied by the number of threads
-/// that compete for the core. A loop hangs if, since it last reported progress, it has hardly run for
-/// `Pulse.grace` (it is blocked), or has used that much CPU time (it spins), or if `Pulse.maxBusy` has
-/// passed.
+/// that compete for the core. A loop hangs if it has been blocked for `Pulse.grace` longer than it has run
+/// in between. It also hangs if, since it last reported progress, it has used that much CPU time (it
+/// spins), or `Pulse.maxBusy` has passed.
 struct LoopWatch {
-  /// The CPU time that a loop must use within `Pulse.grace` to count as running: 1% of a core.
-  private static let minCPUTime = TimeSpan.milliseconds(30)
+  /// Shorter blocks are ignored, because a loop that shares its core has them all the time.
+  private static let minBlock = TimeSpan.milliseconds(300)
 
   private var progress = (at: Monotonic.zero, cpuTime: TimeSpan.zero)
-  private var ran = (at: Monotonic.zero, cpuTime: TimeSpan.zero)
   private var sample = (at: Monotonic.zero, cpuTime: TimeSpan.zero)
-
-  /// Returns the time since the last call if the loop spent it working on one turn, with at least 1% of
-  /// a core. Otherwise returns zero.
-  mutating func work(turnEndedAt: Monotonic, cpuTime: TimeSpan, now: Monotonic) -> TimeSpan {
-    defer { sample = (now, cpuTime) }
-    let elapsed = now - sample.at
-    return turnEndedAt < sample.at && (cpuTime - sample.cpuTime) * 100 >= elapsed ? elapsed : .zero
-  }
+  private var block = TimeSpan.zero
+  /// The earlier blocks, minus the time for which the loop has run since.
+  private var debt = TimeSpan.zero
+  /// The time between the last two samples if the loop had at least 1% of a core, and otherwise zero.
+  private(set) var work = TimeSpan.zero
 
   /// Call this at short intervals.
   ///
   /// - Parameter cpuTime: the total CPU time of the loop's thread.
   mutating func isAlive(progressAt: Monotonic, cpuTime: TimeSpan, now: Monotonic) -> Bool {
-    if progressAt != progress.at {
-      progress = (progressAt, cpuTime)
-      ran = progress
-    } else if cpuTime - ran.cpuTime >= LoopWatch.minCPUTime {
-      ran = (now, cpuTime)
+    let elapsed = now - sample.at
+    work = (cpuTime - sample.cpuTime) * 100 >= elapsed ? elapsed : .zero
+    sample = (now, cpuTime)
+    if progressAt == progress.at, work == .zero {
+      block = block + elapsed
+    } else {
+      if block >= LoopWatch.minBlock { debt = min(debt + block, Pulse.grace) }
+      (debt, block) = (max(.zero, debt - elapsed), .zero)
     }
-    return now < ran.at + Pulse.grace && cpuTime - progress.cpuTime < Pulse.grace
+    if progressAt != progress.at { progress = (progressAt, cpuTime) }
+    return debt + block < Pulse.grace && cpuTime - progress.cpuTime < Pulse.grace
       && now < progress.at + Pulse.maxBusy
   }
 }

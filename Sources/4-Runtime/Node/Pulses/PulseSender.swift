@@ -58,12 +58,11 @@ final class PulseSender {
 
   private func send() {
     let (turnEndedAt, progressAt) = (activity.turnEndedAt, activity.progressAt)
-    let (now, cpuTime) = (Clock.monotonic, activity.cpuTime)
-    activity.recordWork(watch.work(turnEndedAt: turnEndedAt, cpuTime: cpuTime, now: now))
-    guard watch.isAlive(progressAt: progressAt, cpuTime: cpuTime, now: now), let role
-    else {
-      return
-    }
+    let now = Clock.monotonic
+    let isAlive = watch.isAlive(progressAt: progressAt, cpuTime: activity.cpuTime, now: now)
+    // Work counts only if it all fell within the current turn.
+    if now - turnEndedAt > watch.work { activity.recordWork(watch.work) }
+    guard isAlive, let role else { return }
     let pulse = Internal.PulseMessage(
       term: role.term.rawValue, isLeader: role.isLeader,
       busyMilliseconds: UInt32(clamping: (now - turnEndedAt).milliseconds)
