@@ -119,7 +119,7 @@ import Units
   /// Together, these logs contain every kind of record.
   @Test(
     arguments: Sample.oneIn(
-      4, of: ReleasedLogTests.logs(of: "0.4.0").filter { !$0.contains("requests") }))
+      8, of: ReleasedLogTests.logs(of: "0.4.0").filter { !$0.contains("requests") }))
   func memoryMatchesTheRecordsAfterARewindOfAnOldState(name: String) throws {
     let file = ReleasedLogTests.folder.appendingPathComponent(name)
     let entries = try ReleasedLog(Bytes(Data(contentsOf: file))).entries

@@ -39,8 +39,11 @@ class Clocks(unittest.TestCase):
             "env",
         ]
         cluster.start()
+        cluster.ctl("access", "enable")
         cluster.ctl("job", "create", "tick", "--command", "true")
-        cluster.ctl("schedule", "create", "tick/s", "--every", "1s", "--overlap", "allow")
+        cluster.ctl(
+            "schedule", "create", "s", "--job", "tick", "--every", "1s", "--overlap", "allow"
+        )
         eventually("a run in the future", runs)
         set_clock("+0")
         eventually("the warning", has_warning)
@@ -50,5 +53,6 @@ class Clocks(unittest.TestCase):
         self.assertTrue(has_warning())
         cluster.ctl("cluster", "confirm-time", "--yes")
         self.assertNotIn("confirm-time", str(status()))
+        self.assertRegex(cluster.ctl("audit", "list", "-o", "json"), "ConfirmTime.*from=")
         newest = runs()[0]
         eventually("a run after the correction", lambda: runs()[0] != newest)

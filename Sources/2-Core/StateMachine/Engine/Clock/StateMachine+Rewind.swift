@@ -128,6 +128,8 @@ extension StateMachine {
       guard max(schedule.decided, schedule.lastFired, schedule.pausedSince) > time else { continue }
       let hasRunOnce = schedule.expression.isEmpty && schedule.lastFired >= schedule.once
       if schedule.decided > time, !hasRunOnce { (schedule.decided, schedule.next) = (time, nil) }
+      // An interval counts from the creation time, and schedulers cache it for each version.
+      if schedule.created > time { schedule.number += 1 }
       rewind.clamp(&schedule.created)
       rewind.clamp(&schedule.updated)
       rewind.clamp(&schedule.lastFired)
