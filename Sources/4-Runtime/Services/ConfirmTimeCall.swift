@@ -23,24 +23,57 @@ struct ConfirmTimeCall {
       let work = ConfirmTimeCall(
         call: call, node: node,
         response: ConfirmTimeResponse(previousTime: previous, time: Node.wallClock))
-      guard !request.validateOnly else { return work.respond() }
-      work.submit(ConfirmTimeCommand().encoded()) {
-        work.awaitAgreement(until: node.turn.now + .seconds(5))
+      work.compareSystemClocks {
+        guard !request.validateOnly else { return work.respond() }
+        work.submit(ConfirmTimeCommand().encoded()) {
+          work.awaitAgreement(until: node.turn.now + .seconds(5))
+        }
       }
     } catch {
       call.fail(error, at: node.appliedPosition)
     }
   }
 
+  /// Fails the call unless a majority of the voters' system clocks agree with this node's. The replica
+  /// cannot check that, because it sees only guarded times.
+  private func compareSystemClocks(then next: @escaping () -> Void) {
+    let voters = node.status().members.filter { $0.role == .voter || $0.role == .leaving }
+    let (sent, tolerance) = (Node.wallClock, TimeSpan.milliseconds(500))
+    var (missing, differing) = (voters.count, [String]())
+    func arrived(_ time: Instant, from voter: NodeID) {
+      if time < sent - tolerance || time > Node.wallClock + tolerance {
+        differing.append(node.name(of: voter))
+      }
+      missing -= 1
+      guard missing == 0 else { return }
+      if 2 * differing.count < voters.count { return next() }
+      fail(because: "the clocks of \(Findings.list(differing.sorted())) differ or cannot be read")
+    }
+    for voter in voters {
+      guard voter.id != node.id else {
+        arrived(sent, from: voter.id)
+        continue
+      }
+      node.callMember(
+        voter.id, Methods.ClusterService.getStatus, GetStatusRequest(local: true).encoded(),
+        for: call, deadline: node.turn.now + Diagnosis.memberPatience
+      ) { arrived((try? ClusterStatus(decoding: $0.get()))?.time ?? .epoch, from: voter.id) }
+    }
+  }
+
+  private func fail(because reason: String) {
+    let text = """
+      cannot confirm the clock of the leader \(node.options.name), because \(reason): check the \
+      nodes with 'clusterctl doctor', and try again
+      """
+    call.fail(Failure(.failedPrecondition, .notReady, text), at: node.appliedPosition)
+  }
+
   private func awaitAgreement(until deadline: Monotonic) {
     guard !call.isEnded else { return call.release() }
     if node.isClockAgreed { return rewindIfAhead() }
     guard node.isLeading, node.turn.now < deadline else {
-      let text = """
-        the clock of \(node.options.name) does not agree with a majority of the voters: find the wrong \
-        clocks with 'clusterctl doctor', correct them, and try again
-        """
-      return call.fail(Failure(.failedPrecondition, .notReady, text), at: node.appliedPosition)
+      return fail(because: "a majority of the voters has not followed it")
     }
     node.turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(20)) {
       awaitAgreement(until: deadline)

@@ -37,8 +37,7 @@ import Units
 
   private func cluster() -> Simulation {
     let simulation = Simulation.withoutFaults { $0.limits.guardsClock = true }
-    // Otherwise the nodes do not announce their builds, and stay at machine version 1.
-    simulation.hasMixedBuilds = true
+    simulation.reportsBuilds = true
     simulation.ask(ClientCommands.createJob("tick"), .setup)
     simulation.advance(by: .seconds(1))
     simulation.ask(ClientCommands.createSchedule(job: "tick", every: "* * * * * *"), .setup)

@@ -1,4 +1,4 @@
-"""A node that started with its clock a month ahead reports the correction, and can be brought back."""
+"""Confirming the time of real nodes whose clocks have jumped."""
 
 import glob
 import json
@@ -7,16 +7,43 @@ import unittest
 from nodes import Cluster, eventually
 
 
+def set_clock(node, offset):
+    """Must be called once before the node starts."""
+    libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
+    assert libraries, "libfaketime is missing: run tools/setup --tests"
+    clock = node.cluster.directory / f"{node.name}.clock"
+    clock.with_suffix(".new").write_text(offset)
+    clock.with_suffix(".new").replace(clock)
+    # libfaketime hides the arguments of the first program that loads it, hence the second `env`.
+    node.prefix = [
+        "env",
+        f"LD_PRELOAD={libraries[0]}",
+        f"FAKETIME_TIMESTAMP_FILE={clock}",
+        "FAKETIME_CACHE_DURATION=1",
+        "FAKETIME_DONT_FAKE_MONOTONIC=1",
+        "FAKETIME_FORCE_MONOTONIC_FIX=0",
+        "env",
+    ]
+
+
 class Clocks(unittest.TestCase):
+    def test_clocks_that_disagree_are_not_confirmed(self):
+        cluster = self.enterContext(Cluster(2, "--workers", 0))
+        set_clock(cluster.nodes["n2"], "+0")
+        cluster.start()
+        set_clock(cluster.nodes["n2"], "+60d")
+
+        def is_ignored():
+            return "n2 has jumped forward" in cluster.ctl("status", "-o", "json", statuses=[0, 1])
+
+        eventually("the warning", is_ignored)
+        with self.assertRaisesRegex(AssertionError, "differ or cannot be read"):
+            cluster.ctl("cluster", "confirm-time", "--yes")
+        eventually("the warning after the command", is_ignored)
+
     def test_the_way_back(self):
         cluster = self.enterContext(Cluster(1, "--workers", 0))
-        libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
-        self.assertTrue(libraries, "libfaketime is missing: run tools/setup --tests")
-        clock = cluster.directory / "clock"
-
-        def set_clock(offset):
-            clock.with_suffix(".new").write_text(offset)
-            clock.with_suffix(".new").replace(clock)
+        set_clock(cluster.nodes["n1"], "+30d")
 
         def status():
             return json.loads(cluster.ctl("status", "-o", "json", statuses=[0, 1]))
@@ -27,17 +54,6 @@ class Clocks(unittest.TestCase):
         def runs():
             return cluster.ctl("execution", "list", "-o", "name").split()
 
-        set_clock("+30d")
-        # libfaketime hides the arguments of the first program that loads it, hence the second `env`.
-        cluster.nodes["n1"].prefix = [
-            "env",
-            f"LD_PRELOAD={libraries[0]}",
-            f"FAKETIME_TIMESTAMP_FILE={clock}",
-            "FAKETIME_CACHE_DURATION=1",
-            "FAKETIME_DONT_FAKE_MONOTONIC=1",
-            "FAKETIME_FORCE_MONOTONIC_FIX=0",
-            "env",
-        ]
         cluster.start()
         cluster.ctl("access", "enable")
         cluster.ctl("job", "create", "tick", "--command", "true")
@@ -45,7 +61,7 @@ class Clocks(unittest.TestCase):
             "schedule", "create", "s", "--job", "tick", "--every", "1s", "--overlap", "allow"
         )
         eventually("a run in the future", runs)
-        set_clock("+0")
+        set_clock(cluster.nodes["n1"], "+0")
         eventually("the warning", has_warning)
         self.assertIn("cluster confirm-time", cluster.ctl("doctor", statuses=[1]))
 
