@@ -74,6 +74,8 @@ public enum FaultKind: Int, CaseIterable, Sendable {
   // Only liveness runs have these faults, and they never end.
   /// Links drop packets above 1,400 bytes, as with a wrong MTU.
   case lostLargePackets
+  /// Each link of a node has a different fault, or none.
+  case mixedLinks
   /// A node's event loop alternates between stalling and running.
   case limpingLoop
   /// One kind of disk operation is slow or hangs.

@@ -217,7 +217,7 @@ extension FaultMix {
     case .foreigner: 1...30
     case .busyLoop, .hungLoop, .stuckConnection: 5...25
     case .latePulse: 50...600
-    case .lostLargePackets, .limpingLoop, .slowLogWrite, .slowLogRead, .slowStateWrite,
+    case .lostLargePackets, .mixedLinks, .limpingLoop, .slowLogWrite, .slowLogRead, .slowStateWrite,
       .slowStateRead, .slowCluster:
       0...0
     }

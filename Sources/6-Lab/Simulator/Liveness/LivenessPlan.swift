@@ -22,7 +22,8 @@ struct LivenessPlan: Sendable {
   ]
   /// Faults that leave a node's signs of life intact. They are drawn most often.
   static let partialKinds: [FaultKind] = [
-    .lostLargePackets, .limpingLoop, .slowLogWrite, .slowLogRead, .slowStateWrite, .slowStateRead,
+    .lostLargePackets, .mixedLinks, .limpingLoop, .slowLogWrite, .slowLogRead, .slowStateWrite,
+    .slowStateRead,
   ]
   static let lastingKinds: [FaultKind] =
     partialKinds + [
@@ -68,6 +69,8 @@ extension FaultMix {
         let isPartial = generator.happens(500)
         return generator.pick(isPartial ? LivenessPlan.partialKinds : LivenessPlan.lastingKinds)
       }
+      // A leader that reaches only some nodes can keep the others from electing a better one.
+      if generator.happens(150) { faults = [.mixedLinks] + faults.dropFirst() }
       if isSlow { faults = generator.pick([[], [], [.kill], [.kill], [.powerLoss], faults]) ?? [] }
       if number == 0, !wanted.isEmpty { faults = wanted }
       faults.removeAll { options.without.contains($0) }

@@ -51,6 +51,9 @@ extension Simulation {
     case .oneWay: return breakLinks(of: index) { network.block($0, $1) }
     case .slowLink: return breakLinks(of: index) { network.slow($0, $1, until: .distantFuture) }
     case .lostLargePackets: return breakLinks(of: index) { network.loseLargePackets($0, $1) }
+    case .mixedLinks:
+      return nodes.indices.filter { $0 != index }
+        .map { "\(nodes[$0].name) \(breakLink(from: index, to: $0))" }.joined(separator: ", ")
     case .stuckConnection:
       return breakLinks(of: index) { network.stick($0, $1, until: .distantFuture) }
     case .flapping:
@@ -99,6 +102,27 @@ extension Simulation {
     }
     let direction = isOutbound ? (isInbound ? "to and from" : "to") : "from"
     return "\(direction) \(peers.map { nodes[$0].name }.joined(separator: ", "))"
+  }
+
+  private func breakLink(from index: Int, to peer: Int) -> String {
+    switch random.faults.below(10) {
+    case 0, 1:
+      network.cut(index, peer)
+      return "is cut off"
+    case 2:
+      network.block(index, peer)
+      return "receives nothing"
+    case 3:
+      network.block(peer, index)
+      return "is not heard"
+    case 4:
+      network.stick(index, peer, until: .distantFuture)
+      return "receives only pulses"
+    case 5, 6, 7:
+      network.loseLargePackets(index, peer)
+      return "receives no large packets"
+    default: return "is connected"
+    }
   }
 
   func diskDelay(_ kind: FaultKind, _ index: Int) -> TimeSpan {
