@@ -116,6 +116,14 @@ import Units
     #expect(others.contains { simulation.nodes[$0].replica?.isReady == true })
   }
 
+  @Test func backlogThatAdvancesIsNotStuck() {
+    var probe = Probe()
+    for index in UInt64(1)...9 {
+      for _ in 0..<3 { probe.sample(LogIndex(index), toward: LogIndex(10), after: .seconds(1)) }
+      #expect(probe.age == .seconds(2))
+    }
+  }
+
   @Test func shortStallsDoNotHideAHungDisk() {
     impair(leader, by: .log)
     simulation.stall(

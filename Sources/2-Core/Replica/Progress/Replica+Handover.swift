@@ -79,7 +79,7 @@ extension Replica {
     }
     leadership.progress.ownLog.sample(raft.persistedIndex, toward: commit, after: elapsed)
     leadership.progress.commit.sample(
-      done: commit.rawValue, next: raft.last.index.rawValue,
+      commit, toward: raft.last.index,
       after: commit < raft.last.index && isNetworkToBlame ? elapsed : .zero)
     if isCatchingUp || raft.mutations.contains(.ignoresStuckCommits) {
       leadership.progress.commit = Probe()

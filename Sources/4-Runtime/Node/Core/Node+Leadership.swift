@@ -96,7 +96,8 @@ extension Node {
       let why = known.whyLost(
         at: id, isVoter: configuration.configuration.isVoter(id), newTerm: term,
         timeout: options.replica.raft.electionTimeout)
-      metadata["why"] = "\(why)"
+      let hasYielded = known.id == id && replicaBox?.read({ $0.impairment }) != nil
+      metadata["why"] = hasYielded ? "this node made no progress as the leader" : "\(why)"
     }
     logger.info("leader changed", metadata: metadata)
   }
