@@ -158,6 +158,11 @@ extension WorkerLoop {
   }
 
   private func prepared(_ token: UInt64, _ result: Result<HandlerStart, any Error>) {
+    if case .failure(let error) = result, preparing[token] == false, !isClosed,
+      !(error is HandlerProgram.Refusal || error is InvalidParameters)
+    {
+      return holdForTrial(token, error: "\(error)")
+    }
     let isUnwanted = preparing.removeValue(forKey: token) ?? true
     switch result {
     case .success(var start) where !isUnwanted:

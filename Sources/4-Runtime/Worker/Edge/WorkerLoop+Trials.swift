@@ -20,6 +20,9 @@ extension WorkerLoop {
     var stage = Stage.idle
     /// The first report of a supervisor that has not passed a trial yet.
     var ready: SupervisorReport?
+    /// The attempts whose files could not be created, and how many of them precede the current trial.
+    var held: [(token: UInt64, error: String)] = []
+    var heldBeforeTrial = 0
     var timer: Scheduled<Void>?
     /// The progress counters at the last check.
     var writtenFiles = 0
@@ -124,11 +127,32 @@ extension WorkerLoop {
 
   // MARK: Trials
 
+  /// Lets a trial decide whether the job or the host, such as its full disk, has caused an error.
+  func holdForTrial(_ token: UInt64, error: String) {
+    trials.held.append((token, error))
+    if !trials.watch.isTrialRunning { beginTrial() }
+  }
+
+  /// A trial that passes says nothing about the errors that occurred after it began.
+  private func endHeldAttempts(trialFailure: String?) {
+    let ended = trials.held.prefix(trialFailure == nil ? trials.heldBeforeTrial : .max)
+    trials.held.removeFirst(ended.count)
+    for (token, error) in ended {
+      preparing[token] = nil
+      if let trialFailure {
+        feed(.withdrawn(token: token, trialFailure))
+      } else {
+        feed(.report(.refused(attempt: token, message: error)))
+      }
+    }
+    if !trials.held.isEmpty, !trials.watch.isTrialRunning { beginTrial() }
+  }
+
   /// Starts a trial, which waits for the same threads, disk and supervisor as other attempts. For a new
   /// supervisor, it first clears the scratch directory, which no attempt writes to any longer.
   func beginTrial() {
     let (root, kept) = (options.directory + "/scratch", trials.ready == nil ? scratch : nil)
-    trials.stage = .creatingFiles
+    (trials.stage, trials.heldBeforeTrial) = (.creatingFiles, trials.held.count)
     trials.watch.trialBegan(now: BootClock.now)
     files.runAfterAll(eventLoop: eventLoop) { [shortPaths, logger, rules = options.rules] in
       let space = try kept ?? WorkerLoop.clearScratch(root, shortPaths, logger)
@@ -179,6 +203,7 @@ extension WorkerLoop {
 
   private func trialEnded(_ result: Result<Void, any Error>) {
     let failure: String? = if case .failure(let error) = result { "\(error)" } else { nil }
+    defer { endHeldAttempts(trialFailure: failure) }
     trials.stage = .idle
     trials.watch.trialEnded(passed: failure == nil, now: BootClock.now)
     if let ready = trials.ready { onTrialReport?(TrialReport(result, ready)) }

@@ -87,6 +87,22 @@ import Units
     }
   }
 
+  @Test(arguments: [true, false])
+  func diskErrorFailsAnAttemptOnlyIfATrialPasses(isHostBroken: Bool) async throws {
+    try await FakeCluster.run(startLimits: Self.limits()) { cluster in
+      let root = cluster.directory + "/worker/scratch"
+      _ = try await cluster.await {
+        $0.credit > 0 && HostFiles.names(in: root).isEmpty ? true : nil
+      }
+      if isHostBroken { try FileManager.default.removeItem(atPath: root) }
+      try HostFiles.write([], to: isHostBroken ? root : root + "/1001", mode: 0o600)
+      let report = try await cluster.failure(lease(cluster))
+      #expect(report.outcome == (isHostBroken ? .interrupted : .failed))
+      if isHostBroken { try HostFiles.remove(root) }
+      try await expectOnlyANewAttemptToRun(cluster)
+    }
+  }
+
   @Test func oneStalledAttemptOnlyPausesTheWorkerAndAnOldClusterGetsNoNewField() async throws {
     try await FakeCluster.run(startLimits: Self.limits(stall: .milliseconds(200))) { cluster in
       try await cluster.on { $0.machineVersion = 0 }
