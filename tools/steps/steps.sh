@@ -173,7 +173,7 @@ describe py-library slow clients "the Python library: its wheel, the guide's pro
   "a silent leader, and the oldest and the newest grpcio"
 step_py_library() {
   python_tests library
-  [ "$full" = no ] || python_tests library test_faults.Silence test_members.BadNodes test_versions
+  [ "$full" = no ] || python_tests library test_faults.Silence test_members.{BadNodes,SlowDisks} test_versions
 }
 
 describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"

@@ -7,7 +7,7 @@ import unittest
 
 from grpc import StatusCode
 from library_case import Case, guide, run
-from nodes import LOCAL_CONFIG, Cluster, eventually
+from nodes import BIN, LOCAL_CONFIG, Cluster, eventually
 
 import carillon
 from carillon import api
@@ -81,8 +81,14 @@ class Rules(unittest.TestCase):
 class MemberCase(Case):
     """Starts one node, and a client and three kinds of worker that only know that node."""
 
+    has_slow_disks = False
+
     def setUp(self):
         cluster = Cluster(1, "--config", LOCAL_CONFIG, "--workers", 0, console=True)
+        self.disk = cluster.directory / "disk"
+        if self.has_slow_disks:
+            cluster.environment["LD_PRELOAD"] = str(BIN / "libSlowDisk.so")
+            cluster.environment["CARILLON_SLOW_DISK"] = str(self.disk)
         self.cluster, self.folder = self.enterContext(cluster).start(), cluster.directory
         self.first, self.release = cluster.nodes["n1"], threading.Event()
         self.client = self.enterContext(carillon.Client(cluster.addresses))
@@ -135,14 +141,36 @@ class Replacement(MemberCase):
         self.all_work()
 
 
+class SlowDisks(MemberCase):
+    has_slow_disks = True
+
+    def test_sessions_open_and_last_when_every_sync_takes_one_and_a_half_seconds(self):
+        self.grow("n2", "n3")
+        self.script.stop()
+        self.worker.stop()
+        self.disk.write_text("delay 1500000")
+        self.script.start()
+        self.worker.start()
+        self.work({"late": lambda c: 1})
+        self.client.result(self.begin("late"), 60)
+        self.all_work()
+        self.assertEqual(len(self.cluster.ctl("worker", "list", "-o", "name").split()), 4)
+        self.assertEqual(
+            [len(self.ended(one.id).attempts) for one in self.client.executions()], [1] * 7
+        )
+
+
 class BadNodes(MemberCase):
+    def break_the_first_node(self):
+        self.first.send_signal(signal.SIGSTOP)
+
     def outlast_the_first_node(self, leader):
         self.grow("n2", "n3")
         self.client.ensure_job("sleep", command="sleep 14")
         self.cluster.ctl("leader", "transfer", leader)
         ids = [self.begin(job, {"n": 14_000}) for job in ("sleep", "new-ticket", "python")]
         eventually("the starts", lambda: all(self.client.execution(id).attempts for id in ids))
-        self.first.send_signal(signal.SIGSTOP)
+        self.break_the_first_node()
         for id in ids:
             outcomes = [one.outcome for one in self.ended(id).attempts]
             self.assertEqual(outcomes, [api.Attempt.COMPLETED])
