@@ -122,6 +122,17 @@ class MemberCase(Case):
 
 
 class Replacement(MemberCase):
+    def remove(self, name):
+        def is_removed():
+            # The cluster rejects the removal while the other node is behind.
+            self.cluster.ctl("member", "remove", name, "--yes", statuses=None)
+            return name not in self.cluster.ctl("member", "list", "-o", "name").split()
+
+        node = self.cluster.nodes.pop(name)
+        eventually("the removal", is_removed, 60)
+        node.kill()
+        return node
+
     def test_everyone_follows_when_all_nodes_are_replaced(self):
         method = api.ClusterService.GetEndpoints
         request = method.request(known_tag=self.client.call(method, method.request()).tag)
@@ -130,9 +141,7 @@ class Replacement(MemberCase):
         self.assertEqual(caught.exception.code, StatusCode.DEADLINE_EXCEEDED)
         for old, new in ("n1", "n2"), ("n2", "n3"):
             self.grow(new)
-            removed = self.cluster.nodes.pop(old)
-            self.cluster.ctl("member", "remove", old, "--yes")
-            removed.kill()
+            removed = self.remove(old)
         self.all_work()
         file = self.folder / "host/members"
         eventually("n2 is forgotten", lambda: removed.address not in file.read_text())
