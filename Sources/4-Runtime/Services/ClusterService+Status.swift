@@ -9,6 +9,8 @@ internal import Units
 extension ClusterService {
   /// How long to wait for the other nodes to report their status.
   static let statusTimeout = TimeSpan.milliseconds(500)
+  /// The leader gets more time, because only its report tells slow members from those that are down.
+  static let leaderTimeout = TimeSpan.seconds(2)
 
   /// Collects this node's status and, unless `isLocal`, merges in the other nodes' own reports.
   func gather(
@@ -27,7 +29,8 @@ extension ClusterService {
     for other in others {
       node.callMember(
         other.id, Methods.ClusterService.getStatus, request, for: call,
-        deadline: node.turn.now + ClusterService.statusTimeout
+        deadline: node.turn.now
+          + (other.id == node.leaderID ? Self.leaderTimeout : Self.statusTimeout)
       ) { reply in
         switch reply {
         case .success(let bytes):
@@ -84,7 +87,7 @@ extension ClusterService {
       let text =
         """
         \(member.name) (\(member.version)) is running, but the leader \(status.leader) receives \
-        no messages from it: check the log of \(member.name)
+        no messages from it: check the log of \(member.name), and its network for a wrong MTU
         """
       status.codedWarnings.append(Warning(.memberSilent, about: member.name, message: text))
     }

@@ -40,6 +40,11 @@ import Units
     #expect(found.alerts.isEmpty && found.warnings.isEmpty)
   }
 
+  @Test func leaderThatDoesNotRespondIsAnAlert() {
+    let found = status { $0.members[0].up = false }
+    #expect(found.alerts.map(\.message) == ["The leader n1 does not respond to n2."])
+  }
+
   @Test func slowSyncsAreOnlyAWarning() {
     let found = status { for index in 0..<3 { $0.members[index].syncDuration = .seconds(1) } }
     #expect(found.tolerates == 1 && found.alerts.isEmpty)

@@ -27,7 +27,9 @@ struct ProgressReport {
       result.alertCounts.append(Count(name: kind.protoName ?? "", count: UInt64(found.count)))
     }
     let subject = status.leader.isEmpty ? "cluster" : status.leader
-    add(.noProgress, .noProgress, (missingLeader ?? stall).map { [(subject, $0)] } ?? [])
+    add(
+      .noProgress, .noProgress,
+      (missingLeader ?? silentLeader ?? stall).map { [(subject, $0)] } ?? [])
     add(
       .impairedNode, .memberImpaired, impaired.map { ($0.name, .impaired($0.name, $0.impairment)) })
     if let slowSyncs { warnings.append(slowSyncs) }
@@ -48,6 +50,15 @@ struct ProgressReport {
     return .bad(
       "there is no leader, although \(status.node) can reach \(count)",
       remedyForVoters ?? "wait for the election, and run 'clusterctl doctor' if it does not finish")
+  }
+
+  private var silentLeader: Finding? {
+    guard
+      status.members.contains(where: { $0.name == status.leader && $0.role == .leader && !$0.up })
+    else { return nil }
+    return .bad(
+      "the leader \(status.leader) does not respond to \(status.node)",
+      "if this persists, check the host and the network of \(status.leader)")
   }
 
   var stall: Finding? {
