@@ -10,7 +10,7 @@ extension ClusterService {
   /// How long to wait for the other nodes to report their status.
   static let statusTimeout = TimeSpan.milliseconds(500)
   /// The leader gets more time, because only its report tells slow members from those that are down.
-  static let leaderTimeout = TimeSpan.seconds(2)
+  static let leaderTimeout = TimeSpan.milliseconds(1_500)
 
   /// Collects this node's status and, unless `isLocal`, merges in the other nodes' own reports.
   func gather(
