@@ -14,7 +14,8 @@ enum SignIn {
   static let noMajority: HTTPProblem = {
     var failure = Failure(
       .unavailable, .notReady,
-      "This node has no working leader or cannot reach a quorum. Both are required for signing in.")
+      "This node is stalled or cannot reach a quorum with a leader, which is required for signing in."
+    )
     failure.hint =
       """
       Run 'clusterctl status' to see which nodes are down or impaired; it needs no quorum. Fix \

@@ -89,7 +89,15 @@ package struct Cluster {
       if !options.isRead, printsWarnings { Terminal.warn(response.answerWarnings) }
       return response
     } catch let error as CallError {
-      throw Problem(error, context)
+      var problem = Problem(error, context)
+      // A node reports its status without a leader or a disk, so only the node itself can be at fault.
+      if error.status.code == .deadlineExceeded, method == Methods.ClusterService.getStatus {
+        let all = context.addresses.map(\.description).joined(separator: ", ")
+        problem.message += ": no node responded at \(all)"
+        problem.hint =
+          "the node may be hung or unreachable: check its log, its host and the network"
+      }
+      throw problem
     } catch let failure as Failure {
       throw Problem("cannot decode the response: \(failure.message)", status: .software)
     }
