@@ -130,6 +130,20 @@ import Units
     #expect(worker.state.link == .open && worker.state.welcomeTimeout == .seconds(2))
   }
 
+  /// A late `Welcome` shows that the cluster is slow, and not that large packets are lost.
+  @Test(arguments: [false, true]) func letsItsSessionExpireIfEveryStreamGetsStuck(_ isLate: Bool) {
+    var worker = SimulatedWorker.connected()
+    for _ in 0..<2 {
+      worker.run(isLate ? 7_500 : 6_100)
+      worker.welcome()
+      #expect(worker.state.link == .open)
+    }
+    worker.run(40_000)
+    #expect(worker.actions.contains(.connect) == isLate)
+    worker.run(21_000)
+    #expect(worker.actions.contains(.connect))
+  }
+
   @Test func keepsLeasesAndHandlersThroughAReconnect() {
     var worker = SimulatedWorker.connected()
     worker.lease(5)

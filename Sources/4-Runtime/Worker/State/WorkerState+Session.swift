@@ -32,6 +32,7 @@ extension WorkerState {
     }
     ttl = welcome.ttl
     missedWelcomes = 0
+    if (now - since) * 4 > beatTimeout { stuckStreams = 0 }
     if welcome.logBudget > 0 { logBudget = welcome.logBudget }
     beats = []
     knownCredit = 0
@@ -134,6 +135,7 @@ extension WorkerState {
   mutating func serverAnswered(_ actions: inout [WorkerAction]) {
     backoff = settings.firstBackoff
     failingSince = nil
+    stuckStreams = 0
     guard !loggedReasons.isEmpty else { return }
     loggedReasons = []
     actions.append(.note("reconnected to the cluster"))
@@ -172,7 +174,16 @@ extension WorkerState {
     if let oldest = beats.first, now >= oldest.sent + beatTimeout {
       actions.append(.disconnect)
       reportEnd("no lease renewal was confirmed for \(beatTimeout)", now, &actions)
-      return waitToReconnect(.zero, now)
+      stuckStreams += 1
+      guard stuckStreams >= 3 else { return waitToReconnect(.zero, now) }
+      // Each `Hello` renews the session, so this worker would keep leases that it can never finish.
+      actions.append(
+        .warn(
+          """
+          every stream to the cluster gets stuck after its first message, so this worker stays away \
+          for \(ttl * 6) to let other workers take over: check the MTU of the network
+          """))
+      return waitToReconnect(ttl * 6, now)
     }
     if now >= nextBeatTime {
       actions.append(.send(message(.beat(held), sequence: nextBeatNumber)))

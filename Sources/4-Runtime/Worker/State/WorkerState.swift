@@ -126,6 +126,8 @@ struct WorkerState: Sendable {
   var ttl = TimeSpan.seconds(10)
   /// The number of timeouts since the last `Welcome`.
   var missedWelcomes = 0
+  /// The number of streams in a row that were welcomed promptly, and then carried no further response.
+  var stuckStreams = 0
   var lastGrant: UInt64 = 0
   /// The attempts, in the order in which they were granted.
   var attempts: [Attempt] = []
