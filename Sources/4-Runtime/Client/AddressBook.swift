@@ -53,7 +53,8 @@ struct AddressBook {
   func isUsable(_ index: Int) -> Bool {
     let state = states[index]
     if state == .healthy || index < given && state == .unchecked { return true }
-    return !states.contains(.healthy) && (state.isMember || index < given && state != .foreign)
+    if state == .foreign { return index < given && !states.contains(where: \.isMember) }
+    return !states.contains(.healthy) && (state.isMember || index < given)
   }
 
   /// Whether the open calls at the address should be ended, so that they continue on a healthy node.
@@ -88,11 +89,12 @@ struct AddressBook {
   /// Records a node's response to `GetEndpoints`.
   mutating func record(_ response: Endpoints, from index: Int) {
     if response.cluster != cluster {
-      // The given addresses decide which cluster is meant. But while that cluster responds, a client
-      // does not leave it just because the address of a former node was reassigned.
-      let hasMembers = states.indices.contains { $0 != index && states[$0].isMember }
+      // The given addresses decide which cluster is meant. But if both clusters have been seen running,
+      // an address was reassigned. The client then keeps its members, even through an outage.
+      let isReassigned =
+        states[index] == .foreign || states.indices.contains { $0 != index && states[$0].isMember }
       let isStarting = isRemembered && states[index] == .unchecked
-      guard cluster.isEmpty || index < given && (isStarting || !hasMembers) else {
+      guard cluster.isEmpty || index < given && (isStarting || !isReassigned) else {
         states[index] = .foreign
         return
       }
@@ -121,7 +123,7 @@ struct AddressBook {
       case .unauthenticated where states[index].isMember: .refusing
       default: .down
       }
-    states[index] = state
+    if states[index] != .foreign { states[index] = state }
   }
 
   private mutating func removeLearned(except members: [Address]) {

@@ -53,7 +53,7 @@ final class MemberWatch {
     // The next connection may lead to another process.
     forget(index)
     checks[index] = Check(nextTime: channel.turn.now + ClusterChannel.maxBackoff)
-    channel.book.states[index] = .down
+    channel.book.record(.unavailable, from: index)
     channel.updatePreferred()
   }
 
@@ -61,7 +61,7 @@ final class MemberWatch {
   func recheck(_ index: Int) {
     guard channel.book.states[index] != .vacant else { return }
     forget(index)
-    channel.book.states[index] = .down
+    channel.book.record(.unavailable, from: index)
     channel.updatePreferred()
     channel.connection(index).renew()
     start(index)

@@ -86,7 +86,16 @@ import Testing
     respond(0, ["x"], cluster: "other")
     #expect(usable == ["a"])
     book.record(.unavailable, from: 1)
+    book.record(.unavailable, from: 0)
     respond(0, ["x"], cluster: "other")
+    #expect(usable == ["given"] && learned == ["a", "b"])
+    respond(1)
+    #expect(usable == ["a"] && book.shouldLeave(0))
+  }
+
+  @Test mutating func runningClientFollowsAClusterThatReplacesItsOwn() {
+    respond(0)
+    respond(0, ["x"], cluster: "restored", index: 1)
     #expect(usable == ["given"] && learned == ["x"])
   }
 

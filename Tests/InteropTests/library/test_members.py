@@ -69,6 +69,12 @@ class Rules(unittest.TestCase):
         self.answer("given:1", ["x:1"], cluster="other")
         self.assertEqual(self.members.usable(), ["a:1"])
         self.members.failed("a:1", StatusCode.UNAVAILABLE)
+        self.members.failed("given:1", StatusCode.UNAVAILABLE)
+        self.answer("given:1", ["x:1"], cluster="other")
+        self.answer("a:1")
+        self.assertEqual(self.members.usable(), ["a:1"])
+
+    def test_a_client_follows_a_cluster_that_replaces_its_own(self):
         self.answer("given:1", ["x:1"], cluster="other", index=1)
         self.assertEqual(list(self.members.states), ["given:1", "x:1"])
 

@@ -34,8 +34,10 @@ class Members:
         if "healthy" in states.values():
             unchecked = [one for one in self._given if states[one] == "unchecked"]
             return [one for one in states if states[one] == "healthy" or one in unchecked]
+        if not any(state in _OF_MEMBERS for state in states.values()):
+            return self._given
         given = [one for one in self._given if states[one] != "foreign"]
-        return [one for one in states if states[one] in _OF_MEMBERS or one in given] or self._given
+        return [one for one in states if states[one] in _OF_MEMBERS or one in given]
 
     def should_leave(self, address: str) -> bool:
         """Whether a stream at this address should continue on a healthy node."""
@@ -59,11 +61,11 @@ class Members:
     def answered(self, address: str, response: api.Endpoints) -> None:
         with self._lock:
             if response.cluster != self._cluster:
-                # The given addresses decide which cluster is meant. But while that cluster responds, a
-                # client does not leave it just because the address of a former node was reassigned.
+                # The given addresses decide which cluster is meant. But if both clusters have been seen
+                # running, an address was reassigned. The client then keeps its members, even in an outage.
                 others = (state for one, state in self.states.items() if one != address)
                 has_members = self._cluster and any(state in _OF_MEMBERS for state in others)
-                if address not in self._given or has_members:
+                if address not in self._given or has_members or self.states[address] == "foreign":
                     return self._set(address, "foreign")
                 self._cluster, self._index = response.cluster, 0
                 self._keep([])
@@ -77,6 +79,8 @@ class Members:
 
     def failed(self, address: str, code: StatusCode) -> None:
         with self._lock:
+            if self.states.get(address) == "foreign":
+                return
             if code == StatusCode.UNIMPLEMENTED:  # The node is older than release 0.5.0.
                 self._set(address, "healthy")
             elif code == StatusCode.UNAUTHENTICATED and self.states.get(address) in _OF_MEMBERS:
