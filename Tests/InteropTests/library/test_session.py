@@ -25,7 +25,7 @@ class Protocol(unittest.TestCase):
         return hello
 
     def close(self, code=StatusCode.UNAVAILABLE, reason=""):
-        self.session.closed(Error(code, "why", reason), self.now)
+        return self.session.closed(Error(code, "why", reason), self.now)
 
     def receive(self, **message):
         self.session.receive(api.WorkResponse(**message), self.now, self.now)
@@ -60,6 +60,16 @@ class Protocol(unittest.TestCase):
                 self.assertTrue(self.session.is_silent(self.now))
                 self.close()
             self.connect()
+
+    def test_the_session_is_left_to_expire_if_every_stream_gets_stuck(self):
+        waits = []
+        for is_confirmed in False, False, True, False, False:
+            if is_confirmed:
+                self.receive(beat={"confirmed_sequence": 0})
+            self.now += 4
+            waits.append(self.close())
+            self.connect()
+        self.assertEqual(waits, [0, 0, 0, 0, 54])
 
     def test_a_lease_counts_from_the_sending_of_its_beat(self):
         short, long = self.grant(), self.grant(without_contact={"seconds": 60})

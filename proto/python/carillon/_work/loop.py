@@ -151,10 +151,10 @@ class Loop:
                     return self._end()
                 if error.code in _REFUSALS and not self._has_connected:
                     raise error
-                self._session.closed(error, _now())
+                wait = self._session.closed(error, _now())
             self._nodes.avoid(address, error)
             self._say_outage(error)
-            self._ended.wait(max(error.retry_after or 0, self._pause * random.uniform(0.5, 1)))
+            self._ended.wait(max(wait, self._pause * random.uniform(0.5, 1)))
             self._pause = min(self._pause * 1.6, 1)
 
     def _read(self, address: str) -> Error:

@@ -51,6 +51,8 @@ class Session:
         self._id = ""
         self._ttl = 10.0
         self._missed_welcomes = 0
+        #: The number of streams in a row that were welcomed promptly, and then carried no further response.
+        self._stuck_streams = 0
         self._last_grant = self._sequence = self._beat_number = self._known_credit = 0
         self._hello_time = self._lease_end = self._beat_time = 0.0
         self._drain_time = math.inf
@@ -99,6 +101,9 @@ class Session:
 
     def receive(self, response: api.WorkResponse, now: float, wall: float) -> None:
         kind = response.WhichOneof("message")
+        is_late = kind == "welcome" and now > self._hello_time + self._ttl / 12
+        if is_late or kind in ("beat", "results"):
+            self._stuck_streams = 0
         if kind == "lease":
             self._lease(response.lease, now)
         elif kind == "results":
@@ -119,7 +124,10 @@ class Session:
         elif kind == "drain" and response.drain.HasField("deadline_time"):
             self._drain_time = now + seconds(response.drain.deadline_time) - wall
 
-    def closed(self, error: Error, now: float) -> None:
+    def closed(self, error: Error, now: float) -> float:
+        """Returns the minimum number of seconds before the next stream."""
+        is_stuck = self.is_open and self.is_silent(now)
+        self._stuck_streams += is_stuck
         if not self.is_open and self.is_silent(now):
             self._missed_welcomes += 1
         self.is_open = False
@@ -141,6 +149,14 @@ class Session:
             elif self._sent:
                 self._last_suspect = self._sequence
         self._sent.clear()
+        if not is_stuck or self._stuck_streams < 3:
+            return error.retry_after or 0
+        # Each `Hello` renews the session, so this worker would keep leases that it can never finish.
+        self._warn(
+            "every stream to the cluster gets stuck after its first message, so this worker stays away "
+            f"for {self._ttl * 6:g} s to let other workers take over: check the MTU of the network"
+        )
+        return self._ttl * 6
 
     def is_silent(self, now: float) -> bool:
         """Whether to abandon the stream now, while there is still time to renew leases on another node."""
