@@ -1,3 +1,4 @@
+import Messages
 import Raft
 import StateMachine
 import Testing
@@ -114,6 +115,16 @@ import Units
     cluster.enqueueWithoutWaiting(leader, "\"\(String(repeating: "x", count: 5_000))\"")
     cluster.wait(.milliseconds(6_500))
     #expect(others.contains { simulation.nodes[$0].replica?.isReady == true })
+  }
+
+  @Test func removalDoesNotRelyOnAnImpairedVoter() {
+    impair(followers[0], by: .log)
+    _ = write(seconds: 4)
+    let answer = cluster.ask(leader) {
+      .changeMembers($0, .remove(simulation.nodes[followers[1]].id))
+    }
+    if case .failure(let failure, _, _)? = answer, failure.reason == .quorumAtRisk { return }
+    Issue.record("the removal was not rejected")
   }
 
   @Test func backlogThatAdvancesIsNotStuck() {

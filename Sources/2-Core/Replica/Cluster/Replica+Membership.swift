@@ -56,9 +56,10 @@ extension Replica {
     }
   }
 
-  /// Whether the voter has responded since `since` and has caught up.
+  /// Whether the voter has responded since `since`, is not impaired, and has caught up.
   private func isHealthy(_ voter: Member, since: Monotonic) -> Bool {
-    guard answers(voter, since: since) else { return false }
+    let cause = voter.id == identity.node ? impairment : peerImpairments[voter.id]
+    guard answers(voter, since: since), cause == nil else { return false }
     return raft.peers.contains { peer in
       peer.id == voter.id && peer.isActive
         && peer.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
