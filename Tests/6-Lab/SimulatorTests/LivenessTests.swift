@@ -6,8 +6,8 @@ import Testing
 @Suite struct LivenessTests {
   /// The search for each bug starts at a seed that found it, which keeps the test short.
   private static let bugs: [(String, UInt64)] = [
-    ("ignores-stuck-commits", 0), ("fixed-election-timeout", 0), ("ignores-slow-loop", 0),
-    ("ignores-slow-reads", 0), ("ignores-slow-writes", 0),
+    ("ignores-stuck-commits", 0), ("fixed-election-timeout", 0), ("ignores-slow-loop", 4),
+    ("ignores-slow-reads", 1), ("ignores-slow-writes", 1),
   ]
 
   /// `findSeed` also requires that the same run makes progress without the bug.
