@@ -35,7 +35,8 @@ struct ReportTests {
     let text = try report().json
     let head =
       #"{"scenario":"s","tries":2,"seed":7,"passed":true,"gap_p50_ms":12.5,"gap_p99_ms":40,"#
-      + #""gap_max_ms":40,"client_errors":0,"lost":0,"doubled":0,"late_p99_ms":null,"#
+      + #""gap_max_ms":40,"start_gap_ms":null,"client_errors":0,"lost":0,"doubled":0,"#
+      + #""late_p99_ms":null,"#
     #expect(text.hasPrefix(head), "\(text)")
     #expect(text.contains(#""checkers":{"witness":"ok"}"#))
     #expect(!text.contains("\n"))

@@ -4,8 +4,8 @@ import Units
 /// Distinguishes a busy event loop from one that hangs or limps.
 ///
 /// Elapsed time cannot do that, because a turn lasts its CPU time multiplied by the number of threads
-/// that compete for the core. A loop hangs if it has been blocked for `Pulse.grace` longer than it has run
-/// in between. It also hangs if, since it last reported progress, it has used that much CPU time (it
+/// that compete for the core. A loop hangs if it has been blocked for `Pulse.grace` longer than it has
+/// run in between. It also hangs if, since it last reported progress, it has used that much CPU time (it
 /// spins), or `Pulse.maxBusy` has passed.
 struct LoopWatch {
   /// Shorter blocks are ignored, because a loop that shares its core has them all the time.

@@ -50,7 +50,7 @@ struct MemberFile: Sendable {
 }
 
 extension ClusterChannel {
-  /// Like `followMembers`, but keeps the members in a file in `directory`. Blocks while it reads the file.
+  /// Like `followMembers`, but keeps the members in a file in `directory`. Blocks while it reads it.
   public func followMembers(savingIn directory: String, logger: Logger) {
     let file = MemberFile(directory: directory, given: addresses)
     let remembered = file.read()
