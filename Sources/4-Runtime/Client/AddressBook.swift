@@ -38,7 +38,10 @@ struct AddressBook {
   private var unconfirmed: Set<Address> = []
   private var configurationIndex: UInt64 = 0
 
-  init(given: [Address]) {
+  private let mayLearn: (Address) -> Bool
+
+  init(given: [Address], mayLearn: @escaping (Address) -> Bool = { _ in true }) {
+    self.mayLearn = mayLearn
     addresses = given
     self.given = given.count
     states = given.map { _ in .unchecked }
@@ -68,6 +71,7 @@ struct AddressBook {
     unconfirmed.remove(address)
     let known = addresses.firstIndex(of: address)
     if let known, states[known] != .vacant { return known }
+    guard mayLearn(address) else { return nil }
     // For a remote client, such an address would lead to the client's own host.
     guard !address.isLocal || addresses[..<given].contains(where: \.isLocal) else { return nil }
     if let index = known ?? states.firstIndex(of: .vacant) {

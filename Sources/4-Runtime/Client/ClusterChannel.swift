@@ -33,7 +33,8 @@ public final class ClusterChannel {
     precondition(!addresses.isEmpty, "a channel needs an address")
     turn.eventLoop.assertInEventLoop()
     self.turn = turn
-    book = AddressBook(given: addresses)
+    // A retry without the token would belong to another principal, and miss its idempotency key.
+    book = AddressBook(given: addresses) { options.token == nil || options.isConfidential($0) }
     self.options = options
     connections = Array(repeating: nil, count: addresses.count + AddressBook.maxLearned)
     generator = SeededGenerator(seed: seed)

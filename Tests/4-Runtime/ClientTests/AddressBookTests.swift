@@ -26,6 +26,12 @@ import Testing
     book.remember(KnownMembers(cluster: "own", addresses: [Address(host: "a", port: 1)]))
   }
 
+  @Test mutating func addressThatMayNotGetTheTokenIsIgnored() {
+    book = AddressBook(given: book.addresses) { $0.host != "a" }
+    respond(0)
+    #expect(learned == ["b"])
+  }
+
   @Test mutating func learnedAddressIsOnlyUsedWhileItResponds() {
     respond(0)
     #expect(learned == ["a", "b"] && usable == ["given"])
