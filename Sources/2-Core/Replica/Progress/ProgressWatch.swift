@@ -4,7 +4,7 @@ import Units
 /// Measures how long numbered work waits. It follows one item at a time by periodic samples, so the work
 /// itself costs nothing extra.
 struct Probe: Sendable {
-  private var target: UInt64 = 0
+  private(set) var target: UInt64 = 0
   private(set) var age = TimeSpan.zero
 
   /// - Parameters:

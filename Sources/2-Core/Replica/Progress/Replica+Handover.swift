@@ -78,9 +78,10 @@ extension Replica {
       leadership.progress.followers[peer.id] = follower
     }
     leadership.progress.ownLog.sample(raft.persistedIndex, toward: commit, after: elapsed)
+    let isStuck = leadership.progress.commit.target > commit.rawValue && isNetworkToBlame
     leadership.progress.commit.sample(
       commit, toward: raft.last.index,
-      after: commit < raft.last.index && isNetworkToBlame ? elapsed : .zero)
+      after: isStuck ? elapsed : .zero)
     if isCatchingUp || raft.mutations.contains(.ignoresStuckCommits) {
       leadership.progress.commit = Probe()
     }

@@ -11,9 +11,9 @@ extension Replica {
 
   mutating func stalled(for duration: TimeSpan, isBlocked: Bool) {
     let ttl = machine.settings.ttl
-    // Workers give up their streams after half the TTL. They get time to reconnect, as they would after
-    // an election.
-    if isLeader, duration * 2 >= ttl { leadership.sessions.expiryResumesAt = now + ttl }
+    // Workers give up their streams after a third of the TTL. They get time to reconnect, as they would
+    // after an election.
+    if isLeader, duration * 3 >= ttl { leadership.sessions.expiryResumesAt = now + ttl }
     leadership.clock.stalled(for: duration, tolerance: limits.clockTolerance)
     raftStep(.stalled(duration))
     progress.overloadedUntil = now + limits.progressTimeout
