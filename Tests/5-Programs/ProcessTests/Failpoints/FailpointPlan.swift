@@ -77,7 +77,7 @@ extension FailpointTrigger {
   /// far, and a slow disk takes long to write it.
   var timeout: Duration {
     switch self {
-    case .receiver, .sender: .seconds(30)
+    case .receiver, .sender, .restart: .seconds(30)
     // A compaction begins after sixteen flushes.
     case .load: .seconds(15)
     default: .seconds(6)
