@@ -174,12 +174,16 @@ class RejoinTests(unittest.TestCase):
         script = 'mount -t tmpfs none /sys/fs/cgroup && exec "$@"'
         prefix = ["unshare", "--mount", "sh", "-c", script, "sh"]
         worker = self.start("escape", prefix=prefix)
-        execution, shell = self.run_long_job("escape", "env -i sleep 300 & wait")
+        flag = self.folder / "leave-group"
+        program = f'select undef, undef, undef, 0.1 until -e "{flag}"; setpgrp; sleep 300'
+        execution, shell = self.run_long_job("escape", f"env -i perl -e '{program}' & wait")
         child = eventually("the child", lambda: children(shell))[0]
-        eventually("its program", lambda: not Path(f"/proc/{child}/environ").read_bytes())
+        kill_child = self.killer(child)
         # They are all stopped first, so that none of them cleans up.
-        kill_child = self.freeze(child)
         kills = [self.freeze(pid) for pid in (worker.pid, parent(parent(shell)), parent(shell))]
+        # The kernel kills only the process groups that the supervisor has seen.
+        flag.touch()
+        eventually("the child's own group", lambda: os.getpgid(child) == child)
         for kill in reversed(kills):
             kill()
         worker.kill()
