@@ -20,9 +20,10 @@ struct CommandLoad: Sendable {
   /// The flags of a node that runs the commands.
   static let flags = ["--workers", "8", "--worker-queues", queue]
   private static let queue = "failover-commands"
+  static let prefix = "failover-command-"
   /// There are several jobs, so that each worker gets runs.
-  private static let scheduled = (1...3).map { "failover-command-\($0)" }
-  private static let long = "failover-command-long"
+  private static let scheduled = (1...3).map { "\(prefix)\($0)" }
+  private static let long = prefix + "long"
   private static let jobs = scheduled + [long]
 
   /// Creates the jobs, and waits until each has started once.
@@ -33,17 +34,10 @@ struct CommandLoad: Sendable {
       if name == CommandLoad.long {
         job.command = "while \(job.command); do sleep 1; done"
         job.retry = RetryPolicy(retries: 0, onLost: .fail)
+      } else {
+        job.schedule = SetUp.cron
       }
       let _: Job = try await client.write(Methods.JobService.createJob, CreateJobRequest(job: job))
-    }
-    for name in CommandLoad.scheduled {
-      // The checkers recognize a schedule outside the history by the event of this call.
-      var schedule = Schedule()
-      schedule.name = "each-second"
-      schedule.job = name
-      schedule.timing = .cron(SetUp.cron)
-      let _: Schedule = try await client.write(
-        Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
     }
     let _: EnqueueResponse = try await client.write(
       Methods.ExecutionService.enqueue, EnqueueRequest(job: CommandLoad.long))

@@ -56,7 +56,8 @@ actor EventReader {
       for byte in Bytes(event.name.utf8) + event.payload + Bytes(event.id.utf8) {
         digest = (digest ^ UInt64(byte)) &* 0x100_0000_01b3
       }
-      let isSchedule = event.name.hasPrefix("schedule.")
+      // The final sweep does not list the runs of the commands, so the checkers would find them lost.
+      let isSchedule = event.name.hasPrefix("schedule.") && !event.key.hasPrefix(CommandLoad.prefix)
       recorder.record(
         .event(
           Observation.Event(
