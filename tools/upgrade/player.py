@@ -25,6 +25,7 @@ UNKEYED = {
     "NoticeService.TestNotice",
     "ModuleService.UploadBundle",
     "ClusterService.TransferLeadership",
+    "ClusterService.ConfirmTime",
     "MaintenanceService.SetLogLevel",
     "MaintenanceService.Compact",
 }
