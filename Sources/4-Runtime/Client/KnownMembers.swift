@@ -1,6 +1,6 @@
 public import GRPC
 
-/// What a channel has learned about its cluster, which a later process can start from.
+/// A cluster's ID and learned addresses, from which a later process can start.
 public struct KnownMembers: Hashable, Sendable {
   /// The ID of the cluster.
   public var cluster: String

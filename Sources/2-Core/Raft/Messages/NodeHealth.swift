@@ -14,7 +14,7 @@ public enum Impairment: UInt8, Hashable, Sendable, CaseIterable {
   case replication
 }
 
-/// What a follower tells its leader about its own progress. The core only carries it: the replica sets
+/// A follower's report to its leader on its own progress. The core only carries it: the replica sets
 /// and reads it. Releases before 0.5.0 send none, and count as healthy.
 public struct NodeHealth: Hashable, Sendable {
   /// Whether the node could take over from the leader.

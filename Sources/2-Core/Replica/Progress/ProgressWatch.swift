@@ -36,7 +36,7 @@ struct LoopGauge: Sendable {
   }
 }
 
-/// What a node knows about its own progress.
+/// The measurements by which a node judges its own progress.
 struct ProgressWatch: Sendable {
   static let interval = TimeSpan.milliseconds(100)
   /// How long a node counts as recovering after it was slow.
@@ -62,7 +62,7 @@ struct ProgressWatch: Sendable {
   var cutOffIn: Term?
 }
 
-/// What a leader knows about the progress of its term.
+/// The measurements by which a leader judges replication in its term.
 struct LeaderProgress: Sendable {
   struct Follower: Sendable {
     /// Nil until the follower has answered a heartbeat.

@@ -13,7 +13,7 @@ final class EndpointWatches {
   private static let interval = TimeSpan.milliseconds(250)
   /// Further calls get their response at once.
   private static let maxWatches = 20_000
-  /// An ordinary election is shorter than this, and is no reason to leave a node.
+  /// An ordinary election is shorter than this, so it does not make clients leave a node.
   private static let maxLeaderless = TimeSpan.seconds(3)
 
   private weak var node: Node?
