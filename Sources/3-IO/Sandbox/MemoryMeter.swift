@@ -56,6 +56,7 @@ struct MemoryMeter {
   /// The reported peak may be too low by this amount plus one sixteenth, so that a program and its
   /// shell need no measurement.
   static let peakTolerance: UInt64 = 4 << 20
+  private static let maxCostPerMiB = TimeSpan.microseconds(20)
 
   /// The limit in bytes, or nil if the meter only tracks the peak.
   let limit: UInt64?
@@ -94,15 +95,17 @@ struct MemoryMeter {
   }
 
   private mutating func needsMeasurement(_ now: Monotonic) -> Bool {
-    func hasRested(_ factor: Int64) -> Bool {
-      now >= lastMeasurement.end + max(MemoryMeter.maxInterval, lastMeasurement.duration * factor)
+    func hasRested(for duration: TimeSpan) -> Bool {
+      now >= lastMeasurement.end + max(MemoryMeter.maxInterval, duration)
     }
     if let limit, upperBound > limit {
       // A write to a shared page copies the page without changing any counter.
-      return wasOverLimit || estimate > limit || hasRested(4)
+      return wasOverLimit || estimate > limit || hasRested(for: lastMeasurement.duration * 4)
     }
     wasOverLimit = false
-    return upperBound > peak + peak / 16 + MemoryMeter.peakTolerance && hasRested(50)
+    // On a busy host, most of a measurement's duration is its wait for a core, which costs nothing.
+    let cost = min(lastMeasurement.duration, MemoryMeter.maxCostPerMiB * Int64(upperBound >> 20))
+    return upperBound > peak + peak / 16 + MemoryMeter.peakTolerance && hasRested(for: cost * 50)
   }
 
   /// Records the result of a measurement, which is nil if it failed. `.measure` requests a new

@@ -137,6 +137,16 @@ import Units
     #expect(steps == [.wait, .measure, .measure])
   }
 
+  @Test(arguments: [(40, .measure), (4_000, .wait)] as [(UInt64, MemoryMeter.Step)])
+  func slowMeasurementDelaysTheNextOneOnlyIfTheMemoryIsLarge(size: UInt64, step: MemoryMeter.Step) {
+    var meter = MemoryMeter(limit: nil)
+    let steps = [
+      meter.sampled(sample(size / 2, size), now: at(0)), meter.measured(size << 20, now: at(200)),
+      meter.sampled(sample(size, size * 2), now: at(300)),
+    ]
+    #expect(steps == [.measure, .wait, step])
+  }
+
   @Test func takesTheUpperBoundIfNothingCanBeMeasured() {
     var meter = MemoryMeter(limit: 100 << 20)
     let steps = (0..<2).flatMap { _ in
