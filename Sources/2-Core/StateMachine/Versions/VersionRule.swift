@@ -291,6 +291,8 @@ public struct VersionRule: Sendable {
   public static let oneOffCommands = VersionRule(since: .v10)
   /// An imported job records where it came from.
   public static let importRecords = VersionRule(since: .v10)
+  /// Problems with one cause form an incident, whose notifications are limited and repeated daily.
+  public static let incidents = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.
   public static let timeCanBeSetBack = VersionRule(since: .v11)
 }
