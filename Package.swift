@@ -359,7 +359,8 @@ add(
     tests("JobImportTests", ["JobImport", "Cron", "Messages", "Units"]),
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
-      "StateMachineTests", ["TestKit", "StateMachine", "ReleasedLog", "Messages", "Units"],
+      "StateMachineTests",
+      ["TestKit", "StateMachine", "Scheduler", "ReleasedLog", "Messages", "Units"],
       exclude: ["Released"]),
     module("ReleasedLog", ["StateMachine", "Messages", "Units"]),
     program(
