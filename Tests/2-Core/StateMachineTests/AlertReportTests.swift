@@ -42,8 +42,8 @@ import Units
   /// The lifetime and the time that is left, in hours.
   @Test(
     arguments: [
-      (2_160, 337, false, false), (2_160, 336, false, true), (480, 121, false, false),
-      (480, 120, false, true), (168, 73, false, false), (48, 48, false, true),
+      (2_160, 721, false, false), (2_160, 720, false, true), (480, 161, false, false),
+      (480, 160, false, true), (168, 73, false, false), (48, 48, false, true),
       (24, 1, false, false), (48, 32, true, false), (48, 12, true, true),
       (2_160, -168, false, true), (2_160, -169, false, false),
     ] as [(Int64, Int64, Bool, Bool)])

@@ -24,6 +24,9 @@ extension Replica {
   /// How full this node's disk is, as last reported.
   public var diskLevel: DiskLevel { space.level }
 
+  /// Whether the disk of this node, or those of a majority, are too full for it to fire schedules.
+  package var isShortOfSpace: Bool { space.bound > .normal }
+
   mutating func disk(_ level: DiskLevel) {
     guard level != space.level else { return }
     // Wait for the levels of the other disks first, because they usually all fill up at the same

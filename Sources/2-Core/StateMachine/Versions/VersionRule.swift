@@ -293,6 +293,8 @@ public struct VersionRule: Sendable {
   public static let importRecords = VersionRule(since: .v10)
   /// Problems with one cause form an incident, whose notifications are limited and repeated daily.
   public static let incidents = VersionRule(since: .v11)
+  /// The operators are notified of the cluster's findings, and a withheld heartbeat is recorded.
+  public static let operators = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.
   public static let timeCanBeSetBack = VersionRule(since: .v11)
 }

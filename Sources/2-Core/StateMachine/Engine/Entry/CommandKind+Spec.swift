@@ -148,6 +148,7 @@ extension CommandKind {
     case .updateIssuer: Spec("UpdateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])
     case .deleteIssuer: Spec("DeleteIssuer", .admin, nil, [.clusterWide, .changesAccess])
     case .exchangeToken: Spec("ExchangeToken", .anyone, Token.rules, .changesAccess)
+    case .recordFindings: Spec(proposedByNodes: [])
     case .renewToken: Spec(proposedByNodes: .changesAccess)
 
     case .startCancel: Spec("CancelExecutions", .operator, Operation.rules, [])

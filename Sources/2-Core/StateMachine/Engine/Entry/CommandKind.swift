@@ -182,6 +182,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `RecordHeartbeatCommand`, proposed by the leader from machine version 10 on.
   case recordHeartbeat = 257
 
+  /// `RecordFindingsCommand`, proposed by the leader from machine version 11 on.
+  case recordFindings = 270
+
   // Pools and holds.
   case createPool = 280
   case updatePool = 281

@@ -116,6 +116,8 @@ extension StateMachine {
     case .discardNotices: try discardNotices(command.request(), &output)
     case .sealNotices: sealNotices(try command.decode(SealNoticesCommand.init(_:)), &output)
     case .settleNotices: settleNotices(try command.decode(SettleNoticesCommand.init(_:)), &output)
+    case .recordFindings:
+      recordFindings(try command.decode(RecordFindingsCommand.init(_:)), &output)
     case .recordHeartbeat:
       recordHeartbeat(try command.decode(RecordHeartbeatCommand.init(_:)), &output)
 

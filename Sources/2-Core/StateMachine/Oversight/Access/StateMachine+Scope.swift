@@ -142,7 +142,7 @@ extension StateMachine {
       return .cluster(try read(UpdateNoticeChannelRequest.self).channel?.name ?? "")
     case .deleteNoticeChannel: return .cluster(try read(DeleteNoticeChannelRequest.self).channel)
     case .discardNotices: return .cluster(try read(DiscardNoticesRequest.self).recipient)
-    case .sealNotices, .settleNotices, .recordHeartbeat: return .cluster()
+    case .sealNotices, .settleNotices, .recordHeartbeat, .recordFindings: return .cluster()
 
     case .createSecret: return .cluster(try read(CreateSecretRequest.self).secret?.name ?? "")
     case .updateSecret: return .cluster(try read(UpdateSecretRequest.self).secret?.name ?? "")

@@ -127,7 +127,7 @@ extension StateMachine {
 extension TokenRecord {
   private static let day = TimeSpan.hours(24)
   /// The bounds of the warning period. The minimum is long enough to span a weekend.
-  private static let warningBounds = (day * 3)...(day * 14)
+  private static let warningBounds = (day * 3)...(day * 30)
   /// How long the alert stays after the token has expired. Otherwise it would disappear just when
   /// the token's user is locked out.
   private static let alertAfterExpiry = day * 7
@@ -145,7 +145,8 @@ extension TokenRecord {
     let (bounds, quarter) = (
       TokenRecord.warningBounds, TimeSpan.microseconds(lifetime.microseconds / 4)
     )
+    let third = TimeSpan.microseconds(lifetime.microseconds / 3)
     return end - now
-      <= min(bounds.upperBound, isBeingRenewed ? quarter : max(quarter, bounds.lowerBound))
+      <= min(bounds.upperBound, isBeingRenewed ? quarter : max(third, bounds.lowerBound))
   }
 }

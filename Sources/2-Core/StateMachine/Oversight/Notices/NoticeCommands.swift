@@ -164,6 +164,8 @@ public struct RecordHeartbeatCommand: Hashable, Sendable {
   var settingsVersion: UInt64
   /// The error, or empty if the request succeeded.
   var error: String
+  /// The reason why no request was made, or empty if one was. From machine version 11 on.
+  public var withheldReason = ""
 
   public init(settingsVersion: UInt64, error: String) {
     (self.settingsVersion, self.error) = (settingsVersion, error.prefix(bytes: 512))
@@ -174,6 +176,7 @@ public struct RecordHeartbeatCommand: Hashable, Sendable {
     record.byte(1)
     record.number(settingsVersion)
     record.text(error)
+    if !withheldReason.isEmpty { record.text(withheldReason) }
     return record.bytes
   }
 
@@ -182,6 +185,7 @@ public struct RecordHeartbeatCommand: Hashable, Sendable {
     guard record.byte() == 1 else { return nil }
     settingsVersion = record.number()
     error = record.text()
+    if !record.isAtEnd { withheldReason = record.text() }
     if record.isDamaged { return nil }
   }
 }

@@ -1,5 +1,5 @@
 public import Messages
-import Units
+public import Units
 
 extension NoticeSettings {
   private static let fields = [
@@ -12,6 +12,8 @@ extension NoticeSettings {
   ]
 
   var window: TimeSpan { digestWindow ?? .minutes(1) }
+
+  public var heartbeatPeriod: TimeSpan { heartbeatInterval ?? .minutes(1) }
 
   public var hasHeartbeat: Bool { !heartbeatUrl.isEmpty || !heartbeatUrlSecret.isEmpty }
 
@@ -26,6 +28,7 @@ extension NoticeSettings {
     let fields =
       NoticeSettings.fields
       + (version.follows(.notificationOptions) ? NoticeSettings.newerFields : [])
+      + (version.follows(.operators) ? ["operators"] : [])
     let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }
@@ -45,13 +48,15 @@ extension NoticeSettings {
       case "heartbeat_url": heartbeatUrl = new.heartbeatUrl
       case "heartbeat_url_secret": heartbeatUrlSecret = new.heartbeatUrlSecret
       case "heartbeat_interval": heartbeatInterval = new.heartbeatInterval
+      case "operators": operators = new.operators
       default: break
       }
     }
     if heartbeat != (heartbeatUrl, heartbeatUrlSecret) {
-      (heartbeatSuccessTime, heartbeatError) = (nil, "")
+      (heartbeatSuccessTime, heartbeatError, heartbeatWithheldReason) = (nil, "", "")
     }
     try checkMail()
+    try NotifyCheck.check(recipients: operators, "settings.operators")
     try Bounds.check(text: consoleUrl, "settings.console_url", 512)
     try Bounds.check(text: proxy, "settings.proxy", 512)
     try Bounds.check(text: trustedCertificates, "settings.trusted_certificates", 64 << 10)

@@ -4,6 +4,7 @@ import Units
 /// The replicated state of notifications. A cluster that does not use notifications stores no
 /// records for them.
 struct NoticeState: Sendable {
+  /// The settings. Call `indexSubscriptions` after changing their operators.
   var settings = NoticeSettings(version: 1)
   /// The channels. Call `indexSubscriptions` after changing them.
   var channels = ResourceTable<ChannelState>()
@@ -16,12 +17,15 @@ struct NoticeState: Sendable {
   private var hearsAllJobs = false
   private var heardModules: Set<String> = []
 
+  /// Whether there are operators, so that the alerts of every job reach somebody.
+  var coversAllJobs: Bool { hearsAllJobs }
+
   var hasSubscriptions: Bool { hearsAllJobs || !heardModules.isEmpty }
 
   func isSubscribed(to module: String) -> Bool { hearsAllJobs || heardModules.contains(module) }
 
   mutating func indexSubscriptions() {
-    hearsAllJobs = channels.all.contains { $0.message.allJobs }
+    hearsAllJobs = !settings.operators.isEmpty || channels.all.contains { $0.message.allJobs }
     heardModules = Set(channels.all.flatMap(\.message.modules))
   }
 
@@ -39,6 +43,33 @@ struct NoticeState: Sendable {
     where (channel.allJobs || channel.modules.contains(module)) && wants(channel.on) {
       names.append(channel.name)
     }
+    if !settings.operators.isEmpty, policy.to.isEmpty, !heardModules.contains(module),
+      wants(policy.on.alerts)
+    {
+      names += settings.operators
+    }
+    return expand(names)
+  }
+
+  /// The recipients of the cluster's own problems.
+  var operators: [String] {
+    let subscribed = channels.all.filter {
+      $0.message.allJobs && (settings.operators.isEmpty || $0.message.on.contains(.cluster))
+    }
+    return expand(settings.operators + subscribed.map(\.name))
+  }
+
+  var operatorsAndChannels: [String] { expand(settings.operators + channels.all.map(\.name)) }
+
+  /// A failure of delivery is severe if no operator can be reached. Every channel is then notified.
+  func recipients(of finding: ClusterFinding) -> [String] {
+    finding.check == "notices" && finding.isSevere ? operatorsAndChannels : operators
+  }
+
+  /// Returns whether the recipient of an outbox is reached through the mail server.
+  func isMail(_ recipient: String) -> Bool { channels.index(named: recipient) == nil }
+
+  private func expand(_ names: [String]) -> [String] {
     let expanded = names.flatMap { name -> [String] in
       let addresses = channel(named: name)?.addresses ?? []
       return addresses.isEmpty ? [name] : addresses
@@ -51,6 +82,7 @@ struct NoticeState: Sendable {
     case .noticeSettings:
       guard let stored = try? NoticeSettings(decoding: value) else { return false }
       settings = stored
+      indexSubscriptions()
       return true
     case .noticeChannel:
       defer { indexSubscriptions() }

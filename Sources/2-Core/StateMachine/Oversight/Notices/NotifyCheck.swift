@@ -21,10 +21,7 @@ enum NotifyCheck {
   private static func check(_ policy: NotifyPolicy, _ field: String, requiresRunLimit: Bool)
     throws(Refusal)
   {
-    try check(list: policy.to, "\(field).to", maxCount: maxRecipients) { name, path in
-      isAddress(name) || Names.refuse(name, path) == nil
-        ? nil : .badName(path, kind: .recipient, name: name.prefix(bytes: 256))
-    }
+    try check(recipients: policy.to, "\(field).to")
     try check(kinds: policy.on, "\(field).on")
     try check(duration: policy.longerThan, "\(field).longer_than", max: maxLimit)
     try check(duration: policy.startWithin, "\(field).start_within", max: maxLimit)
@@ -46,6 +43,13 @@ enum NotifyCheck {
     }
     for (index, item) in list.enumerated() {
       if let refusal = refuse(item, "\(field)[\(index)]") { throw refusal }
+    }
+  }
+
+  static func check(recipients: [String], _ field: String) throws(Refusal) {
+    try check(list: recipients, field, maxCount: maxRecipients) { name, path in
+      isAddress(name) || Names.refuse(name, path) == nil
+        ? nil : .badName(path, kind: .recipient, name: name.prefix(bytes: 256))
     }
   }
 

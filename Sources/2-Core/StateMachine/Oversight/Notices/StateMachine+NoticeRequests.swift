@@ -14,9 +14,15 @@ extension StateMachine {
     try merged.merge(given, mask: request.updateMask, at: version)
     guard !request.validateOnly else { return answer(output) { merged.encoded() } }
     if merged.encoded() != noticeState.settings.encoded() {
+      let hasNewOperators = merged.operators != noticeState.settings.operators
       merged.version += 1
       noticeState.settings = merged
       output.put(Keys.key(.noticeSettings), merged.encoded())
+      if hasNewOperators {
+        noticeState.indexSubscriptions()
+        for job in jobs.order { updateWatch(of: job, &output) }
+        operatorsChanged(&output)
+      }
     }
     for recipient in noticeState.outboxes.byRecipient.keys.sorted() {
       noticeState.outboxes.wake(recipient, at: time, &output)
@@ -89,6 +95,7 @@ extension StateMachine {
     } else {
       noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
     }
+    if version.follows(.operators) { operatorsChanged(&output) }
     let hasNewAudience =
       version.follows(.newRecipientsAreNotified)
       && (old.addresses != new.addresses || old.on != new.on)
@@ -158,8 +165,12 @@ extension StateMachine {
   {
     guard noticeState.settings.hasHeartbeat, command.settingsVersion == noticeState.settings.version
     else { return .success([]) }
-    noticeState.settings.heartbeatError = command.error
-    if command.error.isEmpty { noticeState.settings.heartbeatSuccessTime = time }
+    let withheld = version.follows(.operators) ? command.withheldReason : ""
+    noticeState.settings.heartbeatWithheldReason = withheld
+    if withheld.isEmpty {
+      noticeState.settings.heartbeatError = command.error
+      if command.error.isEmpty { noticeState.settings.heartbeatSuccessTime = time }
+    }
     output.put(Keys.key(.noticeSettings), noticeState.settings.encoded())
     return .success([])
   }

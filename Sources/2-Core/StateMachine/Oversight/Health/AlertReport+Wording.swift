@@ -1,10 +1,9 @@
-internal import Messages
-internal import StateMachine
-internal import Units
+public import Messages
+import Units
 
 /// Converts the alerts to their API form, each with a description of the problem and the next step.
 extension AlertReport {
-  func count(of kind: Alert.Kind) -> Int {
+  public func count(of kind: Alert.Kind) -> Int {
     switch kind {
     case .unhealthyJob: jobs.unhealthy.count
     case .absentHost: hosts.count
@@ -16,7 +15,7 @@ extension AlertReport {
   }
 
   /// Returns the first few alerts of one kind.
-  func alerts(of kind: Alert.Kind) -> [Alert] {
+  public func alerts(of kind: Alert.Kind) -> [Alert] {
     let limit = AlertReport.maxDetailed
     return switch kind {
     case .unhealthyJob: jobs.unhealthy.prefix(limit).map(alert(about:))
@@ -28,7 +27,7 @@ extension AlertReport {
     }
   }
 
-  func fill(_ status: inout ClusterStatus, omitJobs: Bool) {
+  public func fill(_ status: inout ClusterStatus, omitJobs: Bool) {
     let others: [Alert.Kind] = [
       .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken,
     ]
@@ -46,7 +45,7 @@ extension AlertReport {
       nextStep: job.health.nextStep, time: job.health.sinceTime, health: job.health)
   }
 
-  private func alert(about host: AbsentHost) -> Alert {
+  func alert(about host: AbsentHost) -> Alert {
     Alert(
       kind: .absentHost, subject: host.name,
       message: "The host has been away for \(AlertReport.text(now - host.since)).",
@@ -56,7 +55,7 @@ extension AlertReport {
         """, time: host.since)
   }
 
-  private func alert(about recipient: UnreachableRecipient) -> Alert {
+  func alert(about recipient: UnreachableRecipient) -> Alert {
     let reason = recipient.reason.withoutNUL
     return Alert(
       kind: .unreachableRecipient, subject: recipient.name,
@@ -70,7 +69,7 @@ extension AlertReport {
       time: recipient.since)
   }
 
-  private func alert(about consumer: ConsumerStatistics) -> Alert {
+  func alert(about consumer: ConsumerStatistics) -> Alert {
     let age = AlertReport.text(now - (consumer.oldestPending ?? now))
     let behind = consumer.lag == 1 ? "1 event" : "\(consumer.lag) events"
     let check =
@@ -88,7 +87,7 @@ extension AlertReport {
       time: consumer.oldestPending)
   }
 
-  private func alert(about token: ExpiringToken) -> Alert {
+  func alert(about token: ExpiringToken) -> Alert {
     let when =
       token.end > now
       ? "expires in \(AlertReport.text(token.end - now))"

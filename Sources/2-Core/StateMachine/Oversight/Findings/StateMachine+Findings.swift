@@ -1,0 +1,92 @@
+import Messages
+import Units
+
+/// A problem that one round of checks has seen.
+struct FindingObservation {
+  var finding: ClusterFinding
+  /// When the problem began, if the state records that.
+  var since: Instant?
+}
+
+extension StateMachine {
+  /// Whether anybody is notified of the cluster's own problems.
+  public var hasOperators: Bool { version.follows(.operators) && noticeState.coversAllJobs }
+
+  /// The operators' email addresses and webhook channels.
+  public var operatorRecipients: [String] { noticeState.operators }
+
+  /// Whether `ClusterMonitor` has anything to do.
+  public var needsClusterChecks: Bool {
+    heldSince == nil && (hasOperators || !openFindings.isEmpty)
+  }
+
+  /// The names of the jobs whose alerts reach nobody. O(jobs).
+  public var jobsWithoutRecipients: [String] {
+    jobs.order.filter { job in
+      let definition = jobs[version: jobs[job: job].current].definition
+      return isInService(job) && definition.policy.notify?.to.isEmpty != false
+        && !noticeState.isSubscribed(to: definition.module)
+    }.map { jobs[job: $0].name }
+  }
+
+  mutating func recordFindings(_ command: RecordFindingsCommand, _ output: inout ApplyOutput)
+    -> CommandOutcome
+  {
+    guard version.follows(.operators) else { return .success([]) }
+    for key in command.ended { endFinding(key: key, &output) }
+    for finding in command.raised { raise(finding, &output) }
+    return .success([])
+  }
+
+  /// Returns the problems of the nodes, followed by those that the state shows. It visits no job.
+  func observations(adding observed: [ClusterFinding], at now: Instant) -> [FindingObservation] {
+    let report = alerts(at: now, omitJobs: true)
+    var found = observed.map { FindingObservation(finding: $0) }
+    func add(
+      _ check: String, _ subject: String, _ alert: Alert, isSevere: Bool = false,
+      since: Instant? = nil
+    ) {
+      let finding = ClusterFinding(
+        check: check, subject: subject, isSevere: isSevere,
+        message: (alert.subject.isEmpty ? "" : "\(alert.subject): ") + alert.message,
+        nextStep: alert.nextStep)
+      found.append(FindingObservation(finding: finding, since: since))
+    }
+    for host in report.hosts {
+      add("hosts", host.name, report.alert(about: host), since: host.since)
+    }
+    for consumer in report.consumers {
+      add("consumers", consumer.name, report.alert(about: consumer))
+    }
+    for token in report.tokens {
+      add("tokens", token.id, report.alert(about: token), isSevere: token.end - now <= .hours(24))
+    }
+    let failing = failingRecipients(since: now - .minutes(5))
+    let isSevere = noticeState.operators.allSatisfy(failing.contains)
+    // All email goes through one server, so its failure is one finding, which has no subject.
+    let routes = Dictionary(grouping: report.recipients) {
+      noticeState.isMail($0.name) ? "" : $0.name
+    }
+    for (route, recipients) in routes.sorted(by: { $0.key < $1.key }) {
+      var alert = report.alert(about: recipients[0])
+      if recipients.count > 1 { alert.subject += " and \(recipients.count - 1) more" }
+      add("notices", route, alert, isSevere: isSevere, since: recipients[0].since)
+    }
+    if !noticeState.settings.heartbeatError.isEmpty {
+      let alert = Alert(
+        message: "The heartbeat is not being delivered: \(noticeState.settings.heartbeatError)",
+        nextStep: "Check the heartbeat URL with 'clusterctl notification setup'.")
+      add("heartbeat", "", alert)
+    }
+    let isExplained = observed.contains {
+      $0.isSevere && ["disk", "clock", "time"].contains($0.check)
+    }
+    if !isExplained, areSchedulesStalled(at: now) {
+      let alert = Alert(
+        message: "Schedules are not firing at their scheduled times.",
+        nextStep: "Run 'clusterctl doctor', and check the leader's log.")
+      add("schedules", "", alert, isSevere: true)
+    }
+    return found
+  }
+}
