@@ -98,7 +98,7 @@ class Nodes:
         with self._lock:
             if self._is_closed and not self.users:
                 raise ValueError("the client is closed")
-            if self._watch is None:
+            if self._watch is None or self._watch.is_inherited:
                 self._watch = Watch(self)
             if address not in self._channels:
                 known = self.members.states

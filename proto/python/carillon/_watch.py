@@ -28,6 +28,9 @@ _WAIT = 10
 _MIN_PAUSE, _MAX_PAUSE = 0.25, 30
 _LASTING = (grpc.StatusCode.UNIMPLEMENTED, grpc.StatusCode.UNAUTHENTICATED)
 _watches: set[Watch] = set()
+#: Held while a watch works, during a fork, and from the exit on. All watches share the lock, so that it
+#: also holds back a watch that has only just been created.
+_lock = threading.RLock()
 
 
 @dataclass
@@ -53,14 +56,18 @@ class Watch:
         self._requests: queue.SimpleQueue[str] = queue.SimpleQueue()
         self._nodes, self._members = weakref.ref(nodes, lambda _: self.stop()), nodes.members
         self._checks: dict[str, _Check] = {}
-        #: Held while the thread works, and during a fork.
-        self.lock = threading.Lock()
+        self._process_lock = _lock
         self._is_stopped = False
         self._members.reset()
         # With the threads of gevent or eventlet, a waiting call would block the whole program.
         if isinstance(_thread.get_ident, types.BuiltinFunctionType):
             with contextlib.suppress(RuntimeError):  # No thread can start, as during the exit.
                 threading.Thread(target=self._run, name="carillon_members", daemon=True).start()
+
+    @property
+    def is_inherited(self) -> bool:
+        """Whether the process has been forked from the one in which the thread runs."""
+        return self._process_lock is not _lock
 
     def stop(self) -> None:
         self._is_stopped = True
@@ -71,17 +78,18 @@ class Watch:
             self._requests.put(address)
 
     def disconnect(self) -> None:
-        """Ends all calls. The thread starts them again once the caller has released `lock`."""
+        """Ends all calls. The thread starts them again once the caller has released `_lock`."""
         while self._checks:
             self._checks.popitem()[1].close()
         self._requests.put("")
 
     def _run(self) -> None:
-        _watches.add(self)
+        with _lock:
+            _watches.add(self)
         suspect = ""
         try:
             while True:
-                with self.lock:
+                with _lock:
                     if self._is_stopped:
                         return
                     self._step(suspect)
@@ -91,9 +99,9 @@ class Watch:
                 except queue.Empty:
                     suspect = ""
         finally:
-            with self.lock:
+            with _lock:
                 self.disconnect()
-            _watches.discard(self)
+                _watches.discard(self)
 
     def _step(self, suspect: str) -> None:
         for address, check in self._checks.items():
@@ -146,23 +154,24 @@ class Watch:
         check.close()
 
 
-_suspended = threading.local()
-
-
 def _suspend() -> None:
     """grpcio can abort a process that forks or exits while another thread has a call open."""
-    _suspended.watches = []
-    for watch in sorted(_watches, key=id):
-        if watch.lock.acquire(timeout=_TIMEOUT):
-            _suspended.watches.append(watch)
+    if _lock.acquire(timeout=_TIMEOUT):
+        for watch in _watches:
             watch.disconnect()
 
 
 def _resume() -> None:
-    while _suspended.watches:
-        _suspended.watches.pop().lock.release()
+    with contextlib.suppress(RuntimeError):  # `_suspend` has timed out.
+        _lock.release()
+
+
+def _reset_in_child() -> None:
+    global _lock
+    _lock = threading.RLock()
+    _watches.clear()
 
 
 atexit.register(_suspend)
 if hasattr(os, "register_at_fork"):
-    os.register_at_fork(before=_suspend, after_in_parent=_resume, after_in_child=_watches.clear)
+    os.register_at_fork(before=_suspend, after_in_parent=_resume, after_in_child=_reset_in_child)
