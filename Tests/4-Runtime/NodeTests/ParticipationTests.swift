@@ -329,7 +329,7 @@ import Units
 
   /// A value that no command reads does not change the digest, only the contents.
   @Test func onlyTheFullCheckFindsAValueThatNothingReads() async throws {
-    let cluster = try await NodeCluster.start(3)
+    let cluster = try await NodeCluster.start(3, NodeCluster.steady)
     for _ in 0..<3 { #expect(try await cluster.write(0).code == .ok) }
     let all = "n1 equal, n2 equal, n3 equal"
     #expect(try await cluster.checkConsistency(0, isFull: true) == all)

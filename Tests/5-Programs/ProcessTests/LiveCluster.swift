@@ -27,6 +27,10 @@ final class LiveCluster: Sendable {
   private let programs: Mutex<[Program?]>
   let client: Client
 
+  /// The command for tests that wait for no election timeout. The timeout also limits a transfer of
+  /// leadership, which on a busy machine can take longer than the default.
+  static let steady = ["/usr/bin/env", "CARILLON_ELECTION_TIMEOUT=2s", Products.clusterd]
+
   /// Starts three nodes, runs `body`, and always ends them. Prints the ends of their logs if `body`
   /// throws. `spare`: the number of further nodes with address and directory, which `body` starts.
   static func run(

@@ -48,7 +48,7 @@ extension ProcessTests {
       """#
 
     @Test func drainBackupAndDotFilesWorkInAScript() async throws {
-      try await LiveCluster.run(workers: 1) { cluster in
+      try await LiveCluster.run(clusterd: LiveCluster.steady, workers: 1) { cluster in
         let path = cluster.directory.path
         let shell = try Program(
           "/bin/bash", ["-c", "cd '\(path)'; PATH='\(Products.directory)':$PATH\n" + Self.script],

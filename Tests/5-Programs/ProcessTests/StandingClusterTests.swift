@@ -12,7 +12,7 @@ extension ProcessTests {
     /// The nodes work on every queue, as they do by default, so they take some of the harness's
     /// executions and cannot run them.
     @Test func secondRunWithTheSameSeedSucceeds() async throws {
-      try await LiveCluster.run(workers: 2) { cluster in
+      try await LiveCluster.run(clusterd: LiveCluster.steady, workers: 2) { cluster in
         // As transfer.scenario, with less load and without its bound on gaps: this may be a debug build.
         let scenario = cluster.directory.path + "/standing.scenario"
         let text =

@@ -11,7 +11,10 @@ from rest_api import RestCluster
 class Streams(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = cls.enterClassContext(RestCluster(workers=1)).start()
+        cls.cluster = cls.enterClassContext(RestCluster(workers=1))
+        # This also limits a transfer of leadership, which on a busy machine can outlast the default.
+        cls.cluster.environment["CARILLON_ELECTION_TIMEOUT"] = "2s"
+        cls.cluster.start()
 
     def publish(self, api, name, numbers):
         for number in numbers:
