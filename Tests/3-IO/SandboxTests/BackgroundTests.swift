@@ -161,7 +161,8 @@ import Units
 
   @Test func attemptThatWaitsNamesItsProcesses() throws {
     let fixture = try SupervisorFixture()
-    let attempt = try fixture.start("setsid sleep 600 & echo $!") { $0.waitsForBackground = true }
+    let script = "setsid sleep 600 & echo $!; until grep -qx sleep /proc/$!/comm; do :; done"
+    let attempt = try fixture.start(script) { $0.waitsForBackground = true }
     let list = try fixture.await { if case .waiting(attempt, let list) = $0 { list } else { nil } }
     let pid = try #require(SupervisorFixture.pids(fixture.text(attempt, .output)).first)
     #expect(list.description == "sleep (pid \(pid))")

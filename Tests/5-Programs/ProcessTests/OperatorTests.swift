@@ -101,10 +101,10 @@ extension ProcessTests {
           let drained = try await cluster.ctl("worker", "drain", node)
           #expect(drained.status == 0, "\(drained.text)")
         }
-        try await Task.sleep(for: .seconds(1))
-        let list = try await cluster.ctl("worker", "list")
-        #expect(
-          list.text.split(separator: "\n").count { $0.contains("drained") } == 3, "\(list.text)")
+        try await eventually("three drained workers") {
+          let list = try await cluster.ctl("worker", "list")
+          return list.text.split(separator: "\n").count { $0.contains("drained") } == 3
+        }
         let waits = try await cluster.ctl(
           "execution", "run", "exportreports", "--wait", "--timeout", "3s")
         #expect(

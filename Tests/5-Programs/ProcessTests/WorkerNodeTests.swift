@@ -16,12 +16,14 @@ extension ProcessTests {
       {"name": "slow", "version": "1.0.0", "capabilities": {"jobs": {"handlers": [
         {"name": "slow", "handler": "jobs/slow.sh", "timeout": 60000, "retries": 2}]}}}
       """
-    /// Writes a line when it begins and when it ends to the file that its payload names.
+    /// Writes a line when it begins and when it ends to the file that its payload names. No attempt
+    /// ends before the second one has begun. That one takes long enough for a surviving first one to end.
     static let handler = """
       #!/bin/sh
       file=$(cat "$CARILLON_PAYLOAD" | tr -d '"')
       echo "begin $CARILLON_ATTEMPT $CARILLON_TOKEN" >> "$file"
-      sleep 2
+      while [ -e "$file" ] && ! grep -q '^begin 2 ' "$file"; do sleep 0.1; done
+      [ "$CARILLON_ATTEMPT" = 1 ] || sleep 0.5
       echo "end $CARILLON_ATTEMPT $CARILLON_TOKEN" >> "$file"
       """
 

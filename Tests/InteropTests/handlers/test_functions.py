@@ -1,6 +1,7 @@
 """What a function gets, what it may import, and how it ends; through `module run`."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 from modules import Case, ctl, manifest, write
 
@@ -93,7 +94,7 @@ class ContextTests(Case):
                 self.assertIn(line, end["log"])
 
     def test_the_signal_comes_at_the_timeout(self):
-        for handler, source in {
+        sources = {
             "a.mjs": """export default async ({ signal, log }) => {
                 setInterval(() => {}, 1000);
                 await new Promise((resolve) => signal.addEventListener("abort", resolve));
@@ -101,9 +102,16 @@ class ContextTests(Case):
               }""",
             "a.py#f": "def f(c):\n c.signal.wait()\n c.log('told')",
             "b.py#f": "import asyncio\nasync def f(c):\n try: await asyncio.sleep(60)\n finally: c.log('told')",
-        }.items():
+        }
+
+        def attempt(handler):
+            return self.attempt(handler, {handler.split("#")[0]: sources[handler]}, timeout="8s")
+
+        # The timeout must outlast a slow start of the runtime, so the attempts wait for it together.
+        with ThreadPoolExecutor() as pool:
+            ends = list(pool.map(attempt, sources))
+        for handler, end in zip(sources, ends, strict=True):
             with self.subTest(handler):
-                end = self.attempt(handler, {handler.split("#")[0]: source}, timeout="3s")
                 self.assertEqual((end["state"], end["exitCode"]), ("TIMEOUT", 1), end)
                 self.assertIn("told", end["log"])
                 if handler.startswith("b"):

@@ -100,7 +100,8 @@ class Shares(Host):
         ]
         if "sandbox" in self.features():
             cases += [("true", {"isolation": "SANDBOX", "writablePaths": [data]}, start)]
-        limit = {"timeout": 4000}
+        # Each attempt must reach the share before its timeout. A stuck process needs no grace period.
+        limit = {"timeouts": {"attempt": "8s", "killGrace": "0.1s"}}
         hung = [self.submit(command, **fields, **limit) for command, fields, _ in cases]
         self.assertEqual(self.printed("echo done"), "done")
         for execution, (command, fields, warning) in zip(hung, cases, strict=True):

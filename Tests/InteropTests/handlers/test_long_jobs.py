@@ -1,17 +1,18 @@
 """Real handlers while their worker has no contact with the cluster."""
 
 import json
+import os
 import signal
 import time
 
 from modules import NodeCase, write
 from nodes import eventually
 
-# It writes more than a pipe holds, and ends when the test allows it.
+# It writes more than a pipe holds during the outage, and ends when the test allows it.
 HANDLER = """
 #!/bin/sh
-echo start >>"$(dirname "$(tr -d '"' <"$CARILLON_CONFIG")")/$CARILLON_JOB"
-sleep 1
+echo start $$ >>"$(dirname "$(tr -d '"' <"$CARILLON_CONFIG")")/$CARILLON_JOB"
+until [ -e "$(dirname "$(tr -d '"' <"$CARILLON_CONFIG")")/outage" ]; do sleep 0.1; done
 head -c 300000 /dev/zero | tr '\\0' x | fold -w 99
 echo written >>"$(dirname "$(tr -d '"' <"$CARILLON_CONFIG")")/$CARILLON_JOB"
 until [ -e "$(tr -d '"' <"$CARILLON_CONFIG")" ]; do sleep 0.1; done
@@ -36,9 +37,14 @@ class OutageTests(NodeCase):
         executions = {name: self.execute(name) for name in rules}
         eventually("all have started", lambda: all((self.folder / name).exists() for name in rules))
 
+        def is_running(name):
+            return os.path.exists(f"/proc/{(self.folder / name).read_text().split()[1]}")
+
         self.node.send_signal(signal.SIGSTOP)
         try:
-            time.sleep(3)
+            (self.folder / "outage").touch()
+            time.sleep(3)  # The outage must last longer than a session.
+            eventually("the others are killed", lambda: not any(map(is_running, ["plain", "pay"])))
             eventually("it writes on", lambda: "written" in (self.folder / "backup").read_text())
         finally:
             self.node.send_signal(signal.SIGCONT)
