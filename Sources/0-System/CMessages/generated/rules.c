@@ -103,6 +103,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 0, 0},
   {9, 0, 0, 0, 0},
   {10, 0, 0, 0, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 0, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 8, 3, 0, 0},
   {65535, 9, 3, 0, 0},
@@ -117,6 +122,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 4, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
   {9, 10, 3, 32, 0},
@@ -871,6 +883,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
   {7, 0, 0, 32, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 120, 4, 0, 0},
   {1, 0, 1, 0, 0},
@@ -900,6 +913,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {9, 0, 0, 32, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1441,6 +1455,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {9, 0, 0, 32, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1532,6 +1547,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {7, 0, 2, 0, 0},
   {7, 0, 0, 0, 0},
   {7, 0, 1, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {7, 0, 2, 0, 0},
   {7, 32, 3, 0, 0},
@@ -2328,6 +2344,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2387,6 +2404,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2394,6 +2412,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2529,6 +2548,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {3, 0, 2, 0, 0},
   {3, 0, 2, 0, 0},
@@ -2583,6 +2603,22 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 0, 0, 0},
   {10, 0, 0, 8, 0},
   {10, 0, 2, 8, 0},
+  {11, 0, 2, 8, 0},
+  {11, 0, 0, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 0, 9, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 8, 0},
@@ -2605,6 +2641,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 13, 0},
   {10, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 0, 9, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 7, 3, 0, 0},
@@ -2635,6 +2680,17 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 118, 4, 0, 0},
+  {11, 392, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 0, 0, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 389, 4, 0, 0},
   {9, 0, 0, 0, 0},
@@ -2679,6 +2735,65 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 4, 0},
+  {11, 0, 2, 4, 0},
+  {11, 0, 0, 1, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 0, 0, 0},
+  {11, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 0, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 407, 4, 1, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 408, 4, 0, 0},
+  {11, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 408, 4, 1, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
@@ -2700,7 +2815,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 406, 4, 0, 0},
+  {9, 416, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2710,10 +2825,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 406, 4, 1, 0},
+  {65535, 416, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 406, 4, 0, 0},
+  {9, 416, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2726,8 +2841,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 416, 4, 1, 0},
-  {65535, 417, 4, 1, 0},
+  {65535, 426, 4, 1, 0},
+  {65535, 427, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2751,7 +2866,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 422, 4, 1, 0},
+  {9, 432, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2801,8 +2916,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 13, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 423, 4, 0, 0},
+  {1, 433, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2810,7 +2926,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 423, 4, 1, 0},
+  {65535, 433, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -2916,6 +3032,11 @@ const char *const carillon_field_names[] = {
   "start_within",
   "success_within",
   "remind_every",
+  "after_failures",
+  "once",
+  NULL,
+  "stopped_for",
+  "ignore_disabled",
   NULL,
   "state",
   "reason",
@@ -2930,6 +3051,13 @@ const char *const carillon_field_names[] = {
   "detail",
   "step",
   "cause",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "subject",
   NULL,
   "limit_bytes",
   "overflow",
@@ -3684,6 +3812,7 @@ const char *const carillon_field_names[] = {
   "author",
   "start_time",
   "until_time",
+  "permanent",
   NULL,
   "schedule",
   "validate_only",
@@ -3713,6 +3842,7 @@ const char *const carillon_field_names[] = {
   "schedule",
   "note",
   "until_time",
+  "permanent",
   NULL,
   "schedule",
   NULL,
@@ -4254,6 +4384,7 @@ const char *const carillon_field_names[] = {
   "queue",
   "note",
   "until_time",
+  "permanent",
   NULL,
   "queue",
   NULL,
@@ -4345,6 +4476,7 @@ const char *const carillon_field_names[] = {
   "note",
   "until_time",
   "validate_only",
+  "permanent",
   NULL,
   "id",
   "scope",
@@ -5141,6 +5273,7 @@ const char *const carillon_field_names[] = {
   "job",
   "expected_version",
   "note",
+  "permanent",
   NULL,
   "job",
   "payload",
@@ -5200,6 +5333,7 @@ const char *const carillon_field_names[] = {
   "crc32c",
   NULL,
   "node",
+  "local",
   NULL,
   "node",
   "check",
@@ -5207,6 +5341,7 @@ const char *const carillon_field_names[] = {
   "finding",
   "remedy",
   "measured",
+  "advisory",
   NULL,
   "level",
   "label",
@@ -5342,6 +5477,7 @@ const char *const carillon_field_names[] = {
   "module",
   "expected_version",
   "note",
+  "permanent",
   NULL,
   "module",
   "module_version",
@@ -5396,6 +5532,22 @@ const char *const carillon_field_names[] = {
   "heartbeat_interval",
   "heartbeat_success_time",
   "heartbeat_error",
+  "heartbeat_withheld_reason",
+  "operators",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "deleted_channels",
   NULL,
   "name",
   "id",
@@ -5418,6 +5570,15 @@ const char *const carillon_field_names[] = {
   "creator",
   "warnings",
   "separate",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "used_by",
   NULL,
   "id",
   "kind",
@@ -5448,6 +5609,17 @@ const char *const carillon_field_names[] = {
   "job_id",
   "shortened",
   "changes",
+  "incident",
+  NULL,
+  "id",
+  "start_time",
+  "job_count",
+  "flapping",
+  "finding",
+  "next_step",
+  "severe",
+  "after_silence",
+  "paused_schedule",
   NULL,
   "settings",
   "update_mask",
@@ -5491,6 +5663,65 @@ const char *const carillon_field_names[] = {
   "recipient",
   NULL,
   "message_id",
+  NULL,
+  "id",
+  "job",
+  "host",
+  "check",
+  "summary",
+  "next_step",
+  "jobs",
+  "job_count",
+  "start_time",
+  "acknowledge_time",
+  "acknowledged_by",
+  "note",
+  "silence_end_time",
+  NULL,
+  NULL,
+  "id",
+  NULL,
+  "job",
+  "host",
+  "until_time",
+  "note",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "create_time",
+  NULL,
+  NULL,
+  "creator",
+  NULL,
+  "page_size",
+  "page_token",
+  "job",
+  "host",
+  NULL,
+  "incidents",
+  "next_page_token",
+  NULL,
+  "incident",
+  "note",
+  "undo",
+  NULL,
+  "silence",
+  "validate_only",
+  NULL,
+  "page_size",
+  "page_token",
+  "job",
+  "host",
+  NULL,
+  "silences",
+  "next_page_token",
+  NULL,
+  "silence",
   NULL,
   "name",
   "id",
@@ -5614,6 +5845,7 @@ const char *const carillon_field_names[] = {
   "warnings",
   "no_default_masking",
   "confine_roles",
+  "scheduled_dead_letters",
   NULL,
   "settings",
   "update_mask",
@@ -5650,412 +5882,422 @@ const carillon_message_rule carillon_message_rules[] = {
   {86, 5, 9, 0, 0}, /* carillon.v1.SecretReference */
   {91, 0, 0, 0, 0}, /* carillon.v1.Isolation */
   {91, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
-  {94, 7, 10, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {101, 14, 65535, 0, 0}, /* carillon.v1.JobHealth */
-  {115, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
-  {118, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
-  {123, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {126, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
-  {136, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
-  {142, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
-  {146, 20, 65535, 0, 0}, /* carillon.v1.Token */
-  {166, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
-  {172, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
-  {176, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
-  {181, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
-  {184, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
-  {189, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
-  {192, 20, 65535, 0, 0}, /* carillon.v1.Binding */
-  {212, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
-  {216, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
-  {219, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
-  {224, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
-  {227, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
-  {230, 3, 7, 0, 0}, /* carillon.v1.SignInRequest */
-  {233, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
-  {233, 20, 10, 0, 0}, /* carillon.v1.Issuer */
-  {253, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
-  {256, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
-  {258, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
-  {263, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
-  {266, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
-  {271, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
-  {275, 2, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
-  {277, 3, 65535, 0, 0}, /* carillon.v1.SignInOptions */
-  {280, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
-  {288, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
-  {288, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
-  {296, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
-  {300, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
-  {300, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
-  {303, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
-  {307, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
-  {312, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
-  {312, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
-  {318, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
-  {324, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
-  {328, 12, 65535, 0, 0}, /* carillon.v1.AuditEvent */
-  {340, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
-  {345, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {349, 29, 65535, 0, 0}, /* carillon.v1.Operation */
-  {378, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {380, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {385, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {390, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {392, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {394, 90, 65535, 0, 0}, /* carillon.v1.Execution */
-  {484, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {491, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {499, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {523, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {535, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {539, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
-  {549, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {581, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {587, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {589, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {591, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {595, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {606, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {611, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {613, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {618, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {624, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {627, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {634, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {639, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {646, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {649, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {654, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {663, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {671, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {679, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {685, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {692, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {695, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {697, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {704, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {709, 18, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {727, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {730, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {735, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {738, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {740, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {743, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {750, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {755, 20, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {775, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {787, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {789, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {795, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {803, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {860, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {864, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {869, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {872, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {874, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {880, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {885, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {890, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {894, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {898, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {900, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {905, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {909, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {914, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {919, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {922, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {931, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {938, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {943, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {948, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {953, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {962, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {968, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {971, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {992, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {995, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {997, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1002, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1005, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1010, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1014, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1018, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1023, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1040, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1046, 22, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1068, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1081, 49, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1130, 11, 10, 0, 0}, /* carillon.v1.ChildResult */
-  {1141, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1146, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1149, 9, 10, 0, 0}, /* carillon.v1.Complete */
-  {1158, 16, 10, 0, 0}, /* carillon.v1.Fail */
-  {1174, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1178, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
-  {1186, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1198, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1200, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1204, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1210, 13, 11, 0, 0}, /* carillon.v1.WorkRequest */
-  {1223, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1225, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1228, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1231, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1239, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1245, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1250, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1252, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1256, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1259, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1263, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1265, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1267, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1271, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1275, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1281, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1285, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1289, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1291, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1295, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1298, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1302, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1305, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1309, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1312, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1316, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1318, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1324, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1330, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1356, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1361, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1366, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1368, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1373, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1411, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1414, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1418, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1420, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1425, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1430, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1435, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1439, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1441, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1445, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1450, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1484, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1487, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1489, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1494, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1497, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1502, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1506, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1515, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1519, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1522, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1524, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1530, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1540, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1543, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1547, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1550, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1599, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1604, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1608, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1615, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1648, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1648, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1652, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {1655, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {1663, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1672, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1676, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1681, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1689, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1693, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1695, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1699, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1701, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1705, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1711, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {1713, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {1716, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1720, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1726, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1730, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1733, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1737, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1737, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1743, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1765, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1768, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1770, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1775, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1777, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1779, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1785, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1794, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1802, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1808, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1812, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1817, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1820, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1824, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1827, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1834, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1839, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1847, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1856, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1894, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1897, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1899, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1904, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1907, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1912, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1916, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1961, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1964, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1966, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1971, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1974, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1979, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1983, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1987, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1989, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1994, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2000, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2004, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2007, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2010, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2016, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2018, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2020, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2022, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2027, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2032, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2036, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2040, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2043, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2049, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2051, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2054, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2056, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2060, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2063, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2068, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2074, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2077, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2081, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2085, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {2104, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2108, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2113, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2115, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2117, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2119, 75, 65535, 0, 0}, /* carillon.v1.Job */
-  {2194, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
-  {2207, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2215, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2219, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2222, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2225, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2230, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2233, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2236, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2239, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2241, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2248, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2253, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2261, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2266, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2290, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2295, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2298, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2301, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2309, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2314, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2319, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2322, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2326, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2338, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2344, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2346, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2352, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2357, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2360, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2364, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2378, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2383, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2385, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2392, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2396, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2398, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2401, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2407, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2413, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2415, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2417, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2420, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2425, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2448, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2456, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2463, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2467, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2480, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2485, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2493, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2495, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2500, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2509, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2511, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2516, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2520, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2523, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2527, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2532, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2536, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2539, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2542, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2549, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2556, 25, 10, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2581, 22, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2603, 30, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2633, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2633, 5, 10, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2638, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2641, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2643, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2646, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2649, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2654, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2658, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2664, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2667, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2670, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2672, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2674, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2676, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2697, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2700, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2702, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2707, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2710, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2715, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2719, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2721, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2723, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2727, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2731, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2736, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2739, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2743, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2748, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2750, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2754, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2799, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2799, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2804, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2807, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {94, 12, 11, 0, 0}, /* carillon.v1.NotifyPolicy */
+  {106, 21, 65535, 0, 0}, /* carillon.v1.JobHealth */
+  {127, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
+  {130, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {135, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
+  {138, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
+  {148, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
+  {154, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
+  {158, 20, 65535, 0, 0}, /* carillon.v1.Token */
+  {178, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
+  {184, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
+  {188, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
+  {193, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
+  {196, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
+  {201, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
+  {204, 20, 65535, 0, 0}, /* carillon.v1.Binding */
+  {224, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
+  {228, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
+  {231, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
+  {236, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
+  {239, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
+  {242, 3, 7, 0, 0}, /* carillon.v1.SignInRequest */
+  {245, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
+  {245, 20, 10, 0, 0}, /* carillon.v1.Issuer */
+  {265, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
+  {268, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
+  {270, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
+  {275, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
+  {278, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
+  {283, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
+  {287, 2, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
+  {289, 3, 65535, 0, 0}, /* carillon.v1.SignInOptions */
+  {292, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
+  {300, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
+  {300, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
+  {308, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
+  {312, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
+  {312, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
+  {315, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
+  {319, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
+  {324, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
+  {324, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
+  {330, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
+  {336, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
+  {340, 12, 65535, 0, 0}, /* carillon.v1.AuditEvent */
+  {352, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
+  {357, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
+  {361, 29, 65535, 0, 0}, /* carillon.v1.Operation */
+  {390, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {392, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {397, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {402, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {404, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {406, 90, 65535, 0, 0}, /* carillon.v1.Execution */
+  {496, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {503, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {511, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {535, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {547, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {551, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
+  {561, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {593, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {599, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {601, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {603, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {607, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {618, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {623, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {625, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {630, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {636, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {639, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {646, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {651, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {658, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {661, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {666, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {675, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {683, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {691, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {697, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {704, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {707, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {709, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {716, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {721, 18, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {739, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {742, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {747, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {750, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {752, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {755, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {762, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {767, 20, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {787, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {799, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {801, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {807, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {815, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {872, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {876, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {882, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {885, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {887, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {893, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {898, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {903, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {907, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {912, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {914, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {919, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {923, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {928, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {933, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {936, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {945, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {952, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {957, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {962, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {967, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {976, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {982, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {985, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1006, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1009, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1011, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1016, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1019, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1024, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1028, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1032, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1037, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1054, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1060, 22, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1082, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1095, 49, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1144, 11, 10, 0, 0}, /* carillon.v1.ChildResult */
+  {1155, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1160, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1163, 9, 10, 0, 0}, /* carillon.v1.Complete */
+  {1172, 16, 10, 0, 0}, /* carillon.v1.Fail */
+  {1188, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1192, 8, 10, 0, 0}, /* carillon.v1.AttemptReport */
+  {1200, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1212, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1214, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1218, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1224, 13, 11, 0, 0}, /* carillon.v1.WorkRequest */
+  {1237, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1239, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1242, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1245, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1253, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1259, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1264, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1266, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1270, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1273, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1277, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1279, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1281, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1285, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1289, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1295, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1299, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1303, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1305, 4, 10, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1309, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1312, 4, 10, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1316, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1319, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1323, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1326, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1330, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1332, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1338, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1344, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1370, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1375, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1380, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1382, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1387, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1425, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1428, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1432, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1434, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1439, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1444, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1449, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1454, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1456, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1460, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1465, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1499, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1502, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1504, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1509, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1512, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1517, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1521, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1530, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1534, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1537, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1539, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1546, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1556, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1559, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1563, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1566, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1615, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1620, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1624, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1631, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1664, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1664, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1668, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {1671, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {1679, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1688, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1692, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1697, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1705, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1709, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1711, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1715, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1717, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1721, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1727, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {1729, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {1732, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1736, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1742, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1746, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1749, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1753, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1753, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1759, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1781, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1784, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1786, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1791, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1793, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1795, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1801, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1810, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1818, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1824, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1828, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1833, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1836, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1840, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1843, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1850, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1855, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1863, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1872, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1910, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1913, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1915, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1920, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1923, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1928, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1932, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1977, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1980, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1982, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1987, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1990, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1995, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1999, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2003, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2005, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2010, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2016, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2020, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2023, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2026, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2032, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2034, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2036, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2038, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2043, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2048, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2052, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2056, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2059, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2065, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2067, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2070, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2072, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2076, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2079, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2084, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2090, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2093, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2097, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2101, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {2120, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2124, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2129, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2131, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2133, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2135, 75, 65535, 0, 0}, /* carillon.v1.Job */
+  {2210, 13, 10, 0, 0}, /* carillon.v1.FlowStep */
+  {2223, 8, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2231, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2235, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2238, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2241, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2246, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2249, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2252, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2255, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2257, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2264, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2269, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2277, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2282, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2306, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2311, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2314, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2317, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2325, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2330, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2335, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2338, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2343, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2355, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2361, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2363, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2369, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2374, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2377, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2381, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2395, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2400, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2403, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2411, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2415, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2417, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2420, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2426, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2432, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2434, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2436, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2439, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2444, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2467, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2475, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2482, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2486, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2499, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2504, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2512, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2514, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2519, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2528, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2530, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2535, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2539, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2542, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2547, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2552, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2556, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2559, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2562, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2569, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2576, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2617, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2648, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2679, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {2689, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2689, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2694, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2697, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2699, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2702, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2705, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2710, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2714, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2720, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2723, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2726, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2728, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2730, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2732, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {2746, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {2766, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {2771, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {2774, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {2778, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {2781, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {2786, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {2789, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {2791, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2812, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2815, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2817, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2822, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2825, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2830, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2834, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2836, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2838, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2842, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2846, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2851, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2854, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2858, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2863, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2865, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2869, 46, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2915, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2915, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2920, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2923, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -6160,6 +6402,7 @@ const uint16_t carillon_value_rules[] = {
   9,
   10,
   10,
+  11,
   0,
   65535,
   65535,
@@ -6174,6 +6417,18 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   65535,
+  65535,
+  65535,
+  65535,
+  65535,
+  65535,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
   65535,
   65535,
   0,
@@ -6535,6 +6790,7 @@ const char *const carillon_value_names[] = {
   "APPROVAL_WANTED",
   "OUTPUT",
   "WORKER_LOST",
+  "CLUSTER",
   "STATE_UNSPECIFIED",
   "HEALTHY",
   "FAILING",
@@ -6551,6 +6807,18 @@ const char *const carillon_value_names[] = {
   "PAUSED",
   "NO_RECENT_SUCCESS",
   "STOP_FAILED",
+  "SUCCESS_MISSING",
+  "STOPPED",
+  "PAUSE_IMPOSED",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "HOST_LEFT_OUT",
+  "WORK_SKIPPED",
   "OVERFLOW_UNSPECIFIED",
   "TRUNCATE",
   "FAIL",
@@ -6816,133 +7084,133 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {78, 7}, /* carillon.v1.Deduplication.Conflict */
   {85, 4}, /* carillon.v1.Target.Mode */
   {89, 3}, /* carillon.v1.Isolation.Mode */
-  {92, 9}, /* carillon.v1.NotifyPolicy.Kind */
-  {101, 6}, /* carillon.v1.JobHealth.State */
-  {107, 10}, /* carillon.v1.JobHealth.Reason */
-  {117, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {120, 11}, /* carillon.v1.Operation.Kind */
-  {131, 6}, /* carillon.v1.Operation.State */
-  {137, 10}, /* carillon.v1.Execution.State */
-  {147, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {151, 11}, /* carillon.v1.Execution.Origin */
-  {162, 21}, /* carillon.v1.Waiting.Reason */
-  {183, 5}, /* carillon.v1.Waiting.Subject */
-  {188, 9}, /* carillon.v1.Attempt.Outcome */
-  {197, 5}, /* carillon.v1.ApprovalState.Decision */
-  {202, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {209, 4}, /* carillon.v1.LogLine.Stream */
-  {213, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {218, 7}, /* carillon.v1.Schedule.Overlap */
-  {225, 4}, /* carillon.v1.Schedule.CatchUp */
-  {229, 8}, /* carillon.v1.Interval.Unit */
-  {237, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {241, 12}, /* carillon.v1.Skip.Reason */
-  {253, 5}, /* carillon.v1.Hold.Scope */
-  {258, 3}, /* carillon.v1.LogChunk.Compression */
-  {261, 3}, /* carillon.v1.CrashReport.Evidence */
-  {264, 6}, /* carillon.v1.Worker.State */
-  {270, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {275, 8}, /* carillon.v1.ClusterMember.Role */
-  {283, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {287, 4}, /* carillon.v1.ClusterMember.Transport */
-  {291, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {297, 6}, /* carillon.v1.CertificateTerm.Use */
-  {303, 8}, /* carillon.v1.Alert.Kind */
-  {311, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {315, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {319, 4}, /* carillon.v1.Consumer.Mode */
-  {323, 3}, /* carillon.v1.Host.State */
-  {326, 4}, /* carillon.v1.Host.AwayReason */
-  {330, 4}, /* carillon.v1.FlowStep.When */
-  {334, 8}, /* carillon.v1.JobRevision.Cause */
-  {342, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {346, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {351, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {355, 3}, /* carillon.v1.Module.State */
-  {358, 4}, /* carillon.v1.Module.Route.SignatureScheme */
-  {362, 3}, /* carillon.v1.NoticeChannel.Format */
-  {365, 7}, /* carillon.v1.JobNotice.State */
+  {92, 10}, /* carillon.v1.NotifyPolicy.Kind */
+  {102, 6}, /* carillon.v1.JobHealth.State */
+  {108, 22}, /* carillon.v1.JobHealth.Reason */
+  {130, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {133, 11}, /* carillon.v1.Operation.Kind */
+  {144, 6}, /* carillon.v1.Operation.State */
+  {150, 10}, /* carillon.v1.Execution.State */
+  {160, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {164, 11}, /* carillon.v1.Execution.Origin */
+  {175, 21}, /* carillon.v1.Waiting.Reason */
+  {196, 5}, /* carillon.v1.Waiting.Subject */
+  {201, 9}, /* carillon.v1.Attempt.Outcome */
+  {210, 5}, /* carillon.v1.ApprovalState.Decision */
+  {215, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {222, 4}, /* carillon.v1.LogLine.Stream */
+  {226, 5}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {231, 7}, /* carillon.v1.Schedule.Overlap */
+  {238, 4}, /* carillon.v1.Schedule.CatchUp */
+  {242, 8}, /* carillon.v1.Interval.Unit */
+  {250, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {254, 12}, /* carillon.v1.Skip.Reason */
+  {266, 5}, /* carillon.v1.Hold.Scope */
+  {271, 3}, /* carillon.v1.LogChunk.Compression */
+  {274, 3}, /* carillon.v1.CrashReport.Evidence */
+  {277, 6}, /* carillon.v1.Worker.State */
+  {283, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {288, 8}, /* carillon.v1.ClusterMember.Role */
+  {296, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {300, 4}, /* carillon.v1.ClusterMember.Transport */
+  {304, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {310, 6}, /* carillon.v1.CertificateTerm.Use */
+  {316, 8}, /* carillon.v1.Alert.Kind */
+  {324, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {328, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {332, 4}, /* carillon.v1.Consumer.Mode */
+  {336, 3}, /* carillon.v1.Host.State */
+  {339, 4}, /* carillon.v1.Host.AwayReason */
+  {343, 4}, /* carillon.v1.FlowStep.When */
+  {347, 8}, /* carillon.v1.JobRevision.Cause */
+  {355, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {359, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {364, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {368, 3}, /* carillon.v1.Module.State */
+  {371, 4}, /* carillon.v1.Module.Route.SignatureScheme */
+  {375, 3}, /* carillon.v1.NoticeChannel.Format */
+  {378, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
-  [125] = "The cluster propagates only `traceparent`.",
-  [147] = "Tokens have no names. Use `id` and `principal`.",
-  [149] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [151] = "Roles belong to principals, not to tokens. Use a binding.",
-  [153] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
-  [154] = "RevokeToken deletes the token, so a revoked token is never returned.",
-  [163] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [164] = "Tokens have no labels. Select them by the name of their principal.",
-  [169] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
-  [174] = "This field is always empty, because only the caller knows the secret.",
-  [210] = "Bindings have no labels. Select them by the name of their principal.",
-  [218] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
-  [367] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
-  [411] = "Use `start_time`, `end_time` and the times in `attempts`.",
-  [414] = "Executions have no versions. Use FollowExecution to receive each change.",
-  [451] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [497] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [511] = "The log of every attempt begins at offset 0.",
-  [525] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [531] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [532] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [533] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [538] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [617] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [626] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [674] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [847] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [854] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [856] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1075] = "Send all requests that have no result again. None is applied twice.",
-  [1078] = "Use the results of log chunks to limit the rate of logs.",
-  [1111] = "Use the member `event` of the listener's payload.",
-  [1238] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1341] = "A session does not belong to any node.",
-  [1345] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1347] = "Use `create_time` and the `worker.*` events.",
-  [1350] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1375] = "Queues have no IDs. Use `name`.",
-  [1385] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1392] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1556] = "Use `address`, which also serves clients.",
-  [1573] = "Use `log_bytes` for the size of the log.",
-  [1574] = "Use Diagnose, which compares the clocks.",
-  [1576] = "Use the node's metrics.",
-  [1577] = "Use the node's metrics.",
-  [1578] = "Use the node's metrics.",
-  [1579] = "Use `log_bytes` for the size of the log.",
-  [1617] = "A cluster has no name. Use its ID in `cluster`.",
-  [1741] = "Use the time of the event `zones.updated`.",
-  [1762] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2438] = "Use `Job.isolation`.",
-  [2443] = "Use `Job.labels`.",
-  [2451] = "Use `Job.description`.",
-  [2761] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2762] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [2763] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2764] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [2778] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [2783] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2784] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [2785] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [2787] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [2788] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [2789] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [2790] = "Use `retention`.",
-  [2791] = "Use `retention`.",
-  [2795] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [2810] = NULL,
+  [137] = "The cluster propagates only `traceparent`.",
+  [159] = "Tokens have no names. Use `id` and `principal`.",
+  [161] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [163] = "Roles belong to principals, not to tokens. Use a binding.",
+  [165] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
+  [166] = "RevokeToken deletes the token, so a revoked token is never returned.",
+  [175] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [176] = "Tokens have no labels. Select them by the name of their principal.",
+  [181] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
+  [186] = "This field is always empty, because only the caller knows the secret.",
+  [222] = "Bindings have no labels. Select them by the name of their principal.",
+  [230] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
+  [379] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
+  [423] = "Use `start_time`, `end_time` and the times in `attempts`.",
+  [426] = "Executions have no versions. Use FollowExecution to receive each change.",
+  [463] = "Masking leaves a marker in the text itself, so no list is needed.",
+  [509] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [523] = "The log of every attempt begins at offset 0.",
+  [537] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [543] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [544] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [545] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [550] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [629] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [638] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [686] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [859] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [866] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [868] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1089] = "Send all requests that have no result again. None is applied twice.",
+  [1092] = "Use the results of log chunks to limit the rate of logs.",
+  [1125] = "Use the member `event` of the listener's payload.",
+  [1252] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1355] = "A session does not belong to any node.",
+  [1359] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1361] = "Use `create_time` and the `worker.*` events.",
+  [1364] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1389] = "Queues have no IDs. Use `name`.",
+  [1399] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1406] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1572] = "Use `address`, which also serves clients.",
+  [1589] = "Use `log_bytes` for the size of the log.",
+  [1590] = "Use Diagnose, which compares the clocks.",
+  [1592] = "Use the node's metrics.",
+  [1593] = "Use the node's metrics.",
+  [1594] = "Use the node's metrics.",
+  [1595] = "Use `log_bytes` for the size of the log.",
+  [1633] = "A cluster has no name. Use its ID in `cluster`.",
+  [1757] = "Use the time of the event `zones.updated`.",
+  [1778] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2457] = "Use `Job.isolation`.",
+  [2462] = "Use `Job.labels`.",
+  [2470] = "Use `Job.description`.",
+  [2876] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2877] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2878] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2879] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [2893] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [2898] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2899] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [2900] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [2902] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [2903] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [2904] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [2905] = "Use `retention`.",
+  [2906] = "Use `retention`.",
+  [2910] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [2926] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [128] = "Retention runs continuously, and is not an operation.",
-  [129] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [130] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [159] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [260] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [268] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [269] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [280] = "A node that is not a member is not listed.",
-  [372] = NULL,
+  [141] = "Retention runs continuously, and is not an operation.",
+  [142] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [143] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [172] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [273] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [281] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [282] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [293] = "A node that is not a member is not listed.",
+  [385] = NULL,
 };

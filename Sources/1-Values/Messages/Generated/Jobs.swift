@@ -984,11 +984,14 @@ public struct DisableJobRequest: WireMessage {
   public var expectedVersion: UInt64 = 0
   /// The reason for disabling the job, which is shown in `Job.disabled`.
   public var note: String = ""
+  /// If true, the job is meant to stay disabled, so the watchdog does not report it as forgotten.
+  public var permanent: Bool = false
 
-  public init(job: String = "", expectedVersion: UInt64 = 0, note: String = "") {
+  public init(job: String = "", expectedVersion: UInt64 = 0, note: String = "", permanent: Bool = false) {
     self.job = job
     self.expectedVersion = expectedVersion
     self.note = note
+    self.permanent = permanent
   }
 
   public init() {}
@@ -2887,6 +2890,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     self.expectedVersion = unsafe c.pointee.expected_version
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    self.permanent = unsafe c.pointee.permanent != 0
   }
 
   @inline(never)
@@ -2899,6 +2903,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
     if !note.isEmpty {
       unsafe c.pointee.note = Writing.bytes(note)
     }
+    unsafe c.pointee.permanent = permanent ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2906,6 +2911,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
     writer.field("job", job)
     writer.field("expectedVersion", expectedVersion)
     writer.field("note", note)
+    writer.field("permanent", permanent)
     writer.endObject()
   }
 }

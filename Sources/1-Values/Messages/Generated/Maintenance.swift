@@ -126,9 +126,12 @@ public struct SaveSnapshotResponse: WireMessage {
 public struct DiagnoseRequest: WireMessage {
   /// The name of the node to check. The default is the node that responds.
   public var node: String = ""
+  /// If true, the node checks only itself and its host, and not the cluster or the other members.
+  public var local: Bool = false
 
-  public init(node: String = "") {
+  public init(node: String = "", local: Bool = false) {
     self.node = node
+    self.local = local
   }
 
   public init() {}
@@ -193,14 +196,18 @@ public struct DiagnoseResponse: WireMessage {
   public var remedy: String = ""
   /// The duration that the check measured, such as a clock offset.
   public var measured: TimeSpan?
+  /// Whether the finding is advice about how the cluster is set up, and not something that has gone
+  /// wrong. The operators are not notified of advice.
+  public var advisory: Bool = false
 
-  public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: TimeSpan? = nil) {
+  public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: TimeSpan? = nil, advisory: Bool = false) {
     self.node = node
     self.check = check
     self.verdict = verdict
     self.finding = finding
     self.remedy = remedy
     self.measured = measured
+    self.advisory = advisory
   }
 
   public init() {}
@@ -560,6 +567,7 @@ extension DiagnoseRequest: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
+    self.local = unsafe c.pointee.local != 0
   }
 
   @inline(never)
@@ -568,11 +576,13 @@ extension DiagnoseRequest: @unsafe ProtobufCBacked {
     if !node.isEmpty {
       unsafe c.pointee.node = Writing.bytes(node)
     }
+    unsafe c.pointee.local = local ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("node", node)
+    writer.field("local", local)
     writer.endObject()
   }
 }
@@ -604,6 +614,7 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.finding.len > 0 { self.finding = try unsafe Reading.text(c.pointee.finding, "finding") }
     if unsafe c.pointee.remedy.len > 0 { self.remedy = try unsafe Reading.text(c.pointee.remedy, "remedy") }
     if unsafe c.pointee.measured != nil { self.measured = try unsafe Reading.timeout(c.pointee.measured, "measured") }
+    self.advisory = unsafe c.pointee.advisory != 0
   }
 
   @inline(never)
@@ -625,6 +636,7 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
     if let measured {
       unsafe c.pointee.measured = Writing.timeout(measured)
     }
+    unsafe c.pointee.advisory = advisory ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -635,6 +647,7 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
     writer.field("finding", finding)
     writer.field("remedy", remedy)
     writer.field("measured", measured)
+    writer.field("advisory", advisory)
     writer.endObject()
   }
 }

@@ -1220,58 +1220,57 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
-      since: nil, requestRules: MessageRules(392), responseRules: MessageRules(389))
+      since: nil, requestRules: MessageRules(393), responseRules: MessageRules(389))
     /// Updates the notification settings. Undelivered notifications, including rejected ones, are retried
     /// immediately, even if nothing changes.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(393), responseRules: MessageRules(389))
+      since: 9, requestRules: MessageRules(394), responseRules: MessageRules(389))
     /// Creates a notification channel.
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(394), responseRules: MessageRules(390))
+      since: 9, requestRules: MessageRules(395), responseRules: MessageRules(390))
     /// Returns a notification channel.
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: nil, requestRules: MessageRules(395), responseRules: MessageRules(390))
+      since: nil, requestRules: MessageRules(396), responseRules: MessageRules(390))
     /// Lists notification channels.
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
-      since: nil, requestRules: MessageRules(396), responseRules: MessageRules(397))
+      since: nil, requestRules: MessageRules(397), responseRules: MessageRules(398))
     /// Updates a notification channel.
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(398), responseRules: MessageRules(390))
+      since: 9, requestRules: MessageRules(399), responseRules: MessageRules(390))
     /// Deletes a notification channel. Its undelivered notifications wait until a channel of that name is
-    /// created or DiscardNotices is called. If `NoticeSettings.mail_domain` is set, they are emailed to
-    /// that name instead.
+    /// created or DiscardNotices is called. So do the later notifications of jobs that still name it.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(399), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(400), responseRules: MessageRules(0))
     /// Lists all undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
-      since: nil, requestRules: MessageRules(400), responseRules: MessageRules(401))
+      since: nil, requestRules: MessageRules(401), responseRules: MessageRules(402))
     /// Discards the undelivered notifications of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(402), responseRules: MessageRules(403))
+      since: 9, requestRules: MessageRules(403), responseRules: MessageRules(404))
     /// Sends one test notification from the leader, and returns when the receiver has accepted it. If the
     /// delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or
     /// retried.
@@ -1279,9 +1278,43 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
-      since: nil, requestRules: MessageRules(404), responseRules: MessageRules(405))
+      since: nil, requestRules: MessageRules(405), responseRules: MessageRules(406))
+    /// Lists the open incidents, newest first. A caller whose roles are limited to some jobs sees only
+    /// the incidents that affect those jobs.
+    public static let listIncidents = Method(
+      path: "/carillon.v1.NoticeService/ListIncidents", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListIncidentsRequest", response: "carillon.v1.ListIncidentsResponse", routes: [HTTPRoute(.get, "/api/v1/incidents", body: "")],
+      since: nil, requestRules: MessageRules(409), responseRules: MessageRules(410))
+    /// Acknowledges an open incident, which stops its reminders. A new cause and the end of the incident
+    /// are still announced. The incident of a host or of the cluster requires the role everywhere.
+    public static let acknowledgeIncident = Method(
+      path: "/carillon.v1.NoticeService/AcknowledgeIncident", role: .operator,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.AcknowledgeIncidentRequest", response: "carillon.v1.Incident", routes: [HTTPRoute(.post, "/api/v1/incidents:acknowledge", body: "*")],
+      since: 11, requestRules: MessageRules(411), responseRules: MessageRules(407))
+    /// Suppresses the alerts about a job or a host until a given time, replacing any silence that it
+    /// already has. Problems that remain when the silence ends are reported then. Silencing a host
+    /// requires the role everywhere.
+    public static let createSilence = Method(
+      path: "/carillon.v1.NoticeService/CreateSilence", role: .operator,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.CreateSilenceRequest", response: "carillon.v1.Silence", routes: [HTTPRoute(.post, "/api/v1/silences", body: "silence")],
+      since: 11, requestRules: MessageRules(412), responseRules: MessageRules(408))
+    /// Lists the silences that have not ended, newest first.
+    public static let listSilences = Method(
+      path: "/carillon.v1.NoticeService/ListSilences", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListSilencesRequest", response: "carillon.v1.ListSilencesResponse", routes: [HTTPRoute(.get, "/api/v1/silences", body: "")],
+      since: nil, requestRules: MessageRules(413), responseRules: MessageRules(414))
+    /// Ends a silence early. Problems that remain are reported immediately.
+    public static let deleteSilence = Method(
+      path: "/carillon.v1.NoticeService/DeleteSilence", role: .operator,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.DeleteSilenceRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/silences/{silence}", body: "")],
+      since: 11, requestRules: MessageRules(415), responseRules: MessageRules(0))
 
-    public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice]
+    public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice, listIncidents, acknowledgeIncident, createSilence, listSilences, deleteSilence]
   }
 
   /// `carillon.v1.SecretService`
@@ -1293,50 +1326,50 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(407), responseRules: MessageRules(406))
+      since: 9, requestRules: MessageRules(417), responseRules: MessageRules(416))
     /// Returns a secret, without its value.
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
-      since: nil, requestRules: MessageRules(408), responseRules: MessageRules(406))
+      since: nil, requestRules: MessageRules(418), responseRules: MessageRules(416))
     /// Lists secrets, without their values.
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(409), responseRules: MessageRules(410))
+      since: nil, requestRules: MessageRules(419), responseRules: MessageRules(420))
     /// Updates a secret's value or its other fields.
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(411), responseRules: MessageRules(406))
+      since: 9, requestRules: MessageRules(421), responseRules: MessageRules(416))
     /// Deletes a secret. The response warns if the secret is still in use.
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(412), responseRules: MessageRules(413))
+      since: 9, requestRules: MessageRules(422), responseRules: MessageRules(423))
     /// Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
-      since: nil, requestRules: MessageRules(414), responseRules: MessageRules(415))
+      since: nil, requestRules: MessageRules(424), responseRules: MessageRules(425))
     /// Re-encrypts all values with another key from the key file. If the call is interrupted, repeat it.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(418), responseRules: MessageRules(419))
+      since: 9, requestRules: MessageRules(428), responseRules: MessageRules(429))
     /// Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency
     /// keys are ignored.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(420), responseRules: MessageRules(421))
+      since: 9, requestRules: MessageRules(430), responseRules: MessageRules(431))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
@@ -1350,19 +1383,19 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(424), responseRules: MessageRules(423))
+      since: nil, requestRules: MessageRules(434), responseRules: MessageRules(433))
     /// Updates the settings.
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(425), responseRules: MessageRules(423))
+      since: 1, requestRules: MessageRules(435), responseRules: MessageRules(433))
     /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(426), responseRules: MessageRules(427))
+      since: nil, requestRules: MessageRules(436), responseRules: MessageRules(437))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }

@@ -573,11 +573,14 @@ public struct DisableModuleRequest: WireMessage {
   public var expectedVersion: UInt64 = 0
   /// The reason for disabling the module, which is shown in `Module.disabled`.
   public var note: String = ""
+  /// If true, the module is meant to stay disabled, so the watchdog does not report it as forgotten.
+  public var permanent: Bool = false
 
-  public init(module: String = "", expectedVersion: UInt64 = 0, note: String = "") {
+  public init(module: String = "", expectedVersion: UInt64 = 0, note: String = "", permanent: Bool = false) {
     self.module = module
     self.expectedVersion = expectedVersion
     self.note = note
+    self.permanent = permanent
   }
 
   public init() {}
@@ -1933,6 +1936,7 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
     self.expectedVersion = unsafe c.pointee.expected_version
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    self.permanent = unsafe c.pointee.permanent != 0
   }
 
   @inline(never)
@@ -1945,6 +1949,7 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
     if !note.isEmpty {
       unsafe c.pointee.note = Writing.bytes(note)
     }
+    unsafe c.pointee.permanent = permanent ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1952,6 +1957,7 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
     writer.field("module", module)
     writer.field("expectedVersion", expectedVersion)
     writer.field("note", note)
+    writer.field("permanent", permanent)
     writer.endObject()
   }
 }

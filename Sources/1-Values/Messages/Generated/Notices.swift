@@ -39,19 +39,29 @@ public struct NoticeSettings: WireMessage {
   /// The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it,
   /// notifications to such a recipient wait.
   public var mailDomain: String = ""
-  /// A URL to which the leader sends a GET request in every interval in which it can commit, so that an
-  /// external monitor detects when the cluster stops. The host needs no entry in `allowed_hosts`.
+  /// A URL to which the leader sends a GET request in every interval in which it can commit, fire
+  /// schedules and send alerts, so that an external monitor detects when the cluster stops. The host
+  /// needs no entry in `allowed_hosts`.
   public var heartbeatUrl: String = ""
   /// The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
   public var heartbeatUrlSecret: String = ""
   /// The interval between heartbeats, from 1 second to 1 day. The default is 1 minute.
   public var heartbeatInterval: TimeSpan?
+  /// Output only. The channels that were deleted while they were in use. `mail_domain` is not appended to
+  /// these names.
+  public var deletedChannels: [String] = []
   /// Output only. When the heartbeat URL last accepted a request.
   public var heartbeatSuccessTime: Instant?
   /// Output only. The reason why the last heartbeat failed. It is empty if the last heartbeat succeeded.
   public var heartbeatError: String = ""
+  /// Output only. The reason why the leader sends no heartbeat, for example because schedules cannot
+  /// fire. It is empty while heartbeats are sent.
+  public var heartbeatWithheldReason: String = ""
+  /// At most 16 email addresses and channels that are notified of the cluster's own problems, and of the
+  /// alerts of jobs that have no recipients. The default is the channels that have `all_jobs`.
+  public var operators: [String] = []
 
-  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "") {
+  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, deletedChannels: [String] = [], heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "", heartbeatWithheldReason: String = "", operators: [String] = []) {
     self.version = version
     self.smtpUrl = smtpUrl
     self.sender = sender
@@ -68,8 +78,11 @@ public struct NoticeSettings: WireMessage {
     self.heartbeatUrl = heartbeatUrl
     self.heartbeatUrlSecret = heartbeatUrlSecret
     self.heartbeatInterval = heartbeatInterval
+    self.deletedChannels = deletedChannels
     self.heartbeatSuccessTime = heartbeatSuccessTime
     self.heartbeatError = heartbeatError
+    self.heartbeatWithheldReason = heartbeatWithheldReason
+    self.operators = operators
   }
 
   public init() {}
@@ -156,6 +169,9 @@ public struct NoticeChannel: WireMessage {
   /// If true, the webhook gets one request for each notification, instead of digests. A `body_template`
   /// that contains `{{action}}` implies this setting.
   public var separate: Bool = false
+  /// Output only. The first 20 jobs that name the channel as a recipient. Only GetNoticeChannel sets it,
+  /// and only for admins.
+  public var usedBy: [String] = []
   /// Output only. When the channel was created.
   public var createTime: Instant?
   /// Output only. When the channel was last changed.
@@ -165,7 +181,7 @@ public struct NoticeChannel: WireMessage {
   /// Output only. Human-readable warnings about the request.
   public var warnings: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", addresses: [String] = [], url: String = "", urlSecret: String = "", format: NoticeChannel.Format = .unspecified, signingSecret: String = "", allJobs: Bool = false, modules: [String] = [], on: [NotifyPolicy.Kind] = [], headers: [Label] = [], headerSecrets: [Label] = [], bodyTemplate: String = "", separate: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", warnings: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", addresses: [String] = [], url: String = "", urlSecret: String = "", format: NoticeChannel.Format = .unspecified, signingSecret: String = "", allJobs: Bool = false, modules: [String] = [], on: [NotifyPolicy.Kind] = [], headers: [Label] = [], headerSecrets: [Label] = [], bodyTemplate: String = "", separate: Bool = false, usedBy: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", warnings: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -182,6 +198,7 @@ public struct NoticeChannel: WireMessage {
     self.headerSecrets = headerSecrets
     self.bodyTemplate = bodyTemplate
     self.separate = separate
+    self.usedBy = usedBy
     self.createTime = createTime
     self.updateTime = updateTime
     self.creator = creator
@@ -261,7 +278,7 @@ public struct JobNotice: WireMessage {
   /// The kind of notification.
   public var kind: NotifyPolicy.Kind = .unspecified
   /// The name of the job. It is empty if the backlog was full, in which case this record replaces
-  /// `count` notifications about various jobs.
+  /// `count` notifications about various jobs. It is also empty for a finding about the cluster.
   public var job: String = ""
   /// The name of the job's module, if it has one.
   public var module: String = ""
@@ -324,8 +341,14 @@ public struct JobNotice: WireMessage {
     set { changesBox = newValue.map { Box($0) } }
   }
   private var changesBox: Box<ExecutionChanges>?
+  /// The incident that the notification belongs to. It is absent for APPROVAL_WANTED and OUTPUT.
+  public var incident: NoticeIncident? {
+    get { incidentBox?.value }
+    set { incidentBox = newValue.map { Box($0) } }
+  }
+  private var incidentBox: Box<NoticeIncident>?
 
-  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false, changes: ExecutionChanges? = nil) {
+  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false, changes: ExecutionChanges? = nil, incident: NoticeIncident? = nil) {
     self.id = id
     self.kind = kind
     self.job = job
@@ -353,6 +376,46 @@ public struct JobNotice: WireMessage {
     self.shortened = shortened
     self.healthBox = health.map { Box($0) }
     self.changesBox = changes.map { Box($0) }
+    self.incidentBox = incident.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// The state of an incident at the time of a notification.
+public struct NoticeIncident: WireMessage {
+  /// The ID of the incident, which names its cause: `job/NAME`, `hosts/NAME`, `queue/NAME`, `freeze/ID`,
+  /// `workers/QUEUE`, `placement/SELECTOR`, `outage/cluster`, or `CHECK/SUBJECT` for a finding about the
+  /// cluster.
+  public var id: String = ""
+  /// When the incident began.
+  public var startTime: Instant?
+  /// The number of jobs that the incident affects and that notify this recipient.
+  public var jobCount: UInt32 = 0
+  /// Whether the problem returned within a day of a recovery. The next recovery is then announced only
+  /// after a day without the problem.
+  public var flapping: Bool = false
+  /// The description of a finding about the cluster. The notification then has no job.
+  public var finding: String = ""
+  /// A suggestion for fixing the finding.
+  public var nextStep: String = ""
+  /// Whether the finding is an error rather than a warning.
+  public var severe: Bool = false
+  /// Whether the notification is sent because a silence has ended.
+  public var afterSilence: Bool = false
+  /// For FAILED, the name of a schedule of the job that is paused because of a failure.
+  public var pausedSchedule: String = ""
+
+  public init(id: String = "", startTime: Instant? = nil, jobCount: UInt32 = 0, flapping: Bool = false, finding: String = "", nextStep: String = "", severe: Bool = false, afterSilence: Bool = false, pausedSchedule: String = "") {
+    self.id = id
+    self.startTime = startTime
+    self.jobCount = jobCount
+    self.flapping = flapping
+    self.finding = finding
+    self.nextStep = nextStep
+    self.severe = severe
+    self.afterSilence = afterSilence
+    self.pausedSchedule = pausedSchedule
   }
 
   public init() {}
@@ -558,6 +621,198 @@ public struct TestNoticeResponse: WireMessage {
   public init() {}
 }
 
+/// The problems that have one cause and are reported together. An incident is about a job if `job` is
+/// set, otherwise about a host if `host` is set, and otherwise about the cluster.
+public struct Incident: WireMessage {
+  /// The ID of the incident.
+  public var id: String = ""
+  /// The name of the job that the incident is about.
+  public var job: String = ""
+  /// The host that the incident is about, or on which the job's problem occurred.
+  public var host: String = ""
+  /// The name of the check that found the problem, such as `disk` or `certificate`. It is empty for the
+  /// incident of a job.
+  public var check: String = ""
+  /// A human-readable description of the problem.
+  public var summary: String = ""
+  /// A human-readable suggestion for fixing the problem.
+  public var nextStep: String = ""
+  /// The names of the affected jobs, at most 100.
+  public var jobs: [String] = []
+  /// The number of affected jobs.
+  public var jobCount: UInt32 = 0
+  /// When the incident began.
+  public var startTime: Instant?
+  /// When the incident was acknowledged. It is absent if the incident is not acknowledged.
+  public var acknowledgeTime: Instant?
+  /// The principal that acknowledged the incident.
+  public var acknowledgedBy: String = ""
+  /// The note of the acknowledgement.
+  public var note: String = ""
+  /// When the silence that covers the incident ends. It is absent if the incident is not silenced.
+  public var silenceEndTime: Instant?
+
+  public init(id: String = "", job: String = "", host: String = "", check: String = "", summary: String = "", nextStep: String = "", jobs: [String] = [], jobCount: UInt32 = 0, startTime: Instant? = nil, acknowledgeTime: Instant? = nil, acknowledgedBy: String = "", note: String = "", silenceEndTime: Instant? = nil) {
+    self.id = id
+    self.job = job
+    self.host = host
+    self.check = check
+    self.summary = summary
+    self.nextStep = nextStep
+    self.jobs = jobs
+    self.jobCount = jobCount
+    self.startTime = startTime
+    self.acknowledgeTime = acknowledgeTime
+    self.acknowledgedBy = acknowledgedBy
+    self.note = note
+    self.silenceEndTime = silenceEndTime
+  }
+
+  public init() {}
+}
+
+/// A period in which no alerts are sent about a job or a host. Exactly one of `job` and `host` must be
+/// set. A silence does not affect which jobs run.
+public struct Silence: WireMessage {
+  /// Output only. The unique ID of the silence.
+  public var id: String = ""
+  /// The name of the job to silence. Deleting the job ends the silence.
+  public var job: String = ""
+  /// The name of the host to silence, including the problems that jobs have on that host. Forgetting the
+  /// host ends the silence.
+  public var host: String = ""
+  /// When the silence ends, at most 366 days from now. Required.
+  public var untilTime: Instant?
+  /// The reason for the silence, at most 1,024 bytes.
+  public var note: String = ""
+  /// Output only. When the silence was created.
+  public var createTime: Instant?
+  /// Output only. The principal that created the silence.
+  public var creator: String = ""
+
+  public init(id: String = "", job: String = "", host: String = "", untilTime: Instant? = nil, note: String = "", createTime: Instant? = nil, creator: String = "") {
+    self.id = id
+    self.job = job
+    self.host = host
+    self.untilTime = untilTime
+    self.note = note
+    self.createTime = createTime
+    self.creator = creator
+  }
+
+  public init() {}
+}
+
+public struct ListIncidentsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+  /// Lists only the incidents that affect the job with this name.
+  public var job: String = ""
+  /// Lists only the incidents that name this host.
+  public var host: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", job: String = "", host: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.job = job
+    self.host = host
+  }
+
+  public init() {}
+}
+
+public struct ListIncidentsResponse: WireMessage {
+  /// The incidents in this page.
+  public var incidents: [Incident] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+
+  public init(incidents: [Incident] = [], nextPageToken: String = "") {
+    self.incidents = incidents
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct AcknowledgeIncidentRequest: WireMessage {
+  /// The ID of the incident. Required.
+  public var incident: String = ""
+  /// A note for others who see the incident, at most 1,024 bytes.
+  public var note: String = ""
+  /// If true, the acknowledgement is withdrawn, so that the reminders resume.
+  public var undo: Bool = false
+
+  public init(incident: String = "", note: String = "", undo: Bool = false) {
+    self.incident = incident
+    self.note = note
+    self.undo = undo
+  }
+
+  public init() {}
+}
+
+public struct CreateSilenceRequest: WireMessage {
+  /// The silence to create.
+  public var silence: Silence?
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(silence: Silence? = nil, validateOnly: Bool = false) {
+    self.silence = silence
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct ListSilencesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+  /// Lists only the silence of the job with this name.
+  public var job: String = ""
+  /// Lists only the silence of this host.
+  public var host: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", job: String = "", host: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.job = job
+    self.host = host
+  }
+
+  public init() {}
+}
+
+public struct ListSilencesResponse: WireMessage {
+  /// The silences in this page.
+  public var silences: [Silence] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+
+  public init(silences: [Silence] = [], nextPageToken: String = "") {
+    self.silences = silences
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct DeleteSilenceRequest: WireMessage {
+  /// The ID of the silence. Required.
+  public var silence: String = ""
+
+  public init(silence: String = "") {
+    self.silence = silence
+  }
+
+  public init() {}
+}
+
 
 extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
@@ -598,8 +853,15 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     if unsafe c.pointee.heartbeat_url.len > 0 { self.heartbeatUrl = try unsafe Reading.text(c.pointee.heartbeat_url, "heartbeat_url") }
     if unsafe c.pointee.heartbeat_url_secret.len > 0 { self.heartbeatUrlSecret = try unsafe Reading.text(c.pointee.heartbeat_url_secret, "heartbeat_url_secret") }
     if unsafe c.pointee.heartbeat_interval != nil { self.heartbeatInterval = try unsafe Reading.timeout(c.pointee.heartbeat_interval, "heartbeat_interval") }
+    if unsafe c.pointee.n_deleted_channels > 0 {
+      self.deletedChannels = try unsafe Reading.texts(c.pointee.n_deleted_channels, c.pointee.deleted_channels, "deleted_channels")
+    }
     if unsafe c.pointee.heartbeat_success_time != nil { self.heartbeatSuccessTime = try unsafe Reading.instant(c.pointee.heartbeat_success_time, "heartbeat_success_time") }
     if unsafe c.pointee.heartbeat_error.len > 0 { self.heartbeatError = try unsafe Reading.text(c.pointee.heartbeat_error, "heartbeat_error") }
+    if unsafe c.pointee.heartbeat_withheld_reason.len > 0 { self.heartbeatWithheldReason = try unsafe Reading.text(c.pointee.heartbeat_withheld_reason, "heartbeat_withheld_reason") }
+    if unsafe c.pointee.n_operators > 0 {
+      self.operators = try unsafe Reading.texts(c.pointee.n_operators, c.pointee.operators, "operators")
+    }
   }
 
   @inline(never)
@@ -650,11 +912,22 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     if let heartbeatInterval {
       unsafe c.pointee.heartbeat_interval = Writing.timeout(heartbeatInterval)
     }
+    if !deletedChannels.isEmpty {
+      unsafe c.pointee.n_deleted_channels = deletedChannels.count
+      unsafe c.pointee.deleted_channels = Writing.all(deletedChannels)
+    }
     if let heartbeatSuccessTime {
       unsafe c.pointee.heartbeat_success_time = Writing.instant(heartbeatSuccessTime)
     }
     if !heartbeatError.isEmpty {
       unsafe c.pointee.heartbeat_error = Writing.bytes(heartbeatError)
+    }
+    if !heartbeatWithheldReason.isEmpty {
+      unsafe c.pointee.heartbeat_withheld_reason = Writing.bytes(heartbeatWithheldReason)
+    }
+    if !operators.isEmpty {
+      unsafe c.pointee.n_operators = operators.count
+      unsafe c.pointee.operators = Writing.all(operators)
     }
   }
 
@@ -676,8 +949,11 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     writer.field("heartbeatUrl", heartbeatUrl)
     writer.field("heartbeatUrlSecret", heartbeatUrlSecret)
     writer.field("heartbeatInterval", heartbeatInterval)
+    writer.field("deletedChannels", deletedChannels)
     writer.field("heartbeatSuccessTime", heartbeatSuccessTime)
     writer.field("heartbeatError", heartbeatError)
+    writer.field("heartbeatWithheldReason", heartbeatWithheldReason)
+    writer.field("operators", operators)
     writer.endObject()
   }
 }
@@ -729,6 +1005,9 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.body_template.len > 0 { self.bodyTemplate = try unsafe Reading.text(c.pointee.body_template, "body_template") }
     self.separate = unsafe c.pointee.separate != 0
+    if unsafe c.pointee.n_used_by > 0 {
+      self.usedBy = try unsafe Reading.texts(c.pointee.n_used_by, c.pointee.used_by, "used_by")
+    }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
@@ -793,6 +1072,10 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
       unsafe c.pointee.body_template = Writing.bytes(bodyTemplate)
     }
     unsafe c.pointee.separate = separate ? 1 : 0
+    if !usedBy.isEmpty {
+      unsafe c.pointee.n_used_by = usedBy.count
+      unsafe c.pointee.used_by = Writing.all(usedBy)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -826,6 +1109,7 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
     writer.field("headerSecrets", labels: headerSecrets)
     writer.field("bodyTemplate", bodyTemplate)
     writer.field("separate", separate)
+    writer.field("usedBy", usedBy)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("creator", creator)
@@ -885,6 +1169,9 @@ extension JobNotice: @unsafe ProtobufCBacked {
     self.shortened = unsafe c.pointee.shortened != 0
     if unsafe c.pointee.changes != nil {
       self.changes = try unsafe Reading.message(c.pointee.changes, "changes")
+    }
+    if unsafe c.pointee.incident != nil {
+      self.incident = try unsafe Reading.message(c.pointee.incident, "incident")
     }
   }
 
@@ -956,6 +1243,9 @@ extension JobNotice: @unsafe ProtobufCBacked {
     if let changes {
       unsafe c.pointee.changes = Writing.message(changes)
     }
+    if let incident {
+      unsafe c.pointee.incident = Writing.message(incident)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -987,6 +1277,78 @@ extension JobNotice: @unsafe ProtobufCBacked {
     writer.field("jobId", jobId)
     writer.field("shortened", shortened)
     writer.field("changes", changes)
+    writer.field("incident", incident)
+    writer.endObject()
+  }
+}
+
+extension NoticeIncident: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__NoticeIncident
+  public static var typeName: String { "carillon.v1.NoticeIncident" }
+  public static var rules: MessageRules { MessageRules(392) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__notice_incident()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    self.jobCount = unsafe c.pointee.job_count
+    self.flapping = unsafe c.pointee.flapping != 0
+    if unsafe c.pointee.finding.len > 0 { self.finding = try unsafe Reading.text(c.pointee.finding, "finding") }
+    if unsafe c.pointee.next_step.len > 0 { self.nextStep = try unsafe Reading.text(c.pointee.next_step, "next_step") }
+    self.severe = unsafe c.pointee.severe != 0
+    self.afterSilence = unsafe c.pointee.after_silence != 0
+    if unsafe c.pointee.paused_schedule.len > 0 { self.pausedSchedule = try unsafe Reading.text(c.pointee.paused_schedule, "paused_schedule") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__notice_incident__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    unsafe c.pointee.job_count = jobCount
+    unsafe c.pointee.flapping = flapping ? 1 : 0
+    if !finding.isEmpty {
+      unsafe c.pointee.finding = Writing.bytes(finding)
+    }
+    if !nextStep.isEmpty {
+      unsafe c.pointee.next_step = Writing.bytes(nextStep)
+    }
+    unsafe c.pointee.severe = severe ? 1 : 0
+    unsafe c.pointee.after_silence = afterSilence ? 1 : 0
+    if !pausedSchedule.isEmpty {
+      unsafe c.pointee.paused_schedule = Writing.bytes(pausedSchedule)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("startTime", startTime)
+    writer.field("jobCount", jobCount)
+    writer.field("flapping", flapping)
+    writer.field("finding", finding)
+    writer.field("nextStep", nextStep)
+    writer.field("severe", severe)
+    writer.field("afterSilence", afterSilence)
+    writer.field("pausedSchedule", pausedSchedule)
     writer.endObject()
   }
 }
@@ -994,7 +1356,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(392) }
+  public static var rules: MessageRules { MessageRules(393) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -1028,7 +1390,7 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(393) }
+  public static var rules: MessageRules { MessageRules(394) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -1080,7 +1442,7 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(394) }
+  public static var rules: MessageRules { MessageRules(395) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -1124,7 +1486,7 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(395) }
+  public static var rules: MessageRules { MessageRules(396) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -1163,7 +1525,7 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(396) }
+  public static var rules: MessageRules { MessageRules(397) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1205,7 +1567,7 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(397) }
+  public static var rules: MessageRules { MessageRules(398) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1252,7 +1614,7 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
 extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(398) }
+  public static var rules: MessageRules { MessageRules(399) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1304,7 +1666,7 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(399) }
+  public static var rules: MessageRules { MessageRules(400) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1349,7 +1711,7 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(400) }
+  public static var rules: MessageRules { MessageRules(401) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1404,7 +1766,7 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(401) }
+  public static var rules: MessageRules { MessageRules(402) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1451,7 +1813,7 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(402) }
+  public static var rules: MessageRules { MessageRules(403) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1493,7 +1855,7 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(403) }
+  public static var rules: MessageRules { MessageRules(404) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1530,7 +1892,7 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
 extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(404) }
+  public static var rules: MessageRules { MessageRules(405) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1569,7 +1931,7 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(405) }
+  public static var rules: MessageRules { MessageRules(406) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }
@@ -1601,6 +1963,503 @@ extension TestNoticeResponse: @unsafe ProtobufCBacked {
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("messageId", messageId)
+    writer.endObject()
+  }
+}
+
+extension Incident: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Incident
+  public static var typeName: String { "carillon.v1.Incident" }
+  public static var rules: MessageRules { MessageRules(407) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__incident()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    if unsafe c.pointee.check.len > 0 { self.check = try unsafe Reading.text(c.pointee.check, "check") }
+    if unsafe c.pointee.summary.len > 0 { self.summary = try unsafe Reading.text(c.pointee.summary, "summary") }
+    if unsafe c.pointee.next_step.len > 0 { self.nextStep = try unsafe Reading.text(c.pointee.next_step, "next_step") }
+    if unsafe c.pointee.n_jobs > 0 {
+      self.jobs = try unsafe Reading.texts(c.pointee.n_jobs, c.pointee.jobs, "jobs")
+    }
+    self.jobCount = unsafe c.pointee.job_count
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    if unsafe c.pointee.acknowledge_time != nil { self.acknowledgeTime = try unsafe Reading.instant(c.pointee.acknowledge_time, "acknowledge_time") }
+    if unsafe c.pointee.acknowledged_by.len > 0 { self.acknowledgedBy = try unsafe Reading.text(c.pointee.acknowledged_by, "acknowledged_by") }
+    if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    if unsafe c.pointee.silence_end_time != nil { self.silenceEndTime = try unsafe Reading.instant(c.pointee.silence_end_time, "silence_end_time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__incident__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    if !check.isEmpty {
+      unsafe c.pointee.check = Writing.bytes(check)
+    }
+    if !summary.isEmpty {
+      unsafe c.pointee.summary = Writing.bytes(summary)
+    }
+    if !nextStep.isEmpty {
+      unsafe c.pointee.next_step = Writing.bytes(nextStep)
+    }
+    if !jobs.isEmpty {
+      unsafe c.pointee.n_jobs = jobs.count
+      unsafe c.pointee.jobs = Writing.all(jobs)
+    }
+    unsafe c.pointee.job_count = jobCount
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    if let acknowledgeTime {
+      unsafe c.pointee.acknowledge_time = Writing.instant(acknowledgeTime)
+    }
+    if !acknowledgedBy.isEmpty {
+      unsafe c.pointee.acknowledged_by = Writing.bytes(acknowledgedBy)
+    }
+    if !note.isEmpty {
+      unsafe c.pointee.note = Writing.bytes(note)
+    }
+    if let silenceEndTime {
+      unsafe c.pointee.silence_end_time = Writing.instant(silenceEndTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("job", job)
+    writer.field("host", host)
+    writer.field("check", check)
+    writer.field("summary", summary)
+    writer.field("nextStep", nextStep)
+    writer.field("jobs", jobs)
+    writer.field("jobCount", jobCount)
+    writer.field("startTime", startTime)
+    writer.field("acknowledgeTime", acknowledgeTime)
+    writer.field("acknowledgedBy", acknowledgedBy)
+    writer.field("note", note)
+    writer.field("silenceEndTime", silenceEndTime)
+    writer.endObject()
+  }
+}
+
+extension Silence: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Silence
+  public static var typeName: String { "carillon.v1.Silence" }
+  public static var rules: MessageRules { MessageRules(408) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__silence()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
+    if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
+    if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__silence__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    if let untilTime {
+      unsafe c.pointee.until_time = Writing.instant(untilTime)
+    }
+    if !note.isEmpty {
+      unsafe c.pointee.note = Writing.bytes(note)
+    }
+    if let createTime {
+      unsafe c.pointee.create_time = Writing.instant(createTime)
+    }
+    if !creator.isEmpty {
+      unsafe c.pointee.creator = Writing.bytes(creator)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("job", job)
+    writer.field("host", host)
+    writer.field("untilTime", untilTime)
+    writer.field("note", note)
+    writer.field("createTime", createTime)
+    writer.field("creator", creator)
+    writer.endObject()
+  }
+}
+
+extension ListIncidentsRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListIncidentsRequest
+  public static var typeName: String { "carillon.v1.ListIncidentsRequest" }
+  public static var rules: MessageRules { MessageRules(409) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_incidents_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_incidents_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("job", job)
+    writer.field("host", host)
+    writer.endObject()
+  }
+}
+
+extension ListIncidentsResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListIncidentsResponse
+  public static var typeName: String { "carillon.v1.ListIncidentsResponse" }
+  public static var rules: MessageRules { MessageRules(410) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_incidents_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_incidents > 0 {
+      self.incidents = try unsafe Reading.messages(c.pointee.n_incidents, c.pointee.incidents, "incidents")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_incidents_response__init(c)
+    if !incidents.isEmpty {
+      unsafe c.pointee.n_incidents = incidents.count
+      unsafe c.pointee.incidents = Writing.messages(incidents)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("incidents", incidents)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__AcknowledgeIncidentRequest
+  public static var typeName: String { "carillon.v1.AcknowledgeIncidentRequest" }
+  public static var rules: MessageRules { MessageRules(411) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__acknowledge_incident_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.incident.len > 0 { self.incident = try unsafe Reading.text(c.pointee.incident, "incident") }
+    if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    self.undo = unsafe c.pointee.undo != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__acknowledge_incident_request__init(c)
+    if !incident.isEmpty {
+      unsafe c.pointee.incident = Writing.bytes(incident)
+    }
+    if !note.isEmpty {
+      unsafe c.pointee.note = Writing.bytes(note)
+    }
+    unsafe c.pointee.undo = undo ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("incident", incident)
+    writer.field("note", note)
+    writer.field("undo", undo)
+    writer.endObject()
+  }
+}
+
+extension CreateSilenceRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CreateSilenceRequest
+  public static var typeName: String { "carillon.v1.CreateSilenceRequest" }
+  public static var rules: MessageRules { MessageRules(412) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__create_silence_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.silence != nil {
+      self.silence = try unsafe Reading.message(c.pointee.silence, "silence")
+    }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__create_silence_request__init(c)
+    if let silence {
+      unsafe c.pointee.silence = Writing.message(silence)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("silence", silence)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension ListSilencesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListSilencesRequest
+  public static var typeName: String { "carillon.v1.ListSilencesRequest" }
+  public static var rules: MessageRules { MessageRules(413) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_silences_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_silences_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("job", job)
+    writer.field("host", host)
+    writer.endObject()
+  }
+}
+
+extension ListSilencesResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListSilencesResponse
+  public static var typeName: String { "carillon.v1.ListSilencesResponse" }
+  public static var rules: MessageRules { MessageRules(414) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_silences_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_silences > 0 {
+      self.silences = try unsafe Reading.messages(c.pointee.n_silences, c.pointee.silences, "silences")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_silences_response__init(c)
+    if !silences.isEmpty {
+      unsafe c.pointee.n_silences = silences.count
+      unsafe c.pointee.silences = Writing.messages(silences)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("silences", silences)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension DeleteSilenceRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__DeleteSilenceRequest
+  public static var typeName: String { "carillon.v1.DeleteSilenceRequest" }
+  public static var rules: MessageRules { MessageRules(415) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__delete_silence_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.silence.len > 0 { self.silence = try unsafe Reading.text(c.pointee.silence, "silence") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__delete_silence_request__init(c)
+    if !silence.isEmpty {
+      unsafe c.pointee.silence = Writing.bytes(silence)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("silence", silence)
     writer.endObject()
   }
 }

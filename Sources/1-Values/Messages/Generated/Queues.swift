@@ -204,11 +204,15 @@ public struct PauseQueueRequest: WireMessage {
   /// When the queue resumes automatically, at most 366 days from now. If it is absent, the pause lasts
   /// until ResumeQueue.
   public var untilTime: Instant?
+  /// If true, the pause is meant to last, so the watchdog does not report it as forgotten.
+  /// It cannot be combined with `until_time`.
+  public var permanent: Bool = false
 
-  public init(queue: String = "", note: String = "", untilTime: Instant? = nil) {
+  public init(queue: String = "", note: String = "", untilTime: Instant? = nil, permanent: Bool = false) {
     self.queue = queue
     self.note = note
     self.untilTime = untilTime
+    self.permanent = permanent
   }
 
   public init() {}
@@ -545,13 +549,17 @@ public struct FreezeRequest: WireMessage {
   public var untilTime: Instant?
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// If true, the freeze is meant to last, so the watchdog does not report it as forgotten.
+  /// It cannot be combined with `until_time`.
+  public var permanent: Bool = false
 
-  public init(scope: FreezeRequest.Scope = .unspecified, filter: String = "", note: String = "", untilTime: Instant? = nil, validateOnly: Bool = false) {
+  public init(scope: FreezeRequest.Scope = .unspecified, filter: String = "", note: String = "", untilTime: Instant? = nil, validateOnly: Bool = false, permanent: Bool = false) {
     self.scope = scope
     self.filter = filter
     self.note = note
     self.untilTime = untilTime
     self.validateOnly = validateOnly
+    self.permanent = permanent
   }
 
   public init() {}
@@ -1119,6 +1127,7 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.queue.len > 0 { self.queue = try unsafe Reading.text(c.pointee.queue, "queue") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
+    self.permanent = unsafe c.pointee.permanent != 0
   }
 
   @inline(never)
@@ -1133,6 +1142,7 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
     if let untilTime {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
+    unsafe c.pointee.permanent = permanent ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1140,6 +1150,7 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
     writer.field("queue", queue)
     writer.field("note", note)
     writer.field("untilTime", untilTime)
+    writer.field("permanent", permanent)
     writer.endObject()
   }
 }
@@ -1889,6 +1900,7 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
     self.validateOnly = unsafe c.pointee.validate_only != 0
+    self.permanent = unsafe c.pointee.permanent != 0
   }
 
   @inline(never)
@@ -1905,6 +1917,7 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+    unsafe c.pointee.permanent = permanent ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1914,6 +1927,7 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
     writer.field("note", note)
     writer.field("untilTime", untilTime)
     writer.field("validateOnly", validateOnly)
+    writer.field("permanent", permanent)
     writer.endObject()
   }
 }

@@ -365,12 +365,15 @@ public struct Pause: WireMessage {
   public var startTime: Instant?
   /// When the pause ends automatically. It is absent if the pause has no end.
   public var untilTime: Instant?
+  /// If true, the stop is meant to last, so the watchdog does not report it as forgotten.
+  public var permanent: Bool = false
 
-  public init(note: String = "", author: String = "", startTime: Instant? = nil, untilTime: Instant? = nil) {
+  public init(note: String = "", author: String = "", startTime: Instant? = nil, untilTime: Instant? = nil, permanent: Bool = false) {
     self.note = note
     self.author = author
     self.startTime = startTime
     self.untilTime = untilTime
+    self.permanent = permanent
   }
 
   public init() {}
@@ -489,11 +492,15 @@ public struct PauseScheduleRequest: WireMessage {
   /// When the schedule resumes automatically, at most 366 days from now. If it is absent, the pause
   /// lasts until ResumeSchedule.
   public var untilTime: Instant?
+  /// If true, the pause is meant to last, so the watchdog does not report it as forgotten.
+  /// It cannot be combined with `until_time`.
+  public var permanent: Bool = false
 
-  public init(schedule: String = "", note: String = "", untilTime: Instant? = nil) {
+  public init(schedule: String = "", note: String = "", untilTime: Instant? = nil, permanent: Bool = false) {
     self.schedule = schedule
     self.note = note
     self.untilTime = untilTime
+    self.permanent = permanent
   }
 
   public init() {}
@@ -1424,6 +1431,7 @@ extension Pause: @unsafe ProtobufCBacked {
     if unsafe c.pointee.author.len > 0 { self.author = try unsafe Reading.text(c.pointee.author, "author") }
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
+    self.permanent = unsafe c.pointee.permanent != 0
   }
 
   @inline(never)
@@ -1441,6 +1449,7 @@ extension Pause: @unsafe ProtobufCBacked {
     if let untilTime {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
+    unsafe c.pointee.permanent = permanent ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1449,6 +1458,7 @@ extension Pause: @unsafe ProtobufCBacked {
     writer.field("author", author)
     writer.field("startTime", startTime)
     writer.field("untilTime", untilTime)
+    writer.field("permanent", permanent)
     writer.endObject()
   }
 }
@@ -1776,6 +1786,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
+    self.permanent = unsafe c.pointee.permanent != 0
   }
 
   @inline(never)
@@ -1790,6 +1801,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
     if let untilTime {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
+    unsafe c.pointee.permanent = permanent ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1797,6 +1809,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
     writer.field("schedule", schedule)
     writer.field("note", note)
     writer.field("untilTime", untilTime)
+    writer.field("permanent", permanent)
     writer.endObject()
   }
 }

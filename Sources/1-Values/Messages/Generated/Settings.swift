@@ -110,8 +110,12 @@ public struct Settings: WireMessage {
   /// If true, a role that is limited to certain modules cannot use the events and queues of other
   /// modules.
   public var confineRoles: Bool = false
+  /// The maximum number of a job's scheduled runs that stay dead letters. When another one fails, the
+  /// oldest is discarded. The default is 10. A cluster that was created before release 0.5.0 has the
+  /// maximum of 1,000,000, which keeps them all. An update without a mask keeps the setting if this is 0.
+  public var scheduledDeadLetters: UInt32 = 0
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
@@ -155,6 +159,7 @@ public struct Settings: WireMessage {
     self.warnings = warnings
     self.noDefaultMasking = noDefaultMasking
     self.confineRoles = confineRoles
+    self.scheduledDeadLetters = scheduledDeadLetters
     self.retentionBox = retention.map { Box($0) }
   }
 
@@ -218,7 +223,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(423) }
+  public static var rules: MessageRules { MessageRules(433) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -288,6 +293,7 @@ extension Settings: @unsafe ProtobufCBacked {
     }
     self.noDefaultMasking = unsafe c.pointee.no_default_masking != 0
     self.confineRoles = unsafe c.pointee.confine_roles != 0
+    self.scheduledDeadLetters = unsafe c.pointee.scheduled_dead_letters
   }
 
   @inline(never)
@@ -367,6 +373,7 @@ extension Settings: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.no_default_masking = noDefaultMasking ? 1 : 0
     unsafe c.pointee.confine_roles = confineRoles ? 1 : 0
+    unsafe c.pointee.scheduled_dead_letters = scheduledDeadLetters
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -415,6 +422,7 @@ extension Settings: @unsafe ProtobufCBacked {
     writer.field("warnings", warnings)
     writer.field("noDefaultMasking", noDefaultMasking)
     writer.field("confineRoles", confineRoles)
+    writer.field("scheduledDeadLetters", scheduledDeadLetters)
     writer.endObject()
   }
 }
@@ -422,7 +430,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(424) }
+  public static var rules: MessageRules { MessageRules(434) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -456,7 +464,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(425) }
+  public static var rules: MessageRules { MessageRules(435) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -508,7 +516,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(426) }
+  public static var rules: MessageRules { MessageRules(436) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -550,7 +558,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(427) }
+  public static var rules: MessageRules { MessageRules(437) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

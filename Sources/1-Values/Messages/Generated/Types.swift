@@ -971,7 +971,7 @@ public struct NotifyPolicy: WireMessage {
     case ranTooLong
     /// An execution has waited too long or has expired, or scheduled runs were skipped.
     case didNotStart
-    /// No run has succeeded within `success_within`.
+    /// An expected success is missing, or the job has been stopped for too long.
     case noSuccess
     /// An execution is waiting for approval.
     case approvalWanted
@@ -980,6 +980,9 @@ public struct NotifyPolicy: WireMessage {
     case output
     /// The cluster has lost contact with the worker that runs an attempt.
     case workerLost
+    /// The cluster has found a problem with itself. Only the operators receive this kind, so a channel
+    /// can list it, but a job cannot.
+    case cluster
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -994,6 +997,7 @@ public struct NotifyPolicy: WireMessage {
       case 6: self = .approvalWanted
       case 7: self = .output
       case 8: self = .workerLost
+      case 9: self = .cluster
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1009,6 +1013,7 @@ public struct NotifyPolicy: WireMessage {
       case .approvalWanted: 6
       case .output: 7
       case .workerLost: 8
+      case .cluster: 9
       case .unrecognized(let value): value
       }
     }
@@ -1024,11 +1029,12 @@ public struct NotifyPolicy: WireMessage {
       case .approvalWanted: "APPROVAL_WANTED"
       case .output: "OUTPUT"
       case .workerLost: "WORKER_LOST"
+      case .cluster: "CLUSTER"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted, .output, .workerLost]
+    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted, .output, .workerLost, .cluster]
   }
 
   /// Email addresses and channels to notify when the job is unhealthy.
@@ -1048,16 +1054,32 @@ public struct NotifyPolicy: WireMessage {
   ///
   /// The job is then stale, and NO_SUCCESS is sent.
   public var successWithin: TimeSpan?
-  /// Repeat a notification at this interval while the job stays unhealthy. Default: never.
+  /// Notify when the job has been paused, disabled or frozen this long without an end time. Default: 7d.
+  ///
+  /// The job is then stale, and NO_SUCCESS is sent.
+  public var stoppedFor: TimeSpan?
+  /// Never notify that the job or one of its schedules has stayed disabled.
+  ///
+  /// In a job file, this field declares that `enabled: false` is permanent.
+  public var ignoreDisabled: Bool = false
+  /// Repeat a notification at this interval while the job stays unhealthy. Default: 24h.
   public var remindEvery: TimeSpan?
+  /// Notify of a failure only when this many runs in a row have failed. Default: 1.
+  public var afterFailures: UInt32 = 0
+  /// Notify once about each problem, without reminders.
+  public var once: Bool = false
 
-  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: TimeSpan? = nil, startWithin: TimeSpan? = nil, successWithin: TimeSpan? = nil, remindEvery: TimeSpan? = nil) {
+  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: TimeSpan? = nil, startWithin: TimeSpan? = nil, successWithin: TimeSpan? = nil, stoppedFor: TimeSpan? = nil, ignoreDisabled: Bool = false, remindEvery: TimeSpan? = nil, afterFailures: UInt32 = 0, once: Bool = false) {
     self.to = to
     self.on = on
     self.longerThan = longerThan
     self.startWithin = startWithin
     self.successWithin = successWithin
+    self.stoppedFor = stoppedFor
+    self.ignoreDisabled = ignoreDisabled
     self.remindEvery = remindEvery
+    self.afterFailures = afterFailures
+    self.once = once
   }
 
   public init() {}
@@ -1076,7 +1098,7 @@ public struct JobHealth: WireMessage {
     case overdue
     /// An execution is waiting and does not start.
     case stuck
-    /// The job's last success is older than `notify.success_within`.
+    /// An expected success is missing, or a stop keeps the job from running.
     case stale
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
@@ -1143,6 +1165,20 @@ public struct JobHealth: WireMessage {
     case noRecentSuccess
     /// OVERDUE: the launcher of `execution` cannot stop its command.
     case stopFailed
+    /// STALE: no run has succeeded since the scheduled time `since_time` of the schedule `subject`.
+    /// `detail` is NO_RUN, UNFINISHED or CANCELLED.
+    case successMissing
+    /// STALE: a stop without an end has lasted too long. `detail` is SCHEDULE_PAUSED, SCHEDULE_DISABLED,
+    /// JOB_DISABLED, MODULE_DISABLED, QUEUE_PAUSED or FROZEN, and `subject` names what has to be resumed.
+    case stopped
+    /// STALE: the job is paused although nobody asked for that. If `detail` is FAILURE, a failed run has
+    /// paused the schedule `subject`. If it is IMPORT, the job has replaced the working job `subject`.
+    case pauseImposed
+    /// STALE: a run on all hosts has left out `count` known hosts, because they had been away for too
+    /// long. `host` is the one that was left out most recently.
+    case hostLeftOut
+    /// STALE: `count` runs have skipped their work, and no run has succeeded within `limit`.
+    case workSkipped
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1158,6 +1194,11 @@ public struct JobHealth: WireMessage {
       case 7: self = .paused
       case 8: self = .noRecentSuccess
       case 9: self = .stopFailed
+      case 10: self = .successMissing
+      case 11: self = .stopped
+      case 12: self = .pauseImposed
+      case 20: self = .hostLeftOut
+      case 21: self = .workSkipped
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1174,6 +1215,11 @@ public struct JobHealth: WireMessage {
       case .paused: 7
       case .noRecentSuccess: 8
       case .stopFailed: 9
+      case .successMissing: 10
+      case .stopped: 11
+      case .pauseImposed: 12
+      case .hostLeftOut: 20
+      case .workSkipped: 21
       case .unrecognized(let value): value
       }
     }
@@ -1190,11 +1236,16 @@ public struct JobHealth: WireMessage {
       case .paused: "PAUSED"
       case .noRecentSuccess: "NO_RECENT_SUCCESS"
       case .stopFailed: "STOP_FAILED"
+      case .successMissing: "SUCCESS_MISSING"
+      case .stopped: "STOPPED"
+      case .pauseImposed: "PAUSE_IMPOSED"
+      case .hostLeftOut: "HOST_LEFT_OUT"
+      case .workSkipped: "WORK_SKIPPED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed]
+    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped]
   }
 
   /// The job's overall health.
@@ -1224,8 +1275,10 @@ public struct JobHealth: WireMessage {
   public var step: String = ""
   /// The error of the failed run, or the reason why the execution is waiting.
   public var cause: String = ""
+  /// The schedule, queue, module, freeze or job that the reason refers to.
+  public var subject: String = ""
 
-  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "") {
+  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "", subject: String = "") {
     self.state = state
     self.reason = reason
     self.message = message
@@ -1239,6 +1292,7 @@ public struct JobHealth: WireMessage {
     self.detail = detail
     self.step = step
     self.cause = cause
+    self.subject = subject
   }
 
   public init() {}
@@ -2478,7 +2532,11 @@ extension NotifyPolicy: @unsafe ProtobufCBacked {
     if unsafe c.pointee.longer_than != nil { self.longerThan = try unsafe Reading.timeout(c.pointee.longer_than, "longer_than") }
     if unsafe c.pointee.start_within != nil { self.startWithin = try unsafe Reading.timeout(c.pointee.start_within, "start_within") }
     if unsafe c.pointee.success_within != nil { self.successWithin = try unsafe Reading.timeout(c.pointee.success_within, "success_within") }
+    if unsafe c.pointee.stopped_for != nil { self.stoppedFor = try unsafe Reading.timeout(c.pointee.stopped_for, "stopped_for") }
+    self.ignoreDisabled = unsafe c.pointee.ignore_disabled != 0
     if unsafe c.pointee.remind_every != nil { self.remindEvery = try unsafe Reading.timeout(c.pointee.remind_every, "remind_every") }
+    self.afterFailures = unsafe c.pointee.after_failures
+    self.once = unsafe c.pointee.once != 0
   }
 
   @inline(never)
@@ -2501,9 +2559,15 @@ extension NotifyPolicy: @unsafe ProtobufCBacked {
     if let successWithin {
       unsafe c.pointee.success_within = Writing.timeout(successWithin)
     }
+    if let stoppedFor {
+      unsafe c.pointee.stopped_for = Writing.timeout(stoppedFor)
+    }
+    unsafe c.pointee.ignore_disabled = ignoreDisabled ? 1 : 0
     if let remindEvery {
       unsafe c.pointee.remind_every = Writing.timeout(remindEvery)
     }
+    unsafe c.pointee.after_failures = afterFailures
+    unsafe c.pointee.once = once ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2513,7 +2577,11 @@ extension NotifyPolicy: @unsafe ProtobufCBacked {
     writer.field("longerThan", longerThan)
     writer.field("startWithin", startWithin)
     writer.field("successWithin", successWithin)
+    writer.field("stoppedFor", stoppedFor)
+    writer.field("ignoreDisabled", ignoreDisabled)
     writer.field("remindEvery", remindEvery)
+    writer.field("afterFailures", afterFailures)
+    writer.field("once", once)
     writer.endObject()
   }
 }
@@ -2552,6 +2620,7 @@ extension JobHealth: @unsafe ProtobufCBacked {
     if unsafe c.pointee.detail.len > 0 { self.detail = try unsafe Reading.text(c.pointee.detail, "detail") }
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.cause.len > 0 { self.cause = try unsafe Reading.text(c.pointee.cause, "cause") }
+    if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
   }
 
   @inline(never)
@@ -2590,6 +2659,9 @@ extension JobHealth: @unsafe ProtobufCBacked {
     if !cause.isEmpty {
       unsafe c.pointee.cause = Writing.bytes(cause)
     }
+    if !subject.isEmpty {
+      unsafe c.pointee.subject = Writing.bytes(subject)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2607,6 +2679,7 @@ extension JobHealth: @unsafe ProtobufCBacked {
     writer.field("detail", detail)
     writer.field("step", step)
     writer.field("cause", cause)
+    writer.field("subject", subject)
     writer.endObject()
   }
 }

@@ -52,6 +52,9 @@ extension Comments {
     carillon.v1.AccessStatus Whether access control is on.
     carillon.v1.AccessStatus.enabled Whether access control is on.
     carillon.v1.AccessStatus.token The admin's token that EnableAccess created.
+    carillon.v1.AcknowledgeIncidentRequest.incident The ID of the incident. Required.
+    carillon.v1.AcknowledgeIncidentRequest.note A note for others who see the incident, at most 1,024 bytes.
+    carillon.v1.AcknowledgeIncidentRequest.undo If true, the acknowledgement is withdrawn, so that the reminders resume.
     carillon.v1.AcknowledgeRequest.consumer The name of the consumer.
     carillon.v1.AcknowledgeRequest.marks The deliveries to acknowledge, at most 1,000.
     carillon.v1.AcknowledgeRequest.up_to_offset Acknowledges all events up to and including this offset. It requires the mode STRICT.
@@ -498,6 +501,8 @@ extension Comments {
     carillon.v1.CreateScheduleRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateSecretRequest.secret The secret to create.
     carillon.v1.CreateSecretRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateSilenceRequest.silence The silence to create.
+    carillon.v1.CreateSilenceRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateTokenRequest.binding A binding to create together with the token. Either both are created, or neither.
     carillon.v1.CreateTokenRequest.lifetime How long the token is valid, at most ten years. The default is 90 days.
     carillon.v1.CreateTokenRequest.secret_hash The SHA-256 hash of a secret with at least 128 random bits, which the caller generates and keeps. Repeating the request does not create a second token. Leave it empty if `token.subject` is set.
@@ -551,6 +556,7 @@ extension Comments {
     carillon.v1.DeleteSecretRequest.secret The name of the secret.
     carillon.v1.DeleteSecretRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.DeleteSecretResponse.warnings Human-readable warnings, such as the jobs that still use the secret.
+    carillon.v1.DeleteSilenceRequest.silence The ID of the silence. Required.
     carillon.v1.Delivery One delivery of an event to a consumer.
     carillon.v1.Delivery.acknowledge_timeout The consumer's `acknowledge_timeout`. It tells a client when to extend the delivery, even if the client's clock differs from the cluster's.
     carillon.v1.Delivery.count The number of times that the event has been delivered, counting from 1. Released deliveries are not counted.
@@ -560,8 +566,10 @@ extension Comments {
     carillon.v1.DeliveryMark Identifies a delivery that is acknowledged, rejected, released or extended.
     carillon.v1.DeliveryMark.offset The offset of the event.
     carillon.v1.DeliveryMark.token The token of the delivery.
+    carillon.v1.DiagnoseRequest.local If true, the node checks only itself and its host, and not the cluster or the other members.
     carillon.v1.DiagnoseRequest.node The name of the node to check. The default is the node that responds.
     carillon.v1.DiagnoseResponse The finding of one check.
+    carillon.v1.DiagnoseResponse.advisory Whether the finding is advice about how the cluster is set up, and not something that has gone wrong. The operators are not notified of advice.
     carillon.v1.DiagnoseResponse.check The name of the check, such as `clock`, `disk`, `files`, `version`, `certificate` or `lag`.
     carillon.v1.DiagnoseResponse.finding A human-readable description of the finding.
     carillon.v1.DiagnoseResponse.measured The duration that the check measured, such as a clock offset.
@@ -571,9 +579,11 @@ extension Comments {
     carillon.v1.DisableJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DisableJobRequest.job The name or ID of the job.
     carillon.v1.DisableJobRequest.note The reason for disabling the job, which is shown in `Job.disabled`.
+    carillon.v1.DisableJobRequest.permanent If true, the job is meant to stay disabled, so the watchdog does not report it as forgotten.
     carillon.v1.DisableModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DisableModuleRequest.module The name or ID of the module.
     carillon.v1.DisableModuleRequest.note The reason for disabling the module, which is shown in `Module.disabled`.
+    carillon.v1.DisableModuleRequest.permanent If true, the module is meant to stay disabled, so the watchdog does not report it as forgotten.
     carillon.v1.DiscardDeadLettersRequest.consumer The name of the consumer.
     carillon.v1.DiscardDeadLettersRequest.selection The dead letters to discard. `ids` may hold event IDs or offsets.
     carillon.v1.DiscardDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
@@ -988,6 +998,7 @@ extension Comments {
     carillon.v1.FreezeRecord.touches The number of schedules, and of queues or jobs, that the freeze matched when it began.
     carillon.v1.FreezeRequest.filter A filter expression that selects the schedules, queues or modules of the scope, or the jobs if the scope is EVERYTHING. An empty filter selects all of them.
     carillon.v1.FreezeRequest.note The reason for the freeze, at most 1,024 bytes.
+    carillon.v1.FreezeRequest.permanent If true, the freeze is meant to last, so the watchdog does not report it as forgotten. It cannot be combined with `until_time`.
     carillon.v1.FreezeRequest.scope What the freeze stops. The default is EVERYTHING.
     carillon.v1.FreezeRequest.until_time When the freeze ends automatically, at most 366 days from now. If it is absent, the freeze lasts until Unfreeze.
     carillon.v1.FreezeRequest.validate_only If true, the request is checked but nothing is changed.
@@ -1084,6 +1095,20 @@ extension Comments {
     carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from future runs on multiple hosts. The host is listed again if it returns.
     carillon.v1.HostService.GetHost Returns a host.
     carillon.v1.HostService.ListHosts Lists the hosts that have a worker and those that are away, ordered by name.
+    carillon.v1.Incident The problems that have one cause and are reported together. An incident is about a job if `job` is set, otherwise about a host if `host` is set, and otherwise about the cluster.
+    carillon.v1.Incident.acknowledge_time When the incident was acknowledged. It is absent if the incident is not acknowledged.
+    carillon.v1.Incident.acknowledged_by The principal that acknowledged the incident.
+    carillon.v1.Incident.check The name of the check that found the problem, such as `disk` or `certificate`. It is empty for the incident of a job.
+    carillon.v1.Incident.host The host that the incident is about, or on which the job's problem occurred.
+    carillon.v1.Incident.id The ID of the incident.
+    carillon.v1.Incident.job The name of the job that the incident is about.
+    carillon.v1.Incident.job_count The number of affected jobs.
+    carillon.v1.Incident.jobs The names of the affected jobs, at most 100.
+    carillon.v1.Incident.next_step A human-readable suggestion for fixing the problem.
+    carillon.v1.Incident.note The note of the acknowledgement.
+    carillon.v1.Incident.silence_end_time When the silence that covers the incident ends. It is absent if the incident is not silenced.
+    carillon.v1.Incident.start_time When the incident began.
+    carillon.v1.Incident.summary A human-readable description of the problem.
     carillon.v1.IndexedLabel An execution label that is indexed for fast searches.
     carillon.v1.IndexedLabel.key The label's key.
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901) into the payload. A string, number or boolean at that location becomes the label's value, unless the request sets the label itself.
@@ -1201,6 +1226,7 @@ extension Comments {
     carillon.v1.JobHealth.since_time When the problem began: the first failure, the start of the run or wait, or the start of the period without a success.
     carillon.v1.JobHealth.state The job's overall health.
     carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
+    carillon.v1.JobHealth.subject The schedule, queue, module, freeze or job that the reason refers to.
     carillon.v1.JobHealth.usual_duration The usual duration of the job's attempts.
     carillon.v1.JobNotice A notification about one job, for one recipient.
     carillon.v1.JobNotice.attempt The number of the attempt.
@@ -1214,7 +1240,8 @@ extension Comments {
     carillon.v1.JobNotice.health The problem that the notification is about. It is absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
     carillon.v1.JobNotice.host The host on which the attempt ran.
     carillon.v1.JobNotice.id The unique ID of the notification.
-    carillon.v1.JobNotice.job The name of the job. It is empty if the backlog was full, in which case this record replaces `count` notifications about various jobs.
+    carillon.v1.JobNotice.incident The incident that the notification belongs to. It is absent for APPROVAL_WANTED and OUTPUT.
+    carillon.v1.JobNotice.job The name of the job. It is empty if the backlog was full, in which case this record replaces `count` notifications about various jobs. It is also empty for a finding about the cluster.
     carillon.v1.JobNotice.job_id The ID of the job.
     carillon.v1.JobNotice.kind The kind of notification.
     carillon.v1.JobNotice.last_error The reason why the recipient's last message was not delivered, or the setting that is missing to send one.
@@ -1433,6 +1460,12 @@ extension Comments {
     carillon.v1.ListHostsResponse.hosts The hosts in this page.
     carillon.v1.ListHostsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListHostsResponse.note Set if the search stopped before it had filled the page.
+    carillon.v1.ListIncidentsRequest.host Lists only the incidents that name this host.
+    carillon.v1.ListIncidentsRequest.job Lists only the incidents that affect the job with this name.
+    carillon.v1.ListIncidentsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListIncidentsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListIncidentsResponse.incidents The incidents in this page.
+    carillon.v1.ListIncidentsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListIssuersRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListIssuersRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
     carillon.v1.ListIssuersRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
@@ -1550,6 +1583,12 @@ extension Comments {
     carillon.v1.ListSettingsHistoryRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
     carillon.v1.ListSettingsHistoryResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListSettingsHistoryResponse.settings The versions in this page, newest first.
+    carillon.v1.ListSilencesRequest.host Lists only the silence of this host.
+    carillon.v1.ListSilencesRequest.job Lists only the silence of the job with this name.
+    carillon.v1.ListSilencesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListSilencesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListSilencesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListSilencesResponse.silences The silences in this page.
     carillon.v1.ListSkipsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListSkipsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
     carillon.v1.ListSkipsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
@@ -1694,16 +1733,32 @@ extension Comments {
     carillon.v1.NoticeChannel.update_time Output only. When the channel was last changed.
     carillon.v1.NoticeChannel.url The URL of the webhook. Only admins see the part after the host.
     carillon.v1.NoticeChannel.url_secret The name of a secret that holds the URL of the webhook.
+    carillon.v1.NoticeChannel.used_by Output only. The first 20 jobs that name the channel as a recipient. Only GetNoticeChannel sets it, and only for admins.
     carillon.v1.NoticeChannel.version Output only. The version of the channel, which increases with each change.
     carillon.v1.NoticeChannel.warnings Output only. Human-readable warnings about the request.
+    carillon.v1.NoticeIncident The state of an incident at the time of a notification.
+    carillon.v1.NoticeIncident.after_silence Whether the notification is sent because a silence has ended.
+    carillon.v1.NoticeIncident.finding The description of a finding about the cluster. The notification then has no job.
+    carillon.v1.NoticeIncident.flapping Whether the problem returned within a day of a recovery. The next recovery is then announced only after a day without the problem.
+    carillon.v1.NoticeIncident.id The ID of the incident, which names its cause: `job/NAME`, `hosts/NAME`, `queue/NAME`, `freeze/ID`, `workers/QUEUE`, `placement/SELECTOR`, `outage/cluster`, or `CHECK/SUBJECT` for a finding about the cluster.
+    carillon.v1.NoticeIncident.job_count The number of jobs that the incident affects and that notify this recipient.
+    carillon.v1.NoticeIncident.next_step A suggestion for fixing the finding.
+    carillon.v1.NoticeIncident.paused_schedule For FAILED, the name of a schedule of the job that is paused because of a failure.
+    carillon.v1.NoticeIncident.severe Whether the finding is an error rather than a warning.
+    carillon.v1.NoticeIncident.start_time When the incident began.
     carillon.v1.NoticeService Configures how notifications are sent, and reports on their delivery.
+    carillon.v1.NoticeService.AcknowledgeIncident Acknowledges an open incident, which stops its reminders. A new cause and the end of the incident are still announced. The incident of a host or of the cluster requires the role everywhere.
     carillon.v1.NoticeService.CreateNoticeChannel Creates a notification channel.
-    carillon.v1.NoticeService.DeleteNoticeChannel Deletes a notification channel. Its undelivered notifications wait until a channel of that name is created or DiscardNotices is called. If `NoticeSettings.mail_domain` is set, they are emailed to that name instead.
+    carillon.v1.NoticeService.CreateSilence Suppresses the alerts about a job or a host until a given time, replacing any silence that it already has. Problems that remain when the silence ends are reported then. Silencing a host requires the role everywhere.
+    carillon.v1.NoticeService.DeleteNoticeChannel Deletes a notification channel. Its undelivered notifications wait until a channel of that name is created or DiscardNotices is called. So do the later notifications of jobs that still name it.
+    carillon.v1.NoticeService.DeleteSilence Ends a silence early. Problems that remain are reported immediately.
     carillon.v1.NoticeService.DiscardNotices Discards the undelivered notifications of a recipient, such as a mistyped address.
     carillon.v1.NoticeService.GetNoticeChannel Returns a notification channel.
     carillon.v1.NoticeService.GetNoticeSettings Returns the notification settings.
+    carillon.v1.NoticeService.ListIncidents Lists the open incidents, newest first. A caller whose roles are limited to some jobs sees only the incidents that affect those jobs.
     carillon.v1.NoticeService.ListNoticeChannels Lists notification channels.
     carillon.v1.NoticeService.ListNotices Lists all undelivered notifications and the last 2,000 others, newest first.
+    carillon.v1.NoticeService.ListSilences Lists the silences that have not ended, newest first.
     carillon.v1.NoticeService.TestNotice Sends one test notification from the leader, and returns when the receiver has accepted it. If the delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or retried.
     carillon.v1.NoticeService.UpdateNoticeChannel Updates a notification channel.
     carillon.v1.NoticeService.UpdateNoticeSettings Updates the notification settings. Undelivered notifications, including rejected ones, are retried immediately, even if nothing changes.
@@ -1711,13 +1766,16 @@ extension Comments {
     carillon.v1.NoticeSettings.allow_plaintext If true, email is sent without TLS. It cannot be combined with `smtp_user`. By default, `smtp://` requires STARTTLS, except on a loopback address.
     carillon.v1.NoticeSettings.allowed_hosts The hosts that webhooks may call, each as `host`, `host:port`, `*.domain` or `*`. An empty list allows none. The mail server needs no entry.
     carillon.v1.NoticeSettings.console_url The URL of the console, for links in notifications. The default is the address of the leader's own console.
+    carillon.v1.NoticeSettings.deleted_channels Output only. The channels that were deleted while they were in use. `mail_domain` is not appended to these names.
     carillon.v1.NoticeSettings.digest_window The period in which notifications are combined into one message, from 1 second to 1 day. The default is 1 minute. A notification is sent when its recipient has had no new one for 3 seconds, and at the latest after this period. After three messages in a row, a recipient gets one message per period.
     carillon.v1.NoticeSettings.heartbeat_error Output only. The reason why the last heartbeat failed. It is empty if the last heartbeat succeeded.
     carillon.v1.NoticeSettings.heartbeat_interval The interval between heartbeats, from 1 second to 1 day. The default is 1 minute.
     carillon.v1.NoticeSettings.heartbeat_success_time Output only. When the heartbeat URL last accepted a request.
-    carillon.v1.NoticeSettings.heartbeat_url A URL to which the leader sends a GET request in every interval in which it can commit, so that an external monitor detects when the cluster stops. The host needs no entry in `allowed_hosts`.
+    carillon.v1.NoticeSettings.heartbeat_url A URL to which the leader sends a GET request in every interval in which it can commit, fire schedules and send alerts, so that an external monitor detects when the cluster stops. The host needs no entry in `allowed_hosts`.
     carillon.v1.NoticeSettings.heartbeat_url_secret The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
+    carillon.v1.NoticeSettings.heartbeat_withheld_reason Output only. The reason why the leader sends no heartbeat, for example because schedules cannot fire. It is empty while heartbeats are sent.
     carillon.v1.NoticeSettings.mail_domain The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it, notifications to such a recipient wait.
+    carillon.v1.NoticeSettings.operators At most 16 email addresses and channels that are notified of the cluster's own problems, and of the alerts of jobs that have no recipients. The default is the channels that have `all_jobs`.
     carillon.v1.NoticeSettings.proxy The URL of a proxy for webhooks.
     carillon.v1.NoticeSettings.sender The sender's email address. It is required if `smtp_url` is set.
     carillon.v1.NoticeSettings.smtp_password_secret The name of the secret that holds the password for the mail server.
@@ -1727,10 +1785,14 @@ extension Comments {
     carillon.v1.NoticeSettings.trusted_certificates Certificates in PEM format that are trusted in addition to the system's certificate authorities.
     carillon.v1.NoticeSettings.version Output only. The version of the settings, which increases with each change.
     carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
+    carillon.v1.NotifyPolicy.after_failures Notify of a failure only when this many runs in a row have failed. Default: 1.
+    carillon.v1.NotifyPolicy.ignore_disabled Never notify that the job or one of its schedules has stayed disabled.	In a job file, this field declares that `enabled: false` is permanent.
     carillon.v1.NotifyPolicy.longer_than Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.	The job is then overdue, and RAN_TOO_LONG is sent.
     carillon.v1.NotifyPolicy.on Send only these kinds of notification. The kind `output` is an exception: if you list nothing else, it is sent in addition to the default kinds. Default: all except `output`.
-    carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: never.
+    carillon.v1.NotifyPolicy.once Notify once about each problem, without reminders.
+    carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: 24h.
     carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
+    carillon.v1.NotifyPolicy.stopped_for Notify when the job has been paused, disabled or frozen this long without an end time. Default: 7d.	The job is then stale, and NO_SUCCESS is sent.
     carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
     carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.
     carillon.v1.OpenSessionRequest.hello The description of the worker.
@@ -1768,15 +1830,18 @@ extension Comments {
     carillon.v1.Pause Records who paused, disabled or froze something, why, and until when.
     carillon.v1.Pause.author The principal that made the request.
     carillon.v1.Pause.note The reason that was given.
+    carillon.v1.Pause.permanent If true, the stop is meant to last, so the watchdog does not report it as forgotten.
     carillon.v1.Pause.start_time When the pause began.
     carillon.v1.Pause.until_time When the pause ends automatically. It is absent if the pause has no end.
     carillon.v1.PauseConsumerRequest.consumer The name of the consumer.
     carillon.v1.PauseConsumerRequest.note The reason for the pause.
     carillon.v1.PauseConsumerRequest.until_time When the consumer resumes automatically. If it is absent, the pause lasts until ResumeConsumer.
     carillon.v1.PauseQueueRequest.note The reason for the pause.
+    carillon.v1.PauseQueueRequest.permanent If true, the pause is meant to last, so the watchdog does not report it as forgotten. It cannot be combined with `until_time`.
     carillon.v1.PauseQueueRequest.queue The name of the queue.
     carillon.v1.PauseQueueRequest.until_time When the queue resumes automatically, at most 366 days from now. If it is absent, the pause lasts until ResumeQueue.
     carillon.v1.PauseScheduleRequest.note The reason for the pause.
+    carillon.v1.PauseScheduleRequest.permanent If true, the pause is meant to last, so the watchdog does not report it as forgotten. It cannot be combined with `until_time`.
     carillon.v1.PauseScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.PauseScheduleRequest.until_time When the schedule resumes automatically, at most 366 days from now. If it is absent, the pause lasts until ResumeSchedule.
     carillon.v1.Placement Selects the workers that may run an execution.
@@ -2249,6 +2314,7 @@ extension Comments {
     carillon.v1.Settings.redaction_rules At most 32 regular expressions for text that workers mask in the logs of all jobs.
     carillon.v1.Settings.result_bytes The maximum size of an execution's result in bytes, at most 3 MiB. The default is 1 MiB.
     carillon.v1.Settings.retention How long finished executions are kept. The limits on count and size apply to all jobs together. By default, completed executions are kept for 7 days, and others for 30 days.
+    carillon.v1.Settings.scheduled_dead_letters The maximum number of a job's scheduled runs that stay dead letters. When another one fails, the oldest is discarded. The default is 10. A cluster that was created before release 0.5.0 has the maximum of 1,000,000, which keeps them all. An update without a mask keeps the setting if this is 0.
     carillon.v1.Settings.schedules The maximum number of schedules. The default is 1,000,000.
     carillon.v1.Settings.session_ttl How long a worker may run its attempts without a confirmed renewal of its session, from 1 second to 10 minutes. The default is 10 seconds.
     carillon.v1.Settings.sessions The maximum number of worker sessions. The default is 10,000.
@@ -2264,6 +2330,14 @@ extension Comments {
     carillon.v1.SignInOptions.issuers The names of the issuers that have a client ID.
     carillon.v1.SignInRequest.secret_hash The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
     carillon.v1.SignInRequest.ticket If true, the call creates a ticket for a sign-in link instead. A ticket is valid for two minutes and for only one SignIn.
+    carillon.v1.Silence A period in which no alerts are sent about a job or a host. Exactly one of `job` and `host` must be set. A silence does not affect which jobs run.
+    carillon.v1.Silence.create_time Output only. When the silence was created.
+    carillon.v1.Silence.creator Output only. The principal that created the silence.
+    carillon.v1.Silence.host The name of the host to silence, including the problems that jobs have on that host. Forgetting the host ends the silence.
+    carillon.v1.Silence.id Output only. The unique ID of the silence.
+    carillon.v1.Silence.job The name of the job to silence. Deleting the job ends the silence.
+    carillon.v1.Silence.note The reason for the silence, at most 1,024 bytes.
+    carillon.v1.Silence.until_time When the silence ends, at most 366 days from now. Required.
     carillon.v1.Skip A range of consecutive scheduled runs that were skipped or missed for the same reason.
     carillon.v1.Skip.count The number of runs. It is not set for the reason PAUSED.
     carillon.v1.Skip.id The ID of the range, which BackfillSchedule accepts.

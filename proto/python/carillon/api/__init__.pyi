@@ -327,19 +327,28 @@ class NotifyPolicy(_Message):
     APPROVAL_WANTED: _b.int
     OUTPUT: _b.int
     WORKER_LOST: _b.int
+    CLUSTER: _b.int
     to: _containers.RepeatedScalarFieldContainer[_b.str]
     on: _containers.RepeatedScalarFieldContainer[_b.int]
     longer_than: _duration.Duration
     start_within: _duration.Duration
     success_within: _duration.Duration
+    stopped_for: _duration.Duration
+    ignore_disabled: _b.bool
     remind_every: _duration.Duration
+    after_failures: _b.int
+    once: _b.bool
     def __init__(_self, *,
         to: _t.Iterable[_b.str] | None = ...,
         on: _t.Iterable[_b.int | _b.str] | None = ...,
         longer_than: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         start_within: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         success_within: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        stopped_for: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        ignore_disabled: _b.bool | None = ...,
         remind_every: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        after_failures: _b.int | None = ...,
+        once: _b.bool | None = ...,
     ) -> None: ...
 class JobHealth(_Message):
     State: _Enum
@@ -360,6 +369,11 @@ class JobHealth(_Message):
     PAUSED: _b.int
     NO_RECENT_SUCCESS: _b.int
     STOP_FAILED: _b.int
+    SUCCESS_MISSING: _b.int
+    STOPPED: _b.int
+    PAUSE_IMPOSED: _b.int
+    HOST_LEFT_OUT: _b.int
+    WORK_SKIPPED: _b.int
     state: _b.int
     reason: _b.int
     message: _b.str
@@ -373,6 +387,7 @@ class JobHealth(_Message):
     detail: _b.str
     step: _b.str
     cause: _b.str
+    subject: _b.str
     def __init__(_self, *,
         state: _b.int | _b.str | None = ...,
         reason: _b.int | _b.str | None = ...,
@@ -387,6 +402,7 @@ class JobHealth(_Message):
         detail: _b.str | None = ...,
         step: _b.str | None = ...,
         cause: _b.str | None = ...,
+        subject: _b.str | None = ...,
     ) -> None: ...
 class LogPolicy(_Message):
     Overflow: _Enum
@@ -2005,11 +2021,13 @@ class Pause(_Message):
     author: _b.str
     start_time: _timestamp.Timestamp
     until_time: _timestamp.Timestamp
+    permanent: _b.bool
     def __init__(_self, *,
         note: _b.str | None = ...,
         author: _b.str | None = ...,
         start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        permanent: _b.bool | None = ...,
     ) -> None: ...
 class CreateScheduleRequest(_Message):
     schedule: _api.Schedule
@@ -2071,10 +2089,12 @@ class PauseScheduleRequest(_Message):
     schedule: _b.str
     note: _b.str
     until_time: _timestamp.Timestamp
+    permanent: _b.bool
     def __init__(_self, *,
         schedule: _b.str | None = ...,
         note: _b.str | None = ...,
         until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        permanent: _b.bool | None = ...,
     ) -> None: ...
 class ResumeScheduleRequest(_Message):
     schedule: _b.str
@@ -3195,10 +3215,12 @@ class PauseQueueRequest(_Message):
     queue: _b.str
     note: _b.str
     until_time: _timestamp.Timestamp
+    permanent: _b.bool
     def __init__(_self, *,
         queue: _b.str | None = ...,
         note: _b.str | None = ...,
         until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        permanent: _b.bool | None = ...,
     ) -> None: ...
 class ResumeQueueRequest(_Message):
     queue: _b.str
@@ -3356,12 +3378,14 @@ class FreezeRequest(_Message):
     note: _b.str
     until_time: _timestamp.Timestamp
     validate_only: _b.bool
+    permanent: _b.bool
     def __init__(_self, *,
         scope: _b.int | _b.str | None = ...,
         filter: _b.str | None = ...,
         note: _b.str | None = ...,
         until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         validate_only: _b.bool | None = ...,
+        permanent: _b.bool | None = ...,
     ) -> None: ...
 class FreezeRecord(_Message):
     id: _b.str
@@ -5061,10 +5085,12 @@ class DisableJobRequest(_Message):
     job: _b.str
     expected_version: _b.int
     note: _b.str
+    permanent: _b.bool
     def __init__(_self, *,
         job: _b.str | None = ...,
         expected_version: _b.int | None = ...,
         note: _b.str | None = ...,
+        permanent: _b.bool | None = ...,
     ) -> None: ...
 class ExecuteJobRequest(_Message):
     job: _b.str
@@ -5195,8 +5221,10 @@ class SaveSnapshotResponse(_Message):
     ) -> None: ...
 class DiagnoseRequest(_Message):
     node: _b.str
+    local: _b.bool
     def __init__(_self, *,
         node: _b.str | None = ...,
+        local: _b.bool | None = ...,
     ) -> None: ...
 class DiagnoseResponse(_Message):
     Verdict: _Enum
@@ -5210,6 +5238,7 @@ class DiagnoseResponse(_Message):
     finding: _b.str
     remedy: _b.str
     measured: _duration.Duration
+    advisory: _b.bool
     def __init__(_self, *,
         node: _b.str | None = ...,
         check: _b.str | None = ...,
@@ -5217,6 +5246,7 @@ class DiagnoseResponse(_Message):
         finding: _b.str | None = ...,
         remedy: _b.str | None = ...,
         measured: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        advisory: _b.bool | None = ...,
     ) -> None: ...
 class SetLogLevelRequest(_Message):
     level: _b.str
@@ -5508,10 +5538,12 @@ class DisableModuleRequest(_Message):
     module: _b.str
     expected_version: _b.int
     note: _b.str
+    permanent: _b.bool
     def __init__(_self, *,
         module: _b.str | None = ...,
         expected_version: _b.int | None = ...,
         note: _b.str | None = ...,
+        permanent: _b.bool | None = ...,
     ) -> None: ...
 class RollbackModuleRequest(_Message):
     module: _b.str
@@ -5596,8 +5628,11 @@ class NoticeSettings(_Message):
     heartbeat_url: _b.str
     heartbeat_url_secret: _b.str
     heartbeat_interval: _duration.Duration
+    deleted_channels: _containers.RepeatedScalarFieldContainer[_b.str]
     heartbeat_success_time: _timestamp.Timestamp
     heartbeat_error: _b.str
+    heartbeat_withheld_reason: _b.str
+    operators: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         version: _b.int | None = ...,
         smtp_url: _b.str | None = ...,
@@ -5615,8 +5650,11 @@ class NoticeSettings(_Message):
         heartbeat_url: _b.str | None = ...,
         heartbeat_url_secret: _b.str | None = ...,
         heartbeat_interval: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        deleted_channels: _t.Iterable[_b.str] | None = ...,
         heartbeat_success_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         heartbeat_error: _b.str | None = ...,
+        heartbeat_withheld_reason: _b.str | None = ...,
+        operators: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class NoticeChannel(_Message):
     Format: _Enum
@@ -5639,6 +5677,7 @@ class NoticeChannel(_Message):
     header_secrets: _t.MutableMapping[_b.str, _b.str]
     body_template: _b.str
     separate: _b.bool
+    used_by: _containers.RepeatedScalarFieldContainer[_b.str]
     create_time: _timestamp.Timestamp
     update_time: _timestamp.Timestamp
     creator: _b.str
@@ -5660,6 +5699,7 @@ class NoticeChannel(_Message):
         header_secrets: _t.Mapping[_b.str, _b.str] | None = ...,
         body_template: _b.str | None = ...,
         separate: _b.bool | None = ...,
+        used_by: _t.Iterable[_b.str] | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
@@ -5701,6 +5741,7 @@ class JobNotice(_Message):
     job_id: _b.str
     shortened: _b.bool
     changes: _api.ExecutionChanges
+    incident: _api.NoticeIncident
     def __init__(_self, *,
         id: _b.str | None = ...,
         kind: _b.int | _b.str | None = ...,
@@ -5729,6 +5770,28 @@ class JobNotice(_Message):
         job_id: _b.str | None = ...,
         shortened: _b.bool | None = ...,
         changes: _api.ExecutionChanges | _b.dict[_b.str, _t.Any] | None = ...,
+        incident: _api.NoticeIncident | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class NoticeIncident(_Message):
+    id: _b.str
+    start_time: _timestamp.Timestamp
+    job_count: _b.int
+    flapping: _b.bool
+    finding: _b.str
+    next_step: _b.str
+    severe: _b.bool
+    after_silence: _b.bool
+    paused_schedule: _b.str
+    def __init__(_self, *,
+        id: _b.str | None = ...,
+        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        job_count: _b.int | None = ...,
+        flapping: _b.bool | None = ...,
+        finding: _b.str | None = ...,
+        next_step: _b.str | None = ...,
+        severe: _b.bool | None = ...,
+        after_silence: _b.bool | None = ...,
+        paused_schedule: _b.str | None = ...,
     ) -> None: ...
 class GetNoticeSettingsRequest(_Message):
     def __init__(_self
@@ -5831,6 +5894,109 @@ class TestNoticeResponse(_Message):
     message_id: _b.str
     def __init__(_self, *,
         message_id: _b.str | None = ...,
+    ) -> None: ...
+class Incident(_Message):
+    id: _b.str
+    job: _b.str
+    host: _b.str
+    check: _b.str
+    summary: _b.str
+    next_step: _b.str
+    jobs: _containers.RepeatedScalarFieldContainer[_b.str]
+    job_count: _b.int
+    start_time: _timestamp.Timestamp
+    acknowledge_time: _timestamp.Timestamp
+    acknowledged_by: _b.str
+    note: _b.str
+    silence_end_time: _timestamp.Timestamp
+    def __init__(_self, *,
+        id: _b.str | None = ...,
+        job: _b.str | None = ...,
+        host: _b.str | None = ...,
+        check: _b.str | None = ...,
+        summary: _b.str | None = ...,
+        next_step: _b.str | None = ...,
+        jobs: _t.Iterable[_b.str] | None = ...,
+        job_count: _b.int | None = ...,
+        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        acknowledge_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        acknowledged_by: _b.str | None = ...,
+        note: _b.str | None = ...,
+        silence_end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class Silence(_Message):
+    id: _b.str
+    job: _b.str
+    host: _b.str
+    until_time: _timestamp.Timestamp
+    note: _b.str
+    create_time: _timestamp.Timestamp
+    creator: _b.str
+    def __init__(_self, *,
+        id: _b.str | None = ...,
+        job: _b.str | None = ...,
+        host: _b.str | None = ...,
+        until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        note: _b.str | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        creator: _b.str | None = ...,
+    ) -> None: ...
+class ListIncidentsRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    job: _b.str
+    host: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        job: _b.str | None = ...,
+        host: _b.str | None = ...,
+    ) -> None: ...
+class ListIncidentsResponse(_Message):
+    incidents: _containers.RepeatedCompositeFieldContainer[_api.Incident]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        incidents: _t.Iterable[_api.Incident | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class AcknowledgeIncidentRequest(_Message):
+    incident: _b.str
+    note: _b.str
+    undo: _b.bool
+    def __init__(_self, *,
+        incident: _b.str | None = ...,
+        note: _b.str | None = ...,
+        undo: _b.bool | None = ...,
+    ) -> None: ...
+class CreateSilenceRequest(_Message):
+    silence: _api.Silence
+    validate_only: _b.bool
+    def __init__(_self, *,
+        silence: _api.Silence | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class ListSilencesRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    job: _b.str
+    host: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        job: _b.str | None = ...,
+        host: _b.str | None = ...,
+    ) -> None: ...
+class ListSilencesResponse(_Message):
+    silences: _containers.RepeatedCompositeFieldContainer[_api.Silence]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        silences: _t.Iterable[_api.Silence | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class DeleteSilenceRequest(_Message):
+    silence: _b.str
+    def __init__(_self, *,
+        silence: _b.str | None = ...,
     ) -> None: ...
 
 # carillon/v1/secrets.proto
@@ -6030,6 +6196,7 @@ class Settings(_Message):
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
     no_default_masking: _b.bool
     confine_roles: _b.bool
+    scheduled_dead_letters: _b.int
     def __init__(_self, *,
         version: _b.int | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -6061,6 +6228,7 @@ class Settings(_Message):
         warnings: _t.Iterable[_b.str] | None = ...,
         no_default_masking: _b.bool | None = ...,
         confine_roles: _b.bool | None = ...,
+        scheduled_dead_letters: _b.int | None = ...,
     ) -> None: ...
 class GetSettingsRequest(_Message):
     def __init__(_self
@@ -6379,6 +6547,11 @@ class NoticeService:
     ListNotices: _Method[ListNoticesRequest, ListNoticesResponse]
     DiscardNotices: _Method[DiscardNoticesRequest, DiscardNoticesResponse]
     TestNotice: _Method[TestNoticeRequest, TestNoticeResponse]
+    ListIncidents: _Method[ListIncidentsRequest, ListIncidentsResponse]
+    AcknowledgeIncident: _Method[AcknowledgeIncidentRequest, Incident]
+    CreateSilence: _Method[CreateSilenceRequest, Silence]
+    ListSilences: _Method[ListSilencesRequest, ListSilencesResponse]
+    DeleteSilence: _Method[DeleteSilenceRequest, _empty.Empty]
 
 class SecretService:
     CreateSecret: _Method[CreateSecretRequest, Secret]

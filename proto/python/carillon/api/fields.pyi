@@ -221,7 +221,11 @@ NotifyPolicyFields = _t.TypedDict("NotifyPolicyFields", {
     "longer_than": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
     "start_within": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
     "success_within": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "stopped_for": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "ignore_disabled": "bool | None",
     "remind_every": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "after_failures": "int | None",
+    "once": "bool | None",
 }, total=False)
 FlowStepFields = _t.TypedDict("FlowStepFields", {
     "name": "str | None",

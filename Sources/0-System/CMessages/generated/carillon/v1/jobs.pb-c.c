@@ -3320,7 +3320,7 @@ const ProtobufCMessageDescriptor carillon__v1__enable_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__enable_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__disable_job_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__disable_job_request__field_descriptors[4] =
 {
   {
     "job",
@@ -3358,16 +3358,29 @@ static const ProtobufCFieldDescriptor carillon__v1__disable_job_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "permanent",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DisableJobRequest, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__disable_job_request__field_indices_by_name[] = {
   1,   /* field[1] = expected_version */
   0,   /* field[0] = job */
   2,   /* field[2] = note */
+  3,   /* field[3] = permanent */
 };
 static const ProtobufCIntRange carillon__v1__disable_job_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__disable_job_request__descriptor =
 {
@@ -3377,7 +3390,7 @@ const ProtobufCMessageDescriptor carillon__v1__disable_job_request__descriptor =
   "Carillon__V1__DisableJobRequest",
   "carillon.v1",
   sizeof(Carillon__V1__DisableJobRequest),
-  3,
+  4,
   carillon__v1__disable_job_request__field_descriptors,
   carillon__v1__disable_job_request__field_indices_by_name,
   1,  carillon__v1__disable_job_request__number_ranges,

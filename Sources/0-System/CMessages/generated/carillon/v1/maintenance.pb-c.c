@@ -504,7 +504,7 @@ const ProtobufCMessageDescriptor carillon__v1__save_snapshot_response__descripto
   (ProtobufCMessageInit) carillon__v1__save_snapshot_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__diagnose_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__diagnose_request__field_descriptors[2] =
 {
   {
     "node",
@@ -518,14 +518,27 @@ static const ProtobufCFieldDescriptor carillon__v1__diagnose_request__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "local",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DiagnoseRequest, local),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__diagnose_request__field_indices_by_name[] = {
+  1,   /* field[1] = local */
   0,   /* field[0] = node */
 };
 static const ProtobufCIntRange carillon__v1__diagnose_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__diagnose_request__descriptor =
 {
@@ -535,7 +548,7 @@ const ProtobufCMessageDescriptor carillon__v1__diagnose_request__descriptor =
   "Carillon__V1__DiagnoseRequest",
   "carillon.v1",
   sizeof(Carillon__V1__DiagnoseRequest),
-  1,
+  2,
   carillon__v1__diagnose_request__field_descriptors,
   carillon__v1__diagnose_request__field_indices_by_name,
   1,  carillon__v1__diagnose_request__number_ranges,
@@ -574,7 +587,7 @@ const ProtobufCEnumDescriptor carillon__v1__diagnose_response__verdict__descript
   carillon__v1__diagnose_response__verdict__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__diagnose_response__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__diagnose_response__field_descriptors[7] =
 {
   {
     "node",
@@ -648,8 +661,21 @@ static const ProtobufCFieldDescriptor carillon__v1__diagnose_response__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "advisory",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DiagnoseResponse, advisory),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__diagnose_response__field_indices_by_name[] = {
+  6,   /* field[6] = advisory */
   1,   /* field[1] = check */
   3,   /* field[3] = finding */
   5,   /* field[5] = measured */
@@ -660,7 +686,7 @@ static const unsigned carillon__v1__diagnose_response__field_indices_by_name[] =
 static const ProtobufCIntRange carillon__v1__diagnose_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__diagnose_response__descriptor =
 {
@@ -670,7 +696,7 @@ const ProtobufCMessageDescriptor carillon__v1__diagnose_response__descriptor =
   "Carillon__V1__DiagnoseResponse",
   "carillon.v1",
   sizeof(Carillon__V1__DiagnoseResponse),
-  6,
+  7,
   carillon__v1__diagnose_response__field_descriptors,
   carillon__v1__diagnose_response__field_indices_by_name,
   1,  carillon__v1__diagnose_response__number_ranges,

@@ -2095,7 +2095,7 @@ const ProtobufCMessageDescriptor carillon__v1__enable_module_request__descriptor
   (ProtobufCMessageInit) carillon__v1__enable_module_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__disable_module_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__disable_module_request__field_descriptors[4] =
 {
   {
     "module",
@@ -2133,16 +2133,29 @@ static const ProtobufCFieldDescriptor carillon__v1__disable_module_request__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "permanent",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DisableModuleRequest, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__disable_module_request__field_indices_by_name[] = {
   1,   /* field[1] = expected_version */
   0,   /* field[0] = module */
   2,   /* field[2] = note */
+  3,   /* field[3] = permanent */
 };
 static const ProtobufCIntRange carillon__v1__disable_module_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__disable_module_request__descriptor =
 {
@@ -2152,7 +2165,7 @@ const ProtobufCMessageDescriptor carillon__v1__disable_module_request__descripto
   "Carillon__V1__DisableModuleRequest",
   "carillon.v1",
   sizeof(Carillon__V1__DisableModuleRequest),
-  3,
+  4,
   carillon__v1__disable_module_request__field_descriptors,
   carillon__v1__disable_module_request__field_indices_by_name,
   1,  carillon__v1__disable_module_request__number_ranges,

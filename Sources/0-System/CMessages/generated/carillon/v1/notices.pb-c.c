@@ -37,6 +37,12 @@ void   carillon__v1__job_notice__init
   static const Carillon__V1__JobNotice init_value = CARILLON__V1__JOB_NOTICE__INIT;
   *message = init_value;
 }
+void   carillon__v1__notice_incident__init
+                     (Carillon__V1__NoticeIncident         *message)
+{
+  static const Carillon__V1__NoticeIncident init_value = CARILLON__V1__NOTICE_INCIDENT__INIT;
+  *message = init_value;
+}
 void   carillon__v1__get_notice_settings_request__init
                      (Carillon__V1__GetNoticeSettingsRequest         *message)
 {
@@ -121,7 +127,61 @@ void   carillon__v1__test_notice_response__init
   static const Carillon__V1__TestNoticeResponse init_value = CARILLON__V1__TEST_NOTICE_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[18] =
+void   carillon__v1__incident__init
+                     (Carillon__V1__Incident         *message)
+{
+  static const Carillon__V1__Incident init_value = CARILLON__V1__INCIDENT__INIT;
+  *message = init_value;
+}
+void   carillon__v1__silence__init
+                     (Carillon__V1__Silence         *message)
+{
+  static const Carillon__V1__Silence init_value = CARILLON__V1__SILENCE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_incidents_request__init
+                     (Carillon__V1__ListIncidentsRequest         *message)
+{
+  static const Carillon__V1__ListIncidentsRequest init_value = CARILLON__V1__LIST_INCIDENTS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_incidents_response__init
+                     (Carillon__V1__ListIncidentsResponse         *message)
+{
+  static const Carillon__V1__ListIncidentsResponse init_value = CARILLON__V1__LIST_INCIDENTS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__acknowledge_incident_request__init
+                     (Carillon__V1__AcknowledgeIncidentRequest         *message)
+{
+  static const Carillon__V1__AcknowledgeIncidentRequest init_value = CARILLON__V1__ACKNOWLEDGE_INCIDENT_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__create_silence_request__init
+                     (Carillon__V1__CreateSilenceRequest         *message)
+{
+  static const Carillon__V1__CreateSilenceRequest init_value = CARILLON__V1__CREATE_SILENCE_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_silences_request__init
+                     (Carillon__V1__ListSilencesRequest         *message)
+{
+  static const Carillon__V1__ListSilencesRequest init_value = CARILLON__V1__LIST_SILENCES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_silences_response__init
+                     (Carillon__V1__ListSilencesResponse         *message)
+{
+  static const Carillon__V1__ListSilencesResponse init_value = CARILLON__V1__LIST_SILENCES_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__delete_silence_request__init
+                     (Carillon__V1__DeleteSilenceRequest         *message)
+{
+  static const Carillon__V1__DeleteSilenceRequest init_value = CARILLON__V1__DELETE_SILENCE_REQUEST__INIT;
+  *message = init_value;
+}
+static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[21] =
 {
   {
     "version",
@@ -339,18 +399,57 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "heartbeat_withheld_reason",
+    25,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, heartbeat_withheld_reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "operators",
+    26,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__NoticeSettings, n_operators),
+    offsetof(Carillon__V1__NoticeSettings, operators),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "deleted_channels",
+    40,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__NoticeSettings, n_deleted_channels),
+    offsetof(Carillon__V1__NoticeSettings, deleted_channels),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   8,   /* field[8] = allow_plaintext */
   5,   /* field[5] = allowed_hosts */
   6,   /* field[6] = console_url */
+  20,   /* field[20] = deleted_channels */
   7,   /* field[7] = digest_window */
   17,   /* field[17] = heartbeat_error */
   15,   /* field[15] = heartbeat_interval */
   16,   /* field[16] = heartbeat_success_time */
   13,   /* field[13] = heartbeat_url */
   14,   /* field[14] = heartbeat_url_secret */
+  18,   /* field[18] = heartbeat_withheld_reason */
   12,   /* field[12] = mail_domain */
+  19,   /* field[19] = operators */
   10,   /* field[10] = proxy */
   2,   /* field[2] = sender */
   4,   /* field[4] = smtp_password_secret */
@@ -360,11 +459,12 @@ static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   9,   /* field[9] = trusted_certificates */
   0,   /* field[0] = version */
 };
-static const ProtobufCIntRange carillon__v1__notice_settings__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__notice_settings__number_ranges[3 + 1] =
 {
   { 3, 0 },
   { 20, 13 },
-  { 0, 18 }
+  { 40, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
 {
@@ -374,10 +474,10 @@ const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
   "Carillon__V1__NoticeSettings",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeSettings),
-  18,
+  21,
   carillon__v1__notice_settings__field_descriptors,
   carillon__v1__notice_settings__field_indices_by_name,
-  2,  carillon__v1__notice_settings__number_ranges,
+  3,  carillon__v1__notice_settings__number_ranges,
   (ProtobufCMessageInit) carillon__v1__notice_settings__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -513,7 +613,7 @@ const ProtobufCEnumDescriptor carillon__v1__notice_channel__format__descriptor =
   carillon__v1__notice_channel__format__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descriptors[20] =
+static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descriptors[21] =
 {
   {
     "name",
@@ -755,6 +855,18 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_channel__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "used_by",
+    30,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__NoticeChannel, n_used_by),
+    offsetof(Carillon__V1__NoticeChannel, used_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notice_channel__field_indices_by_name[] = {
   4,   /* field[4] = addresses */
@@ -775,14 +887,16 @@ static const unsigned carillon__v1__notice_channel__field_indices_by_name[] = {
   16,   /* field[16] = update_time */
   5,   /* field[5] = url */
   6,   /* field[6] = url_secret */
+  20,   /* field[20] = used_by */
   2,   /* field[2] = version */
   18,   /* field[18] = warnings */
 };
-static const ProtobufCIntRange carillon__v1__notice_channel__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__notice_channel__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 19, 17 },
-  { 0, 20 }
+  { 30, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_channel__descriptor =
 {
@@ -792,10 +906,10 @@ const ProtobufCMessageDescriptor carillon__v1__notice_channel__descriptor =
   "Carillon__V1__NoticeChannel",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeChannel),
-  20,
+  21,
   carillon__v1__notice_channel__field_descriptors,
   carillon__v1__notice_channel__field_indices_by_name,
-  2,  carillon__v1__notice_channel__number_ranges,
+  3,  carillon__v1__notice_channel__number_ranges,
   (ProtobufCMessageInit) carillon__v1__notice_channel__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -837,7 +951,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_notice__state__descriptor =
   carillon__v1__job_notice__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[27] =
+static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[28] =
 {
   {
     "id",
@@ -1163,6 +1277,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "incident",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobNotice, incident),
+    &carillon__v1__notice_incident__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   8,   /* field[8] = attempt */
@@ -1176,6 +1302,7 @@ static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   15,   /* field[15] = health */
   9,   /* field[9] = host */
   0,   /* field[0] = id */
+  27,   /* field[27] = incident */
   2,   /* field[2] = job */
   24,   /* field[24] = job_id */
   1,   /* field[1] = kind */
@@ -1197,7 +1324,7 @@ static const ProtobufCIntRange carillon__v1__job_notice__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 20, 17 },
-  { 0, 27 }
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
 {
@@ -1207,11 +1334,153 @@ const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
   "Carillon__V1__JobNotice",
   "carillon.v1",
   sizeof(Carillon__V1__JobNotice),
-  27,
+  28,
   carillon__v1__job_notice__field_descriptors,
   carillon__v1__job_notice__field_indices_by_name,
   2,  carillon__v1__job_notice__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job_notice__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__notice_incident__field_descriptors[9] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job_count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, job_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flapping",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, flapping),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "finding",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, finding),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_step",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, next_step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "severe",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, severe),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after_silence",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, after_silence),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "paused_schedule",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, paused_schedule),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__notice_incident__field_indices_by_name[] = {
+  7,   /* field[7] = after_silence */
+  4,   /* field[4] = finding */
+  3,   /* field[3] = flapping */
+  0,   /* field[0] = id */
+  2,   /* field[2] = job_count */
+  5,   /* field[5] = next_step */
+  8,   /* field[8] = paused_schedule */
+  6,   /* field[6] = severe */
+  1,   /* field[1] = start_time */
+};
+static const ProtobufCIntRange carillon__v1__notice_incident__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 9 }
+};
+const ProtobufCMessageDescriptor carillon__v1__notice_incident__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.NoticeIncident",
+  "NoticeIncident",
+  "Carillon__V1__NoticeIncident",
+  "carillon.v1",
+  sizeof(Carillon__V1__NoticeIncident),
+  9,
+  carillon__v1__notice_incident__field_descriptors,
+  carillon__v1__notice_incident__field_indices_by_name,
+  1,  carillon__v1__notice_incident__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__notice_incident__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define carillon__v1__get_notice_settings_request__field_descriptors NULL
@@ -1945,5 +2214,727 @@ const ProtobufCMessageDescriptor carillon__v1__test_notice_response__descriptor 
   carillon__v1__test_notice_response__field_indices_by_name,
   1,  carillon__v1__test_notice_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__test_notice_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__incident__field_descriptors[13] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "check",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, check),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "summary",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, summary),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_step",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, next_step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "jobs",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Incident, n_jobs),
+    offsetof(Carillon__V1__Incident, jobs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job_count",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, job_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "acknowledge_time",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, acknowledge_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "acknowledged_by",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, acknowledged_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "silence_end_time",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Incident, silence_end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__incident__field_indices_by_name[] = {
+  9,   /* field[9] = acknowledge_time */
+  10,   /* field[10] = acknowledged_by */
+  3,   /* field[3] = check */
+  2,   /* field[2] = host */
+  0,   /* field[0] = id */
+  1,   /* field[1] = job */
+  7,   /* field[7] = job_count */
+  6,   /* field[6] = jobs */
+  5,   /* field[5] = next_step */
+  11,   /* field[11] = note */
+  12,   /* field[12] = silence_end_time */
+  8,   /* field[8] = start_time */
+  4,   /* field[4] = summary */
+};
+static const ProtobufCIntRange carillon__v1__incident__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 13 }
+};
+const ProtobufCMessageDescriptor carillon__v1__incident__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Incident",
+  "Incident",
+  "Carillon__V1__Incident",
+  "carillon.v1",
+  sizeof(Carillon__V1__Incident),
+  13,
+  carillon__v1__incident__field_descriptors,
+  carillon__v1__incident__field_indices_by_name,
+  1,  carillon__v1__incident__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__incident__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__silence__field_descriptors[7] =
+{
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "until_time",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, until_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "create_time",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, create_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "creator",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Silence, creator),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__silence__field_indices_by_name[] = {
+  5,   /* field[5] = create_time */
+  6,   /* field[6] = creator */
+  2,   /* field[2] = host */
+  0,   /* field[0] = id */
+  1,   /* field[1] = job */
+  4,   /* field[4] = note */
+  3,   /* field[3] = until_time */
+};
+static const ProtobufCIntRange carillon__v1__silence__number_ranges[4 + 1] =
+{
+  { 2, 0 },
+  { 4, 1 },
+  { 16, 5 },
+  { 19, 6 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__silence__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Silence",
+  "Silence",
+  "Carillon__V1__Silence",
+  "carillon.v1",
+  sizeof(Carillon__V1__Silence),
+  7,
+  carillon__v1__silence__field_descriptors,
+  carillon__v1__silence__field_indices_by_name,
+  4,  carillon__v1__silence__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__silence__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_incidents_request__field_descriptors[4] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIncidentsRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIncidentsRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIncidentsRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIncidentsRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_incidents_request__field_indices_by_name[] = {
+  3,   /* field[3] = host */
+  2,   /* field[2] = job */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_incidents_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_incidents_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListIncidentsRequest",
+  "ListIncidentsRequest",
+  "Carillon__V1__ListIncidentsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListIncidentsRequest),
+  4,
+  carillon__v1__list_incidents_request__field_descriptors,
+  carillon__v1__list_incidents_request__field_indices_by_name,
+  1,  carillon__v1__list_incidents_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_incidents_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_incidents_response__field_descriptors[2] =
+{
+  {
+    "incidents",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListIncidentsResponse, n_incidents),
+    offsetof(Carillon__V1__ListIncidentsResponse, incidents),
+    &carillon__v1__incident__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListIncidentsResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_incidents_response__field_indices_by_name[] = {
+  0,   /* field[0] = incidents */
+  1,   /* field[1] = next_page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_incidents_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_incidents_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListIncidentsResponse",
+  "ListIncidentsResponse",
+  "Carillon__V1__ListIncidentsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListIncidentsResponse),
+  2,
+  carillon__v1__list_incidents_response__field_descriptors,
+  carillon__v1__list_incidents_response__field_indices_by_name,
+  1,  carillon__v1__list_incidents_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_incidents_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__acknowledge_incident_request__field_descriptors[3] =
+{
+  {
+    "incident",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AcknowledgeIncidentRequest, incident),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AcknowledgeIncidentRequest, note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "undo",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AcknowledgeIncidentRequest, undo),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__acknowledge_incident_request__field_indices_by_name[] = {
+  0,   /* field[0] = incident */
+  1,   /* field[1] = note */
+  2,   /* field[2] = undo */
+};
+static const ProtobufCIntRange carillon__v1__acknowledge_incident_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__acknowledge_incident_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AcknowledgeIncidentRequest",
+  "AcknowledgeIncidentRequest",
+  "Carillon__V1__AcknowledgeIncidentRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__AcknowledgeIncidentRequest),
+  3,
+  carillon__v1__acknowledge_incident_request__field_descriptors,
+  carillon__v1__acknowledge_incident_request__field_indices_by_name,
+  1,  carillon__v1__acknowledge_incident_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__acknowledge_incident_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__create_silence_request__field_descriptors[2] =
+{
+  {
+    "silence",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateSilenceRequest, silence),
+    &carillon__v1__silence__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateSilenceRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__create_silence_request__field_indices_by_name[] = {
+  0,   /* field[0] = silence */
+  1,   /* field[1] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__create_silence_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__create_silence_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CreateSilenceRequest",
+  "CreateSilenceRequest",
+  "Carillon__V1__CreateSilenceRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CreateSilenceRequest),
+  2,
+  carillon__v1__create_silence_request__field_descriptors,
+  carillon__v1__create_silence_request__field_indices_by_name,
+  1,  carillon__v1__create_silence_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__create_silence_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_silences_request__field_descriptors[4] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListSilencesRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListSilencesRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListSilencesRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListSilencesRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_silences_request__field_indices_by_name[] = {
+  3,   /* field[3] = host */
+  2,   /* field[2] = job */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_silences_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_silences_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListSilencesRequest",
+  "ListSilencesRequest",
+  "Carillon__V1__ListSilencesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListSilencesRequest),
+  4,
+  carillon__v1__list_silences_request__field_descriptors,
+  carillon__v1__list_silences_request__field_indices_by_name,
+  1,  carillon__v1__list_silences_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_silences_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_silences_response__field_descriptors[2] =
+{
+  {
+    "silences",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListSilencesResponse, n_silences),
+    offsetof(Carillon__V1__ListSilencesResponse, silences),
+    &carillon__v1__silence__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListSilencesResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_silences_response__field_indices_by_name[] = {
+  1,   /* field[1] = next_page_token */
+  0,   /* field[0] = silences */
+};
+static const ProtobufCIntRange carillon__v1__list_silences_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_silences_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListSilencesResponse",
+  "ListSilencesResponse",
+  "Carillon__V1__ListSilencesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListSilencesResponse),
+  2,
+  carillon__v1__list_silences_response__field_descriptors,
+  carillon__v1__list_silences_response__field_indices_by_name,
+  1,  carillon__v1__list_silences_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_silences_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__delete_silence_request__field_descriptors[1] =
+{
+  {
+    "silence",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteSilenceRequest, silence),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__delete_silence_request__field_indices_by_name[] = {
+  0,   /* field[0] = silence */
+};
+static const ProtobufCIntRange carillon__v1__delete_silence_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__delete_silence_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DeleteSilenceRequest",
+  "DeleteSilenceRequest",
+  "Carillon__V1__DeleteSilenceRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__DeleteSilenceRequest),
+  1,
+  carillon__v1__delete_silence_request__field_descriptors,
+  carillon__v1__delete_silence_request__field_indices_by_name,
+  1,  carillon__v1__delete_silence_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__delete_silence_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -968,7 +968,7 @@ const ProtobufCMessageDescriptor carillon__v1__update_queue_request__descriptor 
   (ProtobufCMessageInit) carillon__v1__update_queue_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__pause_queue_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__pause_queue_request__field_descriptors[4] =
 {
   {
     "queue",
@@ -1006,16 +1006,29 @@ static const ProtobufCFieldDescriptor carillon__v1__pause_queue_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "permanent",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PauseQueueRequest, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__pause_queue_request__field_indices_by_name[] = {
   1,   /* field[1] = note */
+  3,   /* field[3] = permanent */
   0,   /* field[0] = queue */
   2,   /* field[2] = until_time */
 };
 static const ProtobufCIntRange carillon__v1__pause_queue_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__pause_queue_request__descriptor =
 {
@@ -1025,7 +1038,7 @@ const ProtobufCMessageDescriptor carillon__v1__pause_queue_request__descriptor =
   "Carillon__V1__PauseQueueRequest",
   "carillon.v1",
   sizeof(Carillon__V1__PauseQueueRequest),
-  3,
+  4,
   carillon__v1__pause_queue_request__field_descriptors,
   carillon__v1__pause_queue_request__field_indices_by_name,
   1,  carillon__v1__pause_queue_request__number_ranges,
@@ -2132,7 +2145,7 @@ const ProtobufCEnumDescriptor carillon__v1__freeze_request__scope__descriptor =
   carillon__v1__freeze_request__scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__freeze_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__freeze_request__field_descriptors[6] =
 {
   {
     "scope",
@@ -2194,10 +2207,23 @@ static const ProtobufCFieldDescriptor carillon__v1__freeze_request__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "permanent",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FreezeRequest, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__freeze_request__field_indices_by_name[] = {
   1,   /* field[1] = filter */
   2,   /* field[2] = note */
+  5,   /* field[5] = permanent */
   0,   /* field[0] = scope */
   3,   /* field[3] = until_time */
   4,   /* field[4] = validate_only */
@@ -2205,7 +2231,7 @@ static const unsigned carillon__v1__freeze_request__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__freeze_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__freeze_request__descriptor =
 {
@@ -2215,7 +2241,7 @@ const ProtobufCMessageDescriptor carillon__v1__freeze_request__descriptor =
   "Carillon__V1__FreezeRequest",
   "carillon.v1",
   sizeof(Carillon__V1__FreezeRequest),
-  5,
+  6,
   carillon__v1__freeze_request__field_descriptors,
   carillon__v1__freeze_request__field_indices_by_name,
   1,  carillon__v1__freeze_request__number_ranges,

@@ -1094,7 +1094,7 @@ const ProtobufCMessageDescriptor carillon__v1__interval__descriptor =
   (ProtobufCMessageInit) carillon__v1__interval__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__pause__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__pause__field_descriptors[5] =
 {
   {
     "note",
@@ -1144,17 +1144,30 @@ static const ProtobufCFieldDescriptor carillon__v1__pause__field_descriptors[4] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "permanent",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Pause, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__pause__field_indices_by_name[] = {
   1,   /* field[1] = author */
   0,   /* field[0] = note */
+  4,   /* field[4] = permanent */
   2,   /* field[2] = start_time */
   3,   /* field[3] = until_time */
 };
 static const ProtobufCIntRange carillon__v1__pause__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__pause__descriptor =
 {
@@ -1164,7 +1177,7 @@ const ProtobufCMessageDescriptor carillon__v1__pause__descriptor =
   "Carillon__V1__Pause",
   "carillon.v1",
   sizeof(Carillon__V1__Pause),
-  4,
+  5,
   carillon__v1__pause__field_descriptors,
   carillon__v1__pause__field_indices_by_name,
   1,  carillon__v1__pause__number_ranges,
@@ -1568,7 +1581,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_schedule_request__descript
   (ProtobufCMessageInit) carillon__v1__delete_schedule_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__pause_schedule_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__pause_schedule_request__field_descriptors[4] =
 {
   {
     "schedule",
@@ -1606,16 +1619,29 @@ static const ProtobufCFieldDescriptor carillon__v1__pause_schedule_request__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "permanent",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PauseScheduleRequest, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__pause_schedule_request__field_indices_by_name[] = {
   1,   /* field[1] = note */
+  3,   /* field[3] = permanent */
   0,   /* field[0] = schedule */
   2,   /* field[2] = until_time */
 };
 static const ProtobufCIntRange carillon__v1__pause_schedule_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__pause_schedule_request__descriptor =
 {
@@ -1625,7 +1651,7 @@ const ProtobufCMessageDescriptor carillon__v1__pause_schedule_request__descripto
   "Carillon__V1__PauseScheduleRequest",
   "carillon.v1",
   sizeof(Carillon__V1__PauseScheduleRequest),
-  3,
+  4,
   carillon__v1__pause_schedule_request__field_descriptors,
   carillon__v1__pause_schedule_request__field_indices_by_name,
   1,  carillon__v1__pause_schedule_request__number_ranges,

@@ -37,7 +37,7 @@ void   carillon__v1__list_settings_history_response__init
   static const Carillon__V1__ListSettingsHistoryResponse init_value = CARILLON__V1__LIST_SETTINGS_HISTORY_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[44] =
+static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[45] =
 {
   {
     "version",
@@ -567,6 +567,18 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "scheduled_dead_letters",
+    45,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Settings, scheduled_dead_letters),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   23,   /* field[23] = attempt_timeout */
@@ -607,6 +619,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   38,   /* field[38] = redaction_rules */
   4,   /* field[4] = result_bytes */
   26,   /* field[26] = retention */
+  44,   /* field[44] = scheduled_dead_letters */
   19,   /* field[19] = schedules */
   21,   /* field[21] = session_ttl */
   18,   /* field[18] = sessions */
@@ -617,7 +630,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__settings__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 44 }
+  { 0, 45 }
 };
 const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
 {
@@ -627,7 +640,7 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   "Carillon__V1__Settings",
   "carillon.v1",
   sizeof(Carillon__V1__Settings),
-  44,
+  45,
   carillon__v1__settings__field_descriptors,
   carillon__v1__settings__field_indices_by_name,
   1,  carillon__v1__settings__number_ranges,

@@ -1925,7 +1925,7 @@ const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor =
   (ProtobufCMessageInit) carillon__v1__masking_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[9] =
+static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[10] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED", 0 },
   { "FAILED", "CARILLON__V1__NOTIFY_POLICY__KIND__FAILED", 1 },
@@ -1936,13 +1936,15 @@ static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_b
   { "APPROVAL_WANTED", "CARILLON__V1__NOTIFY_POLICY__KIND__APPROVAL_WANTED", 6 },
   { "OUTPUT", "CARILLON__V1__NOTIFY_POLICY__KIND__OUTPUT", 7 },
   { "WORKER_LOST", "CARILLON__V1__NOTIFY_POLICY__KIND__WORKER_LOST", 8 },
+  { "CLUSTER", "CARILLON__V1__NOTIFY_POLICY__KIND__CLUSTER", 9 },
 };
 static const ProtobufCIntRange carillon__v1__notify_policy__kind__value_ranges[] = {
-{0, 0},{0, 9}
+{0, 0},{0, 10}
 };
-static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[9] =
+static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[10] =
 {
   { "APPROVAL_WANTED", 6 },
+  { "CLUSTER", 9 },
   { "DID_NOT_START", 4 },
   { "FAILED", 1 },
   { "KIND_UNSPECIFIED", 0 },
@@ -1959,15 +1961,15 @@ const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
   "Kind",
   "Carillon__V1__NotifyPolicy__Kind",
   "carillon.v1",
-  9,
+  10,
   carillon__v1__notify_policy__kind__enum_values_by_number,
-  9,
+  10,
   carillon__v1__notify_policy__kind__enum_values_by_name,
   1,
   carillon__v1__notify_policy__kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descriptors[10] =
 {
   {
     "to",
@@ -2041,19 +2043,72 @@ static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "after_failures",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, after_failures),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "once",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, once),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "stopped_for",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, stopped_for),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ignore_disabled",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, ignore_disabled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notify_policy__field_indices_by_name[] = {
+  6,   /* field[6] = after_failures */
+  9,   /* field[9] = ignore_disabled */
   2,   /* field[2] = longer_than */
   1,   /* field[1] = on */
+  7,   /* field[7] = once */
   5,   /* field[5] = remind_every */
   3,   /* field[3] = start_within */
+  8,   /* field[8] = stopped_for */
   4,   /* field[4] = success_within */
   0,   /* field[0] = to */
 };
-static const ProtobufCIntRange carillon__v1__notify_policy__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__notify_policy__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 10, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor =
 {
@@ -2063,10 +2118,10 @@ const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor =
   "Carillon__V1__NotifyPolicy",
   "carillon.v1",
   sizeof(Carillon__V1__NotifyPolicy),
-  6,
+  10,
   carillon__v1__notify_policy__field_descriptors,
   carillon__v1__notify_policy__field_indices_by_name,
-  1,  carillon__v1__notify_policy__number_ranges,
+  2,  carillon__v1__notify_policy__number_ranges,
   (ProtobufCMessageInit) carillon__v1__notify_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2106,7 +2161,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__state__descriptor =
   carillon__v1__job_health__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[10] =
+static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[15] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED", 0 },
   { "LAST_RUN_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__LAST_RUN_FAILED", 1 },
@@ -2118,22 +2173,32 @@ static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by
   { "PAUSED", "CARILLON__V1__JOB_HEALTH__REASON__PAUSED", 7 },
   { "NO_RECENT_SUCCESS", "CARILLON__V1__JOB_HEALTH__REASON__NO_RECENT_SUCCESS", 8 },
   { "STOP_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__STOP_FAILED", 9 },
+  { "SUCCESS_MISSING", "CARILLON__V1__JOB_HEALTH__REASON__SUCCESS_MISSING", 10 },
+  { "STOPPED", "CARILLON__V1__JOB_HEALTH__REASON__STOPPED", 11 },
+  { "PAUSE_IMPOSED", "CARILLON__V1__JOB_HEALTH__REASON__PAUSE_IMPOSED", 12 },
+  { "HOST_LEFT_OUT", "CARILLON__V1__JOB_HEALTH__REASON__HOST_LEFT_OUT", 20 },
+  { "WORK_SKIPPED", "CARILLON__V1__JOB_HEALTH__REASON__WORK_SKIPPED", 21 },
 };
 static const ProtobufCIntRange carillon__v1__job_health__reason__value_ranges[] = {
-{0, 0},{0, 10}
+{0, 0},{20, 13},{0, 15}
 };
-static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[10] =
+static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[15] =
 {
+  { "HOST_LEFT_OUT", 13 },
   { "LAST_RUN_FAILED", 1 },
   { "NO_RECENT_SUCCESS", 8 },
   { "NO_WORKER", 5 },
   { "PAUSED", 7 },
+  { "PAUSE_IMPOSED", 12 },
   { "REASON_UNSPECIFIED", 0 },
   { "RUNNING_TOO_LONG", 2 },
   { "RUNS_SKIPPED", 3 },
+  { "STOPPED", 11 },
   { "STOP_FAILED", 9 },
+  { "SUCCESS_MISSING", 10 },
   { "WAITING_TOO_LONG", 6 },
   { "WORKER_LOST", 4 },
+  { "WORK_SKIPPED", 14 },
 };
 const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
 {
@@ -2142,15 +2207,15 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
   "Reason",
   "Carillon__V1__JobHealth__Reason",
   "carillon.v1",
-  10,
+  15,
   carillon__v1__job_health__reason__enum_values_by_number,
-  10,
+  15,
   carillon__v1__job_health__reason__enum_values_by_name,
-  1,
+  2,
   carillon__v1__job_health__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[13] =
+static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[14] =
 {
   {
     "state",
@@ -2308,6 +2373,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "subject",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
   12,   /* field[12] = cause */
@@ -2322,12 +2399,14 @@ static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
   4,   /* field[4] = since_time */
   0,   /* field[0] = state */
   11,   /* field[11] = step */
+  13,   /* field[13] = subject */
   9,   /* field[9] = usual_duration */
 };
-static const ProtobufCIntRange carillon__v1__job_health__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__job_health__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 13 }
+  { 20, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
 {
@@ -2337,10 +2416,10 @@ const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
   "Carillon__V1__JobHealth",
   "carillon.v1",
   sizeof(Carillon__V1__JobHealth),
-  13,
+  14,
   carillon__v1__job_health__field_descriptors,
   carillon__v1__job_health__field_indices_by_name,
-  1,  carillon__v1__job_health__number_ranges,
+  2,  carillon__v1__job_health__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job_health__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

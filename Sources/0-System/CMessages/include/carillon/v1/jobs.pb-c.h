@@ -568,10 +568,11 @@ struct  Carillon__V1__DisableJobRequest
   ProtobufCBinaryData job;
   uint64_t expected_version;
   ProtobufCBinaryData note;
+  protobuf_c_boolean permanent;
 };
 #define CARILLON__V1__DISABLE_JOB_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__disable_job_request__descriptor) \
-    , {0,NULL}, 0, {0,NULL} }
+    , {0,NULL}, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ExecuteJobRequest__LabelsEntry

@@ -127,10 +127,11 @@ struct  Carillon__V1__DiagnoseRequest
 {
   ProtobufCMessage base;
   ProtobufCBinaryData node;
+  protobuf_c_boolean local;
 };
 #define CARILLON__V1__DIAGNOSE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__diagnose_request__descriptor) \
-    , {0,NULL} }
+    , {0,NULL}, 0 }
 
 
 struct  Carillon__V1__DiagnoseResponse
@@ -142,10 +143,11 @@ struct  Carillon__V1__DiagnoseResponse
   ProtobufCBinaryData finding;
   ProtobufCBinaryData remedy;
   Google__Protobuf__Duration *measured;
+  protobuf_c_boolean advisory;
 };
 #define CARILLON__V1__DIAGNOSE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__diagnose_response__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__DIAGNOSE_RESPONSE__VERDICT__VERDICT_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__DIAGNOSE_RESPONSE__VERDICT__VERDICT_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0 }
 
 
 struct  Carillon__V1__SetLogLevelRequest

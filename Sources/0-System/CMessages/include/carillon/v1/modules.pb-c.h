@@ -395,10 +395,11 @@ struct  Carillon__V1__DisableModuleRequest
   ProtobufCBinaryData module;
   uint64_t expected_version;
   ProtobufCBinaryData note;
+  protobuf_c_boolean permanent;
 };
 #define CARILLON__V1__DISABLE_MODULE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__disable_module_request__descriptor) \
-    , {0,NULL}, 0, {0,NULL} }
+    , {0,NULL}, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__RollbackModuleRequest

@@ -27,6 +27,7 @@ typedef struct Carillon__V1__NoticeChannel Carillon__V1__NoticeChannel;
 typedef struct Carillon__V1__NoticeChannel__HeadersEntry Carillon__V1__NoticeChannel__HeadersEntry;
 typedef struct Carillon__V1__NoticeChannel__HeaderSecretsEntry Carillon__V1__NoticeChannel__HeaderSecretsEntry;
 typedef struct Carillon__V1__JobNotice Carillon__V1__JobNotice;
+typedef struct Carillon__V1__NoticeIncident Carillon__V1__NoticeIncident;
 typedef struct Carillon__V1__GetNoticeSettingsRequest Carillon__V1__GetNoticeSettingsRequest;
 typedef struct Carillon__V1__UpdateNoticeSettingsRequest Carillon__V1__UpdateNoticeSettingsRequest;
 typedef struct Carillon__V1__CreateNoticeChannelRequest Carillon__V1__CreateNoticeChannelRequest;
@@ -41,6 +42,15 @@ typedef struct Carillon__V1__DiscardNoticesRequest Carillon__V1__DiscardNoticesR
 typedef struct Carillon__V1__DiscardNoticesResponse Carillon__V1__DiscardNoticesResponse;
 typedef struct Carillon__V1__TestNoticeRequest Carillon__V1__TestNoticeRequest;
 typedef struct Carillon__V1__TestNoticeResponse Carillon__V1__TestNoticeResponse;
+typedef struct Carillon__V1__Incident Carillon__V1__Incident;
+typedef struct Carillon__V1__Silence Carillon__V1__Silence;
+typedef struct Carillon__V1__ListIncidentsRequest Carillon__V1__ListIncidentsRequest;
+typedef struct Carillon__V1__ListIncidentsResponse Carillon__V1__ListIncidentsResponse;
+typedef struct Carillon__V1__AcknowledgeIncidentRequest Carillon__V1__AcknowledgeIncidentRequest;
+typedef struct Carillon__V1__CreateSilenceRequest Carillon__V1__CreateSilenceRequest;
+typedef struct Carillon__V1__ListSilencesRequest Carillon__V1__ListSilencesRequest;
+typedef struct Carillon__V1__ListSilencesResponse Carillon__V1__ListSilencesResponse;
+typedef struct Carillon__V1__DeleteSilenceRequest Carillon__V1__DeleteSilenceRequest;
 
 
 /* --- enums --- */
@@ -84,12 +94,17 @@ struct  Carillon__V1__NoticeSettings
   ProtobufCBinaryData heartbeat_url;
   ProtobufCBinaryData heartbeat_url_secret;
   Google__Protobuf__Duration *heartbeat_interval;
+  size_t n_deleted_channels;
+  ProtobufCBinaryData *deleted_channels;
   Google__Protobuf__Timestamp *heartbeat_success_time;
   ProtobufCBinaryData heartbeat_error;
+  ProtobufCBinaryData heartbeat_withheld_reason;
+  size_t n_operators;
+  ProtobufCBinaryData *operators;
 };
 #define CARILLON__V1__NOTICE_SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_settings__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__NoticeChannel__HeadersEntry
@@ -138,6 +153,8 @@ struct  Carillon__V1__NoticeChannel
   Carillon__V1__NoticeChannel__HeaderSecretsEntry **header_secrets;
   ProtobufCBinaryData body_template;
   protobuf_c_boolean separate;
+  size_t n_used_by;
+  ProtobufCBinaryData *used_by;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   ProtobufCBinaryData creator;
@@ -146,7 +163,7 @@ struct  Carillon__V1__NoticeChannel
 };
 #define CARILLON__V1__NOTICE_CHANNEL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_channel__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__NOTICE_CHANNEL__FORMAT__FORMAT_UNSPECIFIED, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__NOTICE_CHANNEL__FORMAT__FORMAT_UNSPECIFIED, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__JobNotice
@@ -179,10 +196,29 @@ struct  Carillon__V1__JobNotice
   ProtobufCBinaryData job_id;
   protobuf_c_boolean shortened;
   Carillon__V1__ExecutionChanges *changes;
+  Carillon__V1__NoticeIncident *incident;
 };
 #define CARILLON__V1__JOB_NOTICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_notice__descriptor) \
-    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL}, 0, NULL }
+    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL}, 0, NULL, NULL }
+
+
+struct  Carillon__V1__NoticeIncident
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  Google__Protobuf__Timestamp *start_time;
+  uint32_t job_count;
+  protobuf_c_boolean flapping;
+  ProtobufCBinaryData finding;
+  ProtobufCBinaryData next_step;
+  protobuf_c_boolean severe;
+  protobuf_c_boolean after_silence;
+  ProtobufCBinaryData paused_schedule;
+};
+#define CARILLON__V1__NOTICE_INCIDENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_incident__descriptor) \
+    , {0,NULL}, NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0, {0,NULL} }
 
 
 struct  Carillon__V1__GetNoticeSettingsRequest
@@ -343,6 +379,128 @@ struct  Carillon__V1__TestNoticeResponse
     , {0,NULL} }
 
 
+struct  Carillon__V1__Incident
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData host;
+  ProtobufCBinaryData check;
+  ProtobufCBinaryData summary;
+  ProtobufCBinaryData next_step;
+  size_t n_jobs;
+  ProtobufCBinaryData *jobs;
+  uint32_t job_count;
+  Google__Protobuf__Timestamp *start_time;
+  Google__Protobuf__Timestamp *acknowledge_time;
+  ProtobufCBinaryData acknowledged_by;
+  ProtobufCBinaryData note;
+  Google__Protobuf__Timestamp *silence_end_time;
+};
+#define CARILLON__V1__INCIDENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__incident__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, NULL, {0,NULL}, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__Silence
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData host;
+  Google__Protobuf__Timestamp *until_time;
+  ProtobufCBinaryData note;
+  Google__Protobuf__Timestamp *create_time;
+  ProtobufCBinaryData creator;
+};
+#define CARILLON__V1__SILENCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__silence__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, NULL, {0,NULL} }
+
+
+struct  Carillon__V1__ListIncidentsRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData host;
+};
+#define CARILLON__V1__LIST_INCIDENTS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_incidents_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListIncidentsResponse
+{
+  ProtobufCMessage base;
+  size_t n_incidents;
+  Carillon__V1__Incident **incidents;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_INCIDENTS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_incidents_response__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__AcknowledgeIncidentRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData incident;
+  ProtobufCBinaryData note;
+  protobuf_c_boolean undo;
+};
+#define CARILLON__V1__ACKNOWLEDGE_INCIDENT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__acknowledge_incident_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
+
+
+struct  Carillon__V1__CreateSilenceRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__Silence *silence;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__CREATE_SILENCE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_silence_request__descriptor) \
+    , NULL, 0 }
+
+
+struct  Carillon__V1__ListSilencesRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData host;
+};
+#define CARILLON__V1__LIST_SILENCES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_silences_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListSilencesResponse
+{
+  ProtobufCMessage base;
+  size_t n_silences;
+  Carillon__V1__Silence **silences;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_SILENCES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_silences_response__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__DeleteSilenceRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData silence;
+};
+#define CARILLON__V1__DELETE_SILENCE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_silence_request__descriptor) \
+    , {0,NULL} }
+
+
 /* Carillon__V1__NoticeSettings methods */
 void   carillon__v1__notice_settings__init
                      (Carillon__V1__NoticeSettings         *message);
@@ -358,6 +516,9 @@ void   carillon__v1__notice_channel__init
 /* Carillon__V1__JobNotice methods */
 void   carillon__v1__job_notice__init
                      (Carillon__V1__JobNotice         *message);
+/* Carillon__V1__NoticeIncident methods */
+void   carillon__v1__notice_incident__init
+                     (Carillon__V1__NoticeIncident         *message);
 /* Carillon__V1__GetNoticeSettingsRequest methods */
 void   carillon__v1__get_notice_settings_request__init
                      (Carillon__V1__GetNoticeSettingsRequest         *message);
@@ -400,6 +561,33 @@ void   carillon__v1__test_notice_request__init
 /* Carillon__V1__TestNoticeResponse methods */
 void   carillon__v1__test_notice_response__init
                      (Carillon__V1__TestNoticeResponse         *message);
+/* Carillon__V1__Incident methods */
+void   carillon__v1__incident__init
+                     (Carillon__V1__Incident         *message);
+/* Carillon__V1__Silence methods */
+void   carillon__v1__silence__init
+                     (Carillon__V1__Silence         *message);
+/* Carillon__V1__ListIncidentsRequest methods */
+void   carillon__v1__list_incidents_request__init
+                     (Carillon__V1__ListIncidentsRequest         *message);
+/* Carillon__V1__ListIncidentsResponse methods */
+void   carillon__v1__list_incidents_response__init
+                     (Carillon__V1__ListIncidentsResponse         *message);
+/* Carillon__V1__AcknowledgeIncidentRequest methods */
+void   carillon__v1__acknowledge_incident_request__init
+                     (Carillon__V1__AcknowledgeIncidentRequest         *message);
+/* Carillon__V1__CreateSilenceRequest methods */
+void   carillon__v1__create_silence_request__init
+                     (Carillon__V1__CreateSilenceRequest         *message);
+/* Carillon__V1__ListSilencesRequest methods */
+void   carillon__v1__list_silences_request__init
+                     (Carillon__V1__ListSilencesRequest         *message);
+/* Carillon__V1__ListSilencesResponse methods */
+void   carillon__v1__list_silences_response__init
+                     (Carillon__V1__ListSilencesResponse         *message);
+/* Carillon__V1__DeleteSilenceRequest methods */
+void   carillon__v1__delete_silence_request__init
+                     (Carillon__V1__DeleteSilenceRequest         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__V1__NoticeSettings_Closure)
@@ -416,6 +604,9 @@ typedef void (*Carillon__V1__NoticeChannel_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__JobNotice_Closure)
                  (const Carillon__V1__JobNotice *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__NoticeIncident_Closure)
+                 (const Carillon__V1__NoticeIncident *message,
                   void *closure_data);
 typedef void (*Carillon__V1__GetNoticeSettingsRequest_Closure)
                  (const Carillon__V1__GetNoticeSettingsRequest *message,
@@ -459,6 +650,33 @@ typedef void (*Carillon__V1__TestNoticeRequest_Closure)
 typedef void (*Carillon__V1__TestNoticeResponse_Closure)
                  (const Carillon__V1__TestNoticeResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Incident_Closure)
+                 (const Carillon__V1__Incident *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Silence_Closure)
+                 (const Carillon__V1__Silence *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListIncidentsRequest_Closure)
+                 (const Carillon__V1__ListIncidentsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListIncidentsResponse_Closure)
+                 (const Carillon__V1__ListIncidentsResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AcknowledgeIncidentRequest_Closure)
+                 (const Carillon__V1__AcknowledgeIncidentRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CreateSilenceRequest_Closure)
+                 (const Carillon__V1__CreateSilenceRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListSilencesRequest_Closure)
+                 (const Carillon__V1__ListSilencesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListSilencesResponse_Closure)
+                 (const Carillon__V1__ListSilencesResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DeleteSilenceRequest_Closure)
+                 (const Carillon__V1__DeleteSilenceRequest *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -472,6 +690,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__notice_channel__header_sec
 extern const ProtobufCEnumDescriptor    carillon__v1__notice_channel__format__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__job_notice__state__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__notice_incident__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_notice_settings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_notice_settings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_notice_channel_request__descriptor;
@@ -486,6 +705,15 @@ extern const ProtobufCMessageDescriptor carillon__v1__discard_notices_request__d
 extern const ProtobufCMessageDescriptor carillon__v1__discard_notices_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__test_notice_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__test_notice_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__incident__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__silence__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_incidents_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_incidents_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__acknowledge_incident_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__create_silence_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_silences_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_silences_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__delete_silence_request__descriptor;
 
 PROTOBUF_C__END_DECLS
 

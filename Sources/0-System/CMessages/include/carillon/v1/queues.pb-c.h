@@ -197,10 +197,11 @@ struct  Carillon__V1__PauseQueueRequest
   ProtobufCBinaryData queue;
   ProtobufCBinaryData note;
   Google__Protobuf__Timestamp *until_time;
+  protobuf_c_boolean permanent;
 };
 #define CARILLON__V1__PAUSE_QUEUE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__pause_queue_request__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL }
+    , {0,NULL}, {0,NULL}, NULL, 0 }
 
 
 struct  Carillon__V1__ResumeQueueRequest
@@ -403,10 +404,11 @@ struct  Carillon__V1__FreezeRequest
   ProtobufCBinaryData note;
   Google__Protobuf__Timestamp *until_time;
   protobuf_c_boolean validate_only;
+  protobuf_c_boolean permanent;
 };
 #define CARILLON__V1__FREEZE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__freeze_request__descriptor) \
-    , CARILLON__V1__FREEZE_REQUEST__SCOPE__SCOPE_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0 }
+    , CARILLON__V1__FREEZE_REQUEST__SCOPE__SCOPE_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, 0 }
 
 
 struct  Carillon__V1__FreezeRecord

@@ -226,10 +226,11 @@ struct  Carillon__V1__Pause
   ProtobufCBinaryData author;
   Google__Protobuf__Timestamp *start_time;
   Google__Protobuf__Timestamp *until_time;
+  protobuf_c_boolean permanent;
 };
 #define CARILLON__V1__PAUSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__pause__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, NULL }
+    , {0,NULL}, {0,NULL}, NULL, NULL, 0 }
 
 
 struct  Carillon__V1__CreateScheduleRequest
@@ -313,10 +314,11 @@ struct  Carillon__V1__PauseScheduleRequest
   ProtobufCBinaryData schedule;
   ProtobufCBinaryData note;
   Google__Protobuf__Timestamp *until_time;
+  protobuf_c_boolean permanent;
 };
 #define CARILLON__V1__PAUSE_SCHEDULE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__pause_schedule_request__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL }
+    , {0,NULL}, {0,NULL}, NULL, 0 }
 
 
 struct  Carillon__V1__ResumeScheduleRequest

@@ -81,10 +81,11 @@ struct  Carillon__V1__Settings
   ProtobufCBinaryData *warnings;
   protobuf_c_boolean no_default_masking;
   protobuf_c_boolean confine_roles;
+  uint32_t scheduled_dead_letters;
 };
 #define CARILLON__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__settings__descriptor) \
-    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL, 0, 0 }
+    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL, 0, 0, 0 }
 
 
 struct  Carillon__V1__GetSettingsRequest

@@ -144,7 +144,8 @@ typedef enum _Carillon__V1__NotifyPolicy__Kind {
   CARILLON__V1__NOTIFY_POLICY__KIND__NO_SUCCESS = 5,
   CARILLON__V1__NOTIFY_POLICY__KIND__APPROVAL_WANTED = 6,
   CARILLON__V1__NOTIFY_POLICY__KIND__OUTPUT = 7,
-  CARILLON__V1__NOTIFY_POLICY__KIND__WORKER_LOST = 8
+  CARILLON__V1__NOTIFY_POLICY__KIND__WORKER_LOST = 8,
+  CARILLON__V1__NOTIFY_POLICY__KIND__CLUSTER = 9
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__NOTIFY_POLICY__KIND)
 } Carillon__V1__NotifyPolicy__Kind;
 typedef enum _Carillon__V1__JobHealth__State {
@@ -166,7 +167,12 @@ typedef enum _Carillon__V1__JobHealth__Reason {
   CARILLON__V1__JOB_HEALTH__REASON__WAITING_TOO_LONG = 6,
   CARILLON__V1__JOB_HEALTH__REASON__PAUSED = 7,
   CARILLON__V1__JOB_HEALTH__REASON__NO_RECENT_SUCCESS = 8,
-  CARILLON__V1__JOB_HEALTH__REASON__STOP_FAILED = 9
+  CARILLON__V1__JOB_HEALTH__REASON__STOP_FAILED = 9,
+  CARILLON__V1__JOB_HEALTH__REASON__SUCCESS_MISSING = 10,
+  CARILLON__V1__JOB_HEALTH__REASON__STOPPED = 11,
+  CARILLON__V1__JOB_HEALTH__REASON__PAUSE_IMPOSED = 12,
+  CARILLON__V1__JOB_HEALTH__REASON__HOST_LEFT_OUT = 20,
+  CARILLON__V1__JOB_HEALTH__REASON__WORK_SKIPPED = 21
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB_HEALTH__REASON)
 } Carillon__V1__JobHealth__Reason;
 typedef enum _Carillon__V1__LogPolicy__Overflow {
@@ -485,11 +491,15 @@ struct  Carillon__V1__NotifyPolicy
   Google__Protobuf__Duration *longer_than;
   Google__Protobuf__Duration *start_within;
   Google__Protobuf__Duration *success_within;
+  Google__Protobuf__Duration *stopped_for;
+  protobuf_c_boolean ignore_disabled;
   Google__Protobuf__Duration *remind_every;
+  uint32_t after_failures;
+  protobuf_c_boolean once;
 };
 #define CARILLON__V1__NOTIFY_POLICY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notify_policy__descriptor) \
-    , 0,NULL, 0,NULL, NULL, NULL, NULL, NULL }
+    , 0,NULL, 0,NULL, NULL, NULL, NULL, NULL, 0, NULL, 0, 0 }
 
 
 struct  Carillon__V1__JobHealth
@@ -508,10 +518,11 @@ struct  Carillon__V1__JobHealth
   ProtobufCBinaryData detail;
   ProtobufCBinaryData step;
   ProtobufCBinaryData cause;
+  ProtobufCBinaryData subject;
 };
 #define CARILLON__V1__JOB_HEALTH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_health__descriptor) \
-    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL} }
+    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__LogPolicy
