@@ -85,6 +85,8 @@ public enum OutcomeRecord {
     case .createPool, .updatePool: Pool.rules
     case .releaseHold: HoldRecord.rules
     case .createIssuer, .updateIssuer: Issuer.rules
+    case .acknowledgeIncident: Incident.rules
+    case .createSilence: Silence.rules
     case .forgetHost: ForgetHostResponse.rules
     case .releaseDeliveries: ReleaseDeliveriesResponse.rules
     case .extendDeliveries: ExtendDeliveriesResponse.rules

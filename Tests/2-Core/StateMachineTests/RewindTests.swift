@@ -145,7 +145,7 @@ import Units
 }
 
 extension SingleNode {
-  fileprivate mutating func rewind(by distance: TimeSpan) throws {
+  mutating func rewind(by distance: TimeSpan) throws {
     let target = clock - distance
     let query = machine.begin(Query(.earlyRuns, ConfirmTimeCommand(rewindingTo: target).encoded()))
     propose(.confirmTime, commandBody(query) ?? [])

@@ -68,6 +68,8 @@ import Units
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets, .earlyRuns: []
     // `AlertTests` has these.
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
+    // `SilenceTests` and `AcknowledgementTests` have these.
+    case .listSilences, .listIncidents: []
     // `CalendarTests` has these.
     case .getCalendar, .listCalendars: []
     // `HostTests` has these.

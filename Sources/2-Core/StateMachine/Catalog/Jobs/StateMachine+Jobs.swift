@@ -244,6 +244,7 @@ extension StateMachine {
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
     retireVersions(ofRemoved: slot, &output)
+    noticeState.silences.remove(job: id, &output)
     if version.follows(.executionIndex), jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }

@@ -34,11 +34,11 @@ extension StateMachine {
     return answer(output) { freeze.message.encoded() }
   }
 
-  /// Validates the end time of a freeze or of a schedule's pause.
-  func checkedEnd(_ until: Instant?) throws(Refusal) -> Instant? {
+  /// Validates the end time of a freeze, a silence or a schedule's pause.
+  func checkedEnd(_ until: Instant?, _ field: String = "until_time") throws(Refusal) -> Instant? {
     let latest = time + StateMachine.maxFreeze
     if let until, until <= time || until > latest {
-      throw .timeOutOfRange("until_time", after: time, latest: latest)
+      throw .timeOutOfRange(field, after: time, latest: latest)
     }
     return until
   }

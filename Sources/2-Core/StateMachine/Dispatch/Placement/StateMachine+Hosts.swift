@@ -66,6 +66,11 @@ extension StateMachine {
     _ = loseSession(SessionLostCommand(session: session, term: term), &output)
   }
 
+  /// Unlisted hosts, such as those of library workers, are known while fleet runs wait for them.
+  func knows(host name: String) -> Bool {
+    hosts[name]?.listing != nil || !sessions(onHost: name).isEmpty || !flows.departed[name].isEmpty
+  }
+
   mutating func forgetHost(
     _ request: ForgetHostRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -80,12 +85,10 @@ extension StateMachine {
     guard running == 0 else {
       throw .host(HostRefusal(.hostHasAttempts, name, number: UInt64(running)))
     }
-    // Fleet runs also wait for hosts that are not listed, such as those of library workers.
-    guard !workers.isEmpty || hosts[name]?.listing != nil || !flows.departed[name].isEmpty else {
-      throw .notFound(.host, name: name)
-    }
+    guard knows(host: name) else { throw .notFound(.host, name: name) }
     guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
+    if let silence = noticeState.silences.find(host: name) { lift(silence, &output) }
     hosts.unlist(name, &output)
     flows.departed.remove(host: name, &output)
     return answer(output) {

@@ -66,6 +66,7 @@ extension StateMachine {
     case .throttles: throttles.correct(rewind, &output)
     case .consumers: consumers.correct(rewind, &output)
     case .notices:
+      noticeState.silences.correct(rewind, &output)
       noticeState.outboxes.correct(rewind, &output)
       noticeState.watches.correct(rewind, &output)
     case .gates: for gate in gates.buckets.correct(rewind, &output) { refresh(gate: gate) }

@@ -92,6 +92,10 @@ extension CommandKind {
       Spec(
         "RotateSecretKey", .admin, RotateSecretKeyResponse.rules, [.clusterWide, .changesAccess])
 
+    case .acknowledgeIncident: Spec("AcknowledgeIncident", .operator, Incident.rules, [])
+    case .createSilence: Spec("CreateSilence", .operator, Silence.rules, [])
+    case .deleteSilence: Spec("DeleteSilence", .operator, nil, [])
+
     case .updateNoticeSettings:
       Spec("UpdateNoticeSettings", .admin, NoticeSettings.rules, .clusterWide)
     case .createNoticeChannel:

@@ -185,6 +185,11 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `RecordFindingsCommand`, proposed by the leader from machine version 11 on.
   case recordFindings = 270
 
+  // Incidents and silences.
+  case acknowledgeIncident = 260
+  case createSilence = 261
+  case deleteSilence = 262
+
   // Pools and holds.
   case createPool = 280
   case updatePool = 281

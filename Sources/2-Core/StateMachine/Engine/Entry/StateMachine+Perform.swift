@@ -109,6 +109,10 @@ extension StateMachine {
     case .deliver: deliver(try command.decode(DeliverCommand.init), &output)
     case .countBacklog: countBacklog(try command.decode(BacklogCommand.init), &output)
 
+    case .acknowledgeIncident: try acknowledgeIncident(command.request(), command, &output)
+    case .createSilence: try createSilence(command.request(), command, &output)
+    case .deleteSilence: try deleteSilence(command.request(), &output)
+
     case .updateNoticeSettings: try updateNoticeSettings(command.request(), &output)
     case .createNoticeChannel: try createNoticeChannel(command.request(), command, &output)
     case .updateNoticeChannel: try updateNoticeChannel(command.request(), &output)

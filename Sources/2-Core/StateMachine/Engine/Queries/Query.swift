@@ -67,6 +67,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// response if there is nothing to propose.
   case deliveryPlan
   case getNoticeSettings, getNoticeChannel, listNoticeChannels, listNotices
+  case listIncidents, listSilences
   case getModule, listModules
   /// Takes a `RollbackModuleRequest`, and returns the `ApplyModuleRequest` that performs the
   /// rollback.
@@ -99,7 +100,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
       .operationCount, .getFlow, .listQueues, .listPools, .listCalendars, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
-      .listConsumers, .listSecrets, .listHosts, .getHost, .getRunPlan, .previewRun, .listNotices:
+      .listConsumers, .listSecrets, .listHosts, .getHost, .getRunPlan, .previewRun, .listNotices,
+      .listIncidents, .listSilences:
       true
     default: false
     }

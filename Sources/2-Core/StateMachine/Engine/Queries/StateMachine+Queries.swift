@@ -162,6 +162,10 @@ extension StateMachine {
     case .listNoticeChannels:
       return try listNoticeChannels(
         ListNoticeChannelsRequest(decoding: query.body), query.principal)
+    case .listIncidents:
+      return try listIncidents(ListIncidentsRequest(decoding: query.body), query.principal)
+    case .listSilences:
+      return try listSilences(ListSilencesRequest(decoding: query.body), visibility)
     case .listNotices: return try listNotices(ListNoticesRequest(decoding: query.body), visibility)
     case .getModule:
       let request = try GetModuleRequest(decoding: query.body)

@@ -53,6 +53,7 @@ public import Units
 /// 39 name of a queue          WindowPlan
 /// 3A issuer                   IssuerRecord
 /// 3B last sign-in             IdentityRecord
+/// 3C silence                  SilenceState
 /// 3F owner key                Bucket of a gate
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
@@ -149,6 +150,7 @@ public enum Keys {
     case windowPlan = 0x39
     case issuer = 0x3A
     case identity = 0x3B
+    case silence = 0x3C
     /// Keyed by `GateID`. Holds the usage of a rate limit, and any hold on the gate.
     case bucket = 0x3F
     case live = 0x40

@@ -84,6 +84,7 @@ extension StateMachine {
           return false
         }
         machine.access.put(token)
+      case .silence: return machine.noticeState.silences.load(key, value)
       case .issuer: return machine.access.issuers.load(key, value)
       case .identity: return machine.access.identities.load(key, value)
       case .indexedLabel:

@@ -213,6 +213,8 @@ extension Refusal.ResourceKind {
     case .route: "route"
     case .delayedEvent: "delayed event"
     case .noticeChannel: "channel"
+    case .incident: "incident"
+    case .silence: "silence"
     }
   }
 }

@@ -263,6 +263,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case delayedEvent = 21
     case secret = 22
     case noticeChannel = 25
+    case incident = 26
+    case silence = 27
     case pool = 30
     case hold = 31
     case calendar = 32

@@ -98,6 +98,9 @@ extension StateMachine {
         rights.grant($0.role ?? role, over: $0.target)
       }
       return grants.contains(nil) ? nil : grants[0]
+    case .incident:
+      let items = scope(of: AcknowledgeIncidentRequest(incident: name)).items
+      return rights.grant(role, over: items[0].target)
     case .route:
       let module = name.prefix { $0 != "/" }
       let call = CallHookRequest(

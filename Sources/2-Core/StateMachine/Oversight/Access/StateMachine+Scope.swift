@@ -134,6 +134,12 @@ extension StateMachine {
       return scope(receiving: try read(ReleaseDeliveriesRequest.self).consumer)
     case .extendDeliveries: return scope(receiving: try read(ExtendDeliveriesRequest.self).consumer)
 
+    case .acknowledgeIncident:
+      return scope(of: try read(AcknowledgeIncidentRequest.self))
+    case .createSilence:
+      return scope(creating: try read(CreateSilenceRequest.self).silence ?? Silence())
+    case .deleteSilence: return scope(silence: try read(DeleteSilenceRequest.self).silence)
+
     case .updateNoticeSettings:
       return .cluster(try read(UpdateNoticeSettingsRequest.self).updateMask.joined(separator: ", "))
     case .createNoticeChannel:

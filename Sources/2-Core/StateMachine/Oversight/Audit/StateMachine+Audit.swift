@@ -50,6 +50,8 @@ extension StateMachine {
       case .pauseQueue: try (command.request() as PauseQueueRequest).note
       case .pauseConsumer: try (command.request() as PauseConsumerRequest).note
       case .freeze: try (command.request() as FreezeRequest).note
+      case .acknowledgeIncident: try (command.request() as AcknowledgeIncidentRequest).note
+      case .createSilence: try (command.request() as CreateSilenceRequest).silence?.note ?? ""
       default: ""
       }
     return note.prefix(bytes: Bounds.text)

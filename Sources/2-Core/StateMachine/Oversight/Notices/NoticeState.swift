@@ -8,6 +8,7 @@ struct NoticeState: Sendable {
   var settings = NoticeSettings(version: 1)
   /// The channels. Call `indexSubscriptions` after changing them.
   var channels = ResourceTable<ChannelState>()
+  var silences = SilenceTable()
   var watches = WatchTable()
   var outboxes = OutboxTable()
   /// The events of the current entry. They are published at its end, so that they cannot use up

@@ -15,14 +15,15 @@ extension StateMachine {
   private static let maxExcuseAge = TimeSpan.hours(1)
 
   var soonestNoticeCheck: Instant? {
-    guard let overrun = noticeState.watches.overruns.soonest else {
-      return noticeState.watches.checks.soonest
-    }
-    return min(overrun, noticeState.watches.checks.soonest ?? .distantFuture)
+    var soonest = noticeState.silences.soonestEnd
+    if let overrun = noticeState.watches.overruns.soonest { soonest = min(soonest, overrun) }
+    if let check = noticeState.watches.checks.soonest { soonest = min(soonest, check) }
+    return soonest == .distantFuture ? nil : soonest
   }
 
   mutating func advanceWatches(_ output: inout ApplyOutput) {
     guard heldSince == nil else { return }
+    liftExpiredSilences(&output)
     for _ in 0..<StateMachine.maxChecksPerEntry {
       removeStaleOverruns()
       if let item = noticeState.watches.overruns.first, item.when <= time {

@@ -1,0 +1,114 @@
+import Messages
+import Units
+
+/// Creates, lists and ends silences. The code that sends alerts consults `silenceEnd`.
+extension StateMachine {
+  /// The maximum length of the note of a silence or an acknowledgement, in bytes.
+  static let maxAlertNote = 1_024
+  private static let maxSilenceEndsPerEntry = 50
+
+  /// Returns when neither the job nor the host is silenced any longer, or nil if neither is now.
+  func silenceEnd(job: RecordID = .none, host: String = "") -> Instant? {
+    let end = max(
+      noticeState.silences.find(job: job)?.end ?? .epoch,
+      noticeState.silences.find(host: host)?.end ?? .epoch)
+    return end > time ? end : nil
+  }
+
+  mutating func createSilence(
+    _ request: CreateSilenceRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.silence else { throw .required("silence") }
+    guard let end = try checkedEnd(given.untilTime, "silence.until_time") else {
+      throw .required("silence.until_time")
+    }
+    try Bounds.check(text: given.note, "silence.note", StateMachine.maxAlertNote)
+    var silence = SilenceState(
+      host: given.host, start: time, end: end, note: given.note, creator: command.principal)
+    if given.host.isEmpty {
+      silence.job = jobs[job: try liveJob(given.job, "silence.job")].id
+    } else {
+      guard given.job.isEmpty else { throw .exclusive("silence.host", other: "job") }
+      try Bounds.check(text: given.host, "silence.host")
+      guard knows(host: given.host) else { throw .notFound(.host, name: given.host) }
+    }
+    let count = noticeState.silences.all.count
+    let isNew = noticeState.silences.find(job: silence.job, host: silence.host) == nil
+    if isNew, count >= SilenceTable.maxCount { throw .quota(.silence, count: count) }
+    if !request.validateOnly {
+      silence.id = entry.nextID()
+      noticeState.silences.put(silence, &output)
+      silenceChanged(job: jobs.slot(of: silence.job), host: silence.host, &output)
+    }
+    return answer(output) { message(of: silence).encoded() }
+  }
+
+  mutating func deleteSilence(
+    _ request: DeleteSilenceRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard !request.silence.isEmpty else { throw .required("silence") }
+    guard let silence = noticeState.silences[id: request.silence] else {
+      throw .notFound(.silence, name: request.silence)
+    }
+    lift(silence, &output)
+    return .success([])
+  }
+
+  mutating func liftExpiredSilences(_ output: inout ApplyOutput) {
+    guard noticeState.silences.soonestEnd <= time else { return }
+    let expired = noticeState.silences.all.filter { $0.end <= time }
+    for silence in expired.prefix(StateMachine.maxSilenceEndsPerEntry) { lift(silence, &output) }
+  }
+
+  /// Removes a silence, and has the problems that it covered reported.
+  mutating func lift(_ silence: SilenceState, _ output: inout ApplyOutput) {
+    noticeState.silences.remove(job: silence.job, host: silence.host, &output)
+    silenceChanged(job: jobs.slot(of: silence.job), host: silence.host, &output)
+  }
+
+  // MARK: Rights
+
+  func scope(creating silence: Silence) -> CommandScope {
+    let until = silence.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
+    guard silence.host.isEmpty else { return .cluster("host=\(silence.host)\(until)") }
+    let item = CommandScope.Item(kind: .job, name: silence.job, target: target(ofJob: silence.job))
+    return CommandScope([item], subject: item.target.name + until)
+  }
+
+  func scope(silence text: String) -> CommandScope {
+    let silence = noticeState.silences[id: text] ?? SilenceState()
+    guard silence.host.isEmpty else { return .cluster("host=\(silence.host)") }
+    let target = jobs.directory.target(of: silence.job)
+    return CommandScope([.init(kind: .silence, name: text, target: target)], subject: target.name)
+  }
+
+  // MARK: Queries
+
+  /// Every viewer sees the silences of hosts, because they may hide alerts about the viewer's jobs.
+  func listSilences(_ request: ListSilencesRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
+    let page = try Page(
+      of: "silences", request.pageSize, request.pageToken, "", "", fields: [],
+      path: "\(request.job) \(request.host)")
+    let job = jobs.slot(nameOrID: request.job).map { jobs[job: $0].id }
+    func isShown(_ silence: SilenceState) -> Bool {
+      guard request.job.isEmpty || job == silence.job,
+        request.host.isEmpty || request.host == silence.host
+      else { return false }
+      return silence.end > time && (silence.job == .none || visibility.shows(job: silence.job))
+    }
+    let found = page.select(
+      noticeState.silences.all, key: { $0.id.rawValue }, isShown: isShown, { message(of: $0) },
+      { _, _ in .none })
+    return .answer(
+      ListSilencesResponse(silences: found.messages, nextPageToken: found.token).encoded())
+  }
+
+  private func message(of silence: SilenceState) -> Silence {
+    Silence(
+      id: Rendering.text(silence.id), job: jobs.directory.target(of: silence.job).name,
+      host: silence.host, untilTime: silence.end, note: silence.note, createTime: silence.start,
+      creator: silence.creator)
+  }
+}
