@@ -686,6 +686,19 @@ NOTICES: list[Case] = [
     ("NoticeService.DiscardNotices", "", {"recipient": "ops@example.org"}),
 ]
 
+SILENCE = {"job": "silenced-~", "until_time": TOMORROW, "note": "~"}
+
+SILENCES: list[Case] = [
+    ("NoticeService.AcknowledgeIncident", "NOT_FOUND|UNIMPLEMENTED", {"incident": "job/none-~"}),
+    ("NoticeService.DeleteSilence", "NOT_FOUND|UNIMPLEMENTED", {"silence": NO_ID}),
+    ("JobService.CreateJob", "", {"job": {"name": "silenced-~", "handler": "none"}}),
+    ("NoticeService.CreateSilence", "|UNIMPLEMENTED", {"silence": SILENCE}, {"s": "id?"}),
+    ("NoticeService.CreateSilence", "FIELD_INVALID", {"silence": {**SILENCE, "until_time": NEVER}}),
+    ("NoticeService.DeleteSilence", "", {"silence": "$s"}),
+    ("NoticeService.CreateSilence", "", {"silence": SILENCE}),
+    ("JobService.DeleteJob", "", {"job": "silenced-~"}),
+]
+
 NIGHTS = [{"cron": "0 22 * * *", "span": "3600s", "zone": "Europe/Berlin"}]
 
 CALENDARS: list[Case] = [
@@ -832,7 +845,7 @@ BLOCKS = {
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
-    "notices": NOTICES, "hosts": HOSTS,
+    "notices": NOTICES, "silences": SILENCES, "hosts": HOSTS,
     "secrets": SECRETS, "pools": POOLS, "requests": REQUESTS, "calendars": CALENDARS,
 }
 # Releases before 0.4.0 reject the newer roles as unknown values, also before they write to the log.

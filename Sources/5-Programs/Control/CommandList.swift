@@ -27,6 +27,7 @@ package enum CommandList {
           QueueCommand.self, PoolCommand.self, HoldCommand.self, FreezeCommand.self,
           UnfreezeCommand.self, OperationCommand.self,
         ]),
+      CommandGroup(name: "Alerts", subcommands: [IncidentCommand.self, SilenceCommand.self]),
       CommandGroup(name: "Events", subcommands: [EventCommand.self, ConsumerCommand.self]),
       CommandGroup(
         name: "Hosts and nodes",

@@ -25,6 +25,7 @@ from . import (  # noqa: F401, they add their cases
     cases_plans,
     cases_pools,
     cases_secrets,
+    cases_silences,
 )
 from .api import METHODS, Refused, leaves
 from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns

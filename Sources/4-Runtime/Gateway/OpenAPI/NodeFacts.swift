@@ -22,6 +22,7 @@ enum NodeFacts {
     "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],
     "ResolveSecretsRequest": ["execution"], "RunCommandRequest": ["command"],
     "TestNoticeRequest": ["recipient"], "DiscardNoticesRequest": ["recipient"],
+    "AcknowledgeIncidentRequest": ["incident"],
   ]
 
   /// Maps a method to the fields of its resource that only this method requires.
@@ -30,6 +31,7 @@ enum NodeFacts {
     "CreatePool": ["name", "units"], "CreateIssuer": ["name", "url"],
     "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
     "CreateSecret": ["name", "value"], "CreateNoticeChannel": ["name"],
+    "CreateSilence": ["until_time"],
   ]
 
   static func isServed(_ route: Route) -> Bool {

@@ -70,6 +70,8 @@ extension AccessService {
     switch String(method.service) {
     case Methods.JobService.name, Methods.ScheduleService.name, Methods.ExecutionService.name: .job
     case Methods.QueueService.name: .queue
+    case Methods.NoticeService.name where method.name.hasSuffix("Silence"): .job
+    case Methods.NoticeService.name where method.name == "AcknowledgeIncident": .incident
     case Methods.WorkerService.name where method.role == .worker: .queue
     case Methods.ModuleService.name where method.name.contains("Module"): .module
     case Methods.ModuleService.name where method == Methods.ModuleService.callHook: .route

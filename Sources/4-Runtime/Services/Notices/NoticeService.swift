@@ -42,6 +42,11 @@ final class NoticeService {
     context.registerRead(&router, Method.listNoticeChannels, .listNoticeChannels)
     context.registerRead(&router, Method.listNotices, .listNotices)
     context.registerWrite(&router, Method.discardNotices, .discardNotices)
+    context.registerRead(&router, Method.listIncidents, .listIncidents)
+    context.registerWrite(&router, Method.acknowledgeIncident, .acknowledgeIncident)
+    context.registerWrite(&router, Method.createSilence, .createSilence)
+    context.registerRead(&router, Method.listSilences, .listSilences)
+    context.registerWrite(&router, Method.deleteSilence, .deleteSilence)
     node.serve(into: &router, Method.testNotice, .leader) { [self] call in
       do throws(Failure) {
         try test(TestNoticeRequest(decoding: call.request).recipient, call)

@@ -53,6 +53,8 @@ extension Denial {
     case "CancelExecutions": "cancelling several executions at once"
     case "TraceEvent": "viewing causes and effects"
     case "UpdateJob", "RollbackJob": "changing a job"
+    case "AcknowledgeIncident": "acknowledging this incident"
+    case "CreateSilence", "DeleteSilence": "managing this silence"
     case "SaveSnapshot": "taking a backup"
     case "PublishEvents": "publishing events"
     case "CallHook": "calling this hook"

@@ -204,6 +204,8 @@ extension Refusal {
       """
 
     // Resources that the request names.
+    case .notFound(let kind, let name) where kind == .incident || kind == .silence:
+      "\(kind.name) \(quoted(name)) not found: it may have ended; see 'clusterctl \(kind.name) list'"
     case .notFound(let kind, let name): "\(kind.name) \(quoted(name)) not found"
     case .unknownReference(_, .issuer, let name):
       "issuer \(quoted(name)) not found: run 'clusterctl access issuer list' to see the available names"
