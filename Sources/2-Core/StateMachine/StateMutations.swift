@@ -74,4 +74,6 @@ package struct StateMutations: OptionSet, Sendable {
   package static let retriesTogether = StateMutations(rawValue: 1 << 32)
   /// A delivery that was handed back counts toward the event's limit.
   package static let countsReleases = StateMutations(rawValue: 1 << 33)
+  /// Every failure and recovery of an alternating job is announced.
+  package static let announcesEveryFlap = StateMutations(rawValue: 1 << 34)
 }

@@ -67,6 +67,8 @@ import Units
     full.masking = MaskingPolicy(defaults: false, rules: ["r"])
     full.notify = NotifyPolicy(
       to: ["t"], on: [.failed], longerThan: .zero, startWithin: .zero, successWithin: .zero)
+    full.notify?.afterFailures = 2
+    full.notify?.once = true
     full.notify?.remindEvery = .zero
     var job = Job()
     for field in FieldTable.job.leaves {

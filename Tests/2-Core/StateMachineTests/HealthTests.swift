@@ -251,7 +251,7 @@ extension SingleNode {
     #expect(node.listedNotices().last.map { $0.reminder && $0.count == 2 } == true)
     node.runOnce(succeeds: true)
     #expect(node.sent() == [.failed, .recovered])
-    node.idle(for: .hours(9))
+    node.idle(for: .hours(25))
     #expect(node.sent() == [] && node.machine.soonestNoticeCheck == nil)
   }
 
@@ -259,7 +259,7 @@ extension SingleNode {
     var node = SingleNode.notifying { $0.on = [.output] }
     let runs: [(writes: Bool, succeeds: Bool, sent: [NotifyPolicy.Kind])] = [
       (false, true, []), (true, true, [.output]), (true, false, [.failed]),
-      (true, false, [.output]),
+      (true, false, []),
       (false, false, []), (true, true, [.recovered, .output]),
     ]
     for run in runs {

@@ -20,11 +20,12 @@ import Units
   }
 
   @Test(arguments: [(Int64(1), 4), (5, 7)])
-  func flappingJobIsPaced(period: Int64, expected: Int) {
+  func steadyStreamOfAlertsIsPaced(period: Int64, expected: Int) {
     var node = SingleNode.notifying()
     var count = 0
     for step in 0..<270 / period {
-      node.runOnce(succeeds: step % 2 == 1)
+      node.job("j\(step)", notify: NotifyPolicy(to: [SingleNode.ops]))
+      node.runOnce("j\(step)", succeeds: false)
       node.idle(for: .seconds(period))
       count += node.deliverMessages().count
     }
@@ -90,7 +91,8 @@ import Units
   @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
   func eachChangeArrivesOnce(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
-    var node = SingleNode.notifying()
+    // Version 10 queues every change, so that each loss in the outbox shows.
+    var node = SingleNode.notifying(version: 10)
     let policy = NotifyPolicy(
       to: [SingleNode.ops], longerThan: .seconds(5), startWithin: .seconds(5),
       successWithin: .seconds(20))
@@ -133,7 +135,7 @@ import Units
     #expect(changes > 3 && plain.reduce(0) { $0 + Int($1.count) } == changes)
     #expect(plain.last?.kind == (isFailing ? .failed : .recovered))
     #expect(all.reduce(0) { $0 + Int($1.count) } == node.alerts.count)
-    var neverRestarted = SingleNode(wantsAnswers: false)
+    var neverRestarted = SingleNode(wantsAnswers: false, version: 10)
     for entry in node.log { neverRestarted.apply(entry: entry) }
     #expect(neverRestarted.machine.digest == node.machine.digest)
   }

@@ -145,7 +145,8 @@ import Units
   @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
   func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
-    var node = SingleNode.notifying { $0.to = ["pager"] }
+    // Version 10 queues every change, so that each loss in the outbox shows.
+    var node = SingleNode.notifying(version: 10) { $0.to = ["pager"] }
     node.createChannel(NoticeChannel(name: "pager", url: "https://h", bodyTemplate: Self.pager))
     var (changes, received) = (0, [JobNotice]())
     for step in 0..<200 {

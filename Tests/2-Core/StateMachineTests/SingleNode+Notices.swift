@@ -8,10 +8,13 @@ extension SingleNode {
   static let ops = "ops@example.org"
 
   /// With a mail server, a worker, and the job `a`, which notifies `ops`.
-  static func notifying(schedule: String = "", _ change: (inout NotifyPolicy) -> Void = { _ in })
+  static func notifying(
+    schedule: String = "", version: UInt32 = StateMachine.newestVersion,
+    _ change: (inout NotifyPolicy) -> Void = { _ in }
+  )
     -> SingleNode
   {
-    var node = SingleNode()
+    var node = SingleNode(version: version)
     let settings = NoticeSettings(smtpUrl: "smtp://mail", sender: "cron@example.org")
     node.send(.updateNoticeSettings, UpdateNoticeSettingsRequest(settings: settings))
     _ = node.session(capacity: 1_000)

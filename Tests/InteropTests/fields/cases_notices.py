@@ -74,10 +74,13 @@ CHANNEL = (
         "modules": Shown(["m"]),
     }
     | values("format", Shown(), "JSON SLACK")
-    | values("on", Shown(given={"modules": ["m"]}), KINDS)
+    | values("on", Shown(given={"modules": ["m"]}), KINDS + " CLUSTER")
 )
 TROUBLES = "StateMachineTests/TroubleTests.swift:"
 NOTIFY = {
+    "after_failures": Shown(3),
+    "on=CLUSTER": Guards(),
+    "once": Shown(True),
     "to": Acts(["no-channel"]),
     "longer_than": Tested(TROUBLES + "restartDoesNotRepeatAnOverrun"),
     "remind_every": Shown("3600s"),

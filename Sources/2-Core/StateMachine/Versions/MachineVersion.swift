@@ -74,6 +74,7 @@ extension StateMachine {
     }
     version = command.version
     if begins(.fixedRuns) { fixEarlierRuns(&output) }
+    if begins(.incidents) { inheritAlerts(&output) }
     versionSource = version.follows(.storedVersionSource) ? invocation.principal : ""
     return .success([])
   }

@@ -99,7 +99,11 @@ extension FieldTable<Job> {
     notify,
     row("notify.to", \.notify.orEmpty.to, "notify/to", .texts),
     row(
-      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0.follows(.jobHealth) ? .max : 6 }),
+      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0.follows(.jobHealth) ? 8 : 6 }),
+    row(
+      "notify.after_failures", \.notify.orEmpty.afterFailures, "notify/afterFailures",
+      .number(1...Int64(NotifyCheck.maxFailures)), since: .v11),
+    row("notify.once", \.notify.orEmpty.once, "notify/once", .flag, since: .v11),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
       .duration(max: NotifyCheck.maxLimit)),

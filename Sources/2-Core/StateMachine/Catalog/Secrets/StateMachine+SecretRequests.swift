@@ -40,6 +40,11 @@ extension StateMachine {
     }
     try merge(given, into: &secret, mask: request.updateMask)
     if secret.encoded() != secrets.resources[index].encoded(), !request.validateOnly {
+      let channels = noticeState.channels.all.filter { $0.message.urlSecret == secret.name }.map(
+        \.name)
+      if !channels.isEmpty, secret.value != secrets.resources[index].value {
+        destinationChanged(&output) { channels.contains($0) }
+      }
       secret.definition.version += 1
       secret.definition.updateTime = time
       secrets.resources[index] = secret

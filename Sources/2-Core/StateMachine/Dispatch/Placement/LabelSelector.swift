@@ -28,6 +28,13 @@ public struct LabelSelector: Sendable {
     indexedLabels = narrowest?.map { LabelIndex.key($0.field, $0.text) }
   }
 
+  /// The host that the selector requires, if it names exactly one.
+  var onlyHost: String? {
+    filter.requiredGroups.filter { $0.count == 1 }.joined().first {
+      $0.field == SessionState.hostKey && $0.op == .equal && !$0.isNegated
+    }?.text
+  }
+
   static func check(_ placement: Placement?, _ field: String) throws(Refusal) {
     _ = try PlacementRule(placement, field)
   }

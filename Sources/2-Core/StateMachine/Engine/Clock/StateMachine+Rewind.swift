@@ -67,6 +67,7 @@ extension StateMachine {
     case .consumers: consumers.correct(rewind, &output)
     case .notices:
       noticeState.silences.correct(rewind, &output)
+      noticeState.incidents.correct(rewind, &output)
       noticeState.outboxes.correct(rewind, &output)
       noticeState.watches.correct(rewind, &output)
     case .gates: for gate in gates.buckets.correct(rewind, &output) { refresh(gate: gate) }

@@ -68,6 +68,7 @@ public import Units
 /// 4B recipient                Outbox
 /// 4C recipient                SealNoticesCommand of the message that is being sent
 /// 4D serial                   JobNotice
+/// 4E part key                 AlertSource, IncidentState or AlertThread
 /// 50 record                   KeyRecords: hashes of idempotency keys
 /// 51 execution                Flow.Source
 /// 52 execution                Flow.Progress
@@ -166,6 +167,7 @@ public enum Keys {
     case outbox = 0x4B
     case noticeMessage = 0x4C
     case notice = 0x4D
+    case incident = 0x4E
     case idempotency = 0x50
     case flow = 0x51
     case flowProgress = 0x52

@@ -143,7 +143,8 @@ extension StateMachine {
       case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
         return machine.consumers.load(kind, key, value)
-      case .noticeSettings, .noticeChannel, .jobWatch, .noticeCounts, .outbox, .noticeMessage,
+      case .noticeSettings, .noticeChannel, .jobWatch, .incident, .noticeCounts, .outbox,
+        .noticeMessage,
         .notice:
         return machine.noticeState.load(kind, key, value)
       case .session:

@@ -12,9 +12,7 @@ extension StateMachine {
   /// Makes the next entry check the job.
   mutating func checkSoon(_ job: Int32, _ output: inout ApplyOutput) {
     guard notifyPolicy(of: job) != nil else { return }
-    var watch = noticeState.watches[jobs[job: job].id]
-    watch.nextCheck = min(watch.nextCheck, time)
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    checkSoon(sources: [jobs[job: job].id], &output)
   }
 
   /// Returns how soon a job with live executions could develop a problem that its last check did
@@ -39,7 +37,7 @@ extension StateMachine {
   ) {
     let id = jobs[job: job].id
     var next = Instant.distantFuture
-    if let limit = policy.successWithin {
+    if let limit = policy.successWithin, !version.follows(.watchdog) {
       // A pause excuses a missing success only once. Otherwise a daily freeze would hide the
       // problem forever.
       var watch = noticeState.watches[id]
@@ -56,9 +54,10 @@ extension StateMachine {
     // are still watched.
     let isOld = !isInService(job) && ended == nil
     let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
-    for problem in due { announce(problem, of: job, policy, after: ended, &output) }
-    if let interval = policy.remindEvery, !due.isEmpty, isInService(job) {
-      next = min(next, remind(of: due, every: interval, job, policy, &output))
+    if version.follows(.incidents) {
+      next = min(next, report(due, among: all, of: job, policy, after: ended, &output))
+    } else {
+      next = min(next, reportInVersion10(due, of: job, policy, after: ended, &output))
     }
     for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
     if jobs[job: job].live > 0 { next = min(next, time + checkInterval(of: job, policy)) }
@@ -67,54 +66,7 @@ extension StateMachine {
     noticeState.watches.set(watch, of: id, &output)
   }
 
-  /// Notifies the recipients that have not been sent this kind of problem yet.
-  private mutating func announce(
-    _ problem: JobProblem, of job: Int32, _ policy: NotifyPolicy, after ended: LiveExecution?,
-    _ output: inout ApplyOutput
-  ) {
-    var watch = noticeState.watches[jobs[job: job].id]
-    let (kind, isNew) = (problem.kind, !watch.alerts.contains(problem.kind))
-    let wanted = recipients(of: job, policy) { $0.includes(kind) }
-    let known = Set(watch.notified.lazy.filter { $0.kind == kind }.map(\.recipient))
-    let unaware = wanted.filter {
-      !known.contains($0) && (isNew || !mutations.contains(.notifiesOnce))
-    }
-    guard isNew || !unaware.isEmpty else { return }
-    let notice = notice(about: problem, of: job)
-    for recipient in unaware { noticeState.outboxes.add(notice, for: recipient, at: time, &output) }
-    if isNew {
-      watch.alerts.append(kind)
-      addEvent(for: notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
-    }
-    watch.notified.removeAll { $0.kind == kind }
-    watch.notified += wanted.map { JobWatch.Notified(kind: kind, recipient: $0) }
-    if isNew || watch.lastNotified == .epoch { watch.lastNotified = time }
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
-  }
-
-  /// Reminds each recipient of the most urgent problem that it is subscribed to. Returns the time
-  /// of the next reminder.
-  private mutating func remind(
-    of problems: [JobProblem], every interval: TimeSpan, _ job: Int32, _ policy: NotifyPolicy,
-    _ output: inout ApplyOutput
-  ) -> Instant {
-    var watch = noticeState.watches[jobs[job: job].id]
-    guard watch.lastNotified + interval <= time else { return watch.lastNotified + interval }
-    var reminded: Set<String> = []
-    for problem in problems {
-      var notice = notice(about: problem, of: job)
-      notice.reminder = true
-      for recipient in recipients(of: job, policy, wants: { $0.includes(problem.kind) })
-      where reminded.insert(recipient).inserted {
-        noticeState.outboxes.add(notice, for: recipient, at: time, &output)
-      }
-    }
-    watch.lastNotified = time
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
-    return time + interval
-  }
-
-  private func notice(about problem: JobProblem, of job: Int32) -> JobNotice {
+  func notice(about problem: JobProblem, of job: Int32) -> JobNotice {
     var notice = JobNotice(
       kind: problem.kind, host: problem.host, reason: problem.detail, limit: problem.limit)
     notice.health = problem.message
@@ -165,6 +117,10 @@ extension StateMachine {
     }
     guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
       return
+    }
+    if version.follows(.incidents) {
+      let informed = ended.state.isFailure ? recipientsOfFailure(of: job, policy) : []
+      return sendOutput(of: execution, ended, policy, except: informed, &output)
     }
     // The notification of a new failure already includes the log.
     let informed = noticeState.watches[ended.job].notified.filter {
@@ -227,21 +183,20 @@ extension StateMachine {
     if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
     if watch.alerts.isEmpty { watch.lastNotified = .epoch }
     noticeState.watches.set(watch, of: ended.job, &output)
-    guard !over.isEmpty else { return }
+    guard !over.isEmpty else {
+      if version.follows(.incidents), ended.state == .cancelled {
+        checkSoon(execution.job, &output)
+      }
+      return
+    }
 
     var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
     address(&notice, from: execution.job, execution)
-    // Pagers resolve incidents by job, so a recipient gets no recovery while another of its alerts
-    // for the job is still active.
-    let relieved = recipients(of: execution.job, policy) { kinds in
-      if kinds.alerts == [.recovered] { return watch.alerts.isEmpty }
-      return kinds.includes(.recovered) && over.contains(where: kinds.includes)
-        && !watch.alerts.contains(where: kinds.includes)
-    }
-    for recipient in relieved {
-      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
-    }
     if watch.alerts.isEmpty { addEvent(for: notice, execution) }
+    guard version.follows(.incidents) else {
+      return recoverInVersion10(execution.job, from: over, with: notice, policy, &output)
+    }
+    recover(execution.job, with: notice, policy, &output)
   }
 
   private mutating func sendOutput(

@@ -42,10 +42,12 @@ extension StateMachine {
       let statistics = jobs[job: job].counts.statistics
       let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
       let part = watch.failure?.part ?? .none
+      let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
+      let isTolerated = max(statistics.history.failures, 1) < threshold
       found.append(
         JobProblem(
           reason: .lastRunFailed, since: since,
-          grace: watch.failure?.isExcused == true ? nil : .zero,
+          grace: watch.failure?.isExcused == true || isTolerated ? nil : .zero,
           execution: part == .none ? statistics.lastFailure.execution : part,
           count: max(statistics.history.failures, 1),
           detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",

@@ -61,7 +61,9 @@ struct ChannelState: StoredResource {
     try NotifyCheck.check(
       list: message.modules, "channel.modules", maxCount: ChannelState.maxModules,
       Names.refuse(_:_:))
-    try NotifyCheck.check(kinds: message.on, "channel.on")
+    try NotifyCheck.check(
+      kinds: message.on, "channel.on", through: version.follows(.incidents) ? .cluster : .workerLost
+    )
     if message.allJobs, !message.modules.isEmpty {
       throw .exclusive("channel.modules", other: "all_jobs")
     }

@@ -9,6 +9,7 @@ struct NoticeState: Sendable {
   /// The channels. Call `indexSubscriptions` after changing them.
   var channels = ResourceTable<ChannelState>()
   var silences = SilenceTable()
+  var incidents = IncidentTable()
   var watches = WatchTable()
   var outboxes = OutboxTable()
   /// The events of the current entry. They are published at its end, so that they cannot use up
@@ -85,6 +86,7 @@ struct NoticeState: Sendable {
       settings = stored
       indexSubscriptions()
       return true
+    case .incident: return incidents.load(key, value)
     case .noticeChannel:
       defer { indexSubscriptions() }
       return channels.load(key, value)
@@ -95,6 +97,6 @@ struct NoticeState: Sendable {
 
   var memoryLines: [String] {
     ["notices \(Hash128(of: settings.encoded())) \(hearsAllJobs) \(heardModules.sorted())"]
-      + channels.memoryLines + watches.memoryLines + outboxes.memoryLines
+      + incidents.memoryLines + channels.memoryLines + watches.memoryLines + outboxes.memoryLines
   }
 }

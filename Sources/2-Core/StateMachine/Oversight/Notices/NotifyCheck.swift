@@ -4,6 +4,7 @@ import Units
 /// Validates `Job.notify`, and the fields that channels have in common with it.
 enum NotifyCheck {
   static let maxRecipients = 16
+  static let maxFailures: UInt32 = 10_000
   static let maxLimit = TimeSpan.hours(24 * 400)
 
   static func check(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
@@ -23,6 +24,10 @@ enum NotifyCheck {
   {
     try check(recipients: policy.to, "\(field).to")
     try check(kinds: policy.on, "\(field).on")
+    try LimitCheck.count(policy.afterFailures, "\(field).after_failures", max: maxFailures)
+    if policy.once, policy.remindEvery != nil {
+      throw .exclusive("\(field).once", other: "remind_every")
+    }
     try check(duration: policy.longerThan, "\(field).longer_than", max: maxLimit)
     try check(duration: policy.startWithin, "\(field).start_within", max: maxLimit)
     try check(duration: policy.successWithin, "\(field).success_within", max: maxLimit)
@@ -53,9 +58,11 @@ enum NotifyCheck {
     }
   }
 
-  static func check(kinds: [NotifyPolicy.Kind], _ field: String) throws(Refusal) {
+  static func check(
+    kinds: [NotifyPolicy.Kind], _ field: String, through last: NotifyPolicy.Kind = .workerLost
+  ) throws(Refusal) {
     guard kinds.count <= 16 else { throw .tooMany(field, count: kinds.count, maximum: 16) }
-    for kind in kinds where !(1...8).contains(kind.rawValue) {
+    for kind in kinds where !(1...last.rawValue).contains(kind.rawValue) {
       throw .unknownValue(field, value: kind.rawValue)
     }
   }

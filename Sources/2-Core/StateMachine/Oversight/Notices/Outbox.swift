@@ -9,9 +9,12 @@ struct Outbox: Sendable {
     var kind: Int32
     /// Set only for OUTPUT, because the output of one run does not replace that of another.
     var run: String
+    /// Keeps the notifications about different causes, and about different findings, apart.
+    var incident: UInt64
 
     init(_ notice: JobNotice) {
       (job, kind) = (notice.jobId, notice.kind.rawValue)
+      incident = notice.incident.map { IncidentID($0.id).key } ?? 0
       run = notice.kind == .output ? "\(notice.execution) \(notice.host)" : ""
     }
 

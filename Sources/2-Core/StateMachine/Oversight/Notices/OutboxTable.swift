@@ -176,11 +176,11 @@ struct OutboxTable: Sendable {
   /// Returns the rejected notifications that the message being sent makes obsolete, oldest first.
   private func superseded(in outbox: Outbox) -> [(key: Outbox.FoldKey, value: UInt64)] {
     guard !outbox.rejected.isEmpty else { return [] }
-    let sending = Dictionary(grouping: outbox.sending) { notices[$0]?.jobId ?? "" }
-    return outbox.rejected.filter { key, serial in
-      guard !key.job.isEmpty, let old = notices[serial]?.kind else { return false }
-      return sending[key.job, default: []].contains {
-        $0 > serial && notices[$0]?.kind.supersedes(old) == true
+    let sending = Dictionary(grouping: outbox.sending) { notices[$0]?.source ?? "" }
+    return outbox.rejected.filter { _, serial in
+      guard let old = notices[serial], !old.source.isEmpty else { return false }
+      return sending[old.source, default: []].contains {
+        $0 > serial && notices[$0]?.kind.supersedes(old.kind) == true
       }
     }.sorted { $0.value < $1.value }
   }
@@ -376,6 +376,9 @@ struct OutboxTable: Sendable {
 }
 
 extension JobNotice {
+  /// The ID of the job or the finding that the notification is about.
+  fileprivate var source: String { jobId.isEmpty ? incident?.id ?? "" : jobId }
+
   /// The reduced form of a notification, which is used when the backlog is full.
   fileprivate var withoutJob: JobNotice {
     JobNotice(

@@ -150,7 +150,8 @@ extension StateMachine {
   /// recipient is subscribed to it.
   private func carriesOutput(_ notice: JobNotice) -> Bool {
     guard noticeState.channel(named: notice.recipient) == nil else { return false }
-    guard notice.kind == .failed, !notice.reminder, let job = jobs.slot(nameOrID: notice.jobId),
+    guard notice.kind == .failed, !notice.reminder || version.follows(.incidents),
+      let job = jobs.slot(nameOrID: notice.jobId),
       let policy = notifyPolicy(of: job)
     else { return notice.kind == .output }
     return noticeState.recipients(of: policy, module: notice.module) { $0.contains(.output) }

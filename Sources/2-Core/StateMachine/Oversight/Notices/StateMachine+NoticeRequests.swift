@@ -15,6 +15,12 @@ extension StateMachine {
     guard !request.validateOnly else { return answer(output) { merged.encoded() } }
     if merged.encoded() != noticeState.settings.encoded() {
       let hasNewOperators = merged.operators != noticeState.settings.operators
+      if merged.mailDomain != noticeState.settings.mailDomain {
+        let channels = Set(noticeState.channels.all.map(\.name))
+        destinationChanged(&output) {
+          !$0.utf8.contains(UInt8(ascii: "@")) && !channels.contains($0)
+        }
+      }
       merged.version += 1
       noticeState.settings = merged
       output.put(Keys.key(.noticeSettings), merged.encoded())
@@ -89,6 +95,9 @@ extension StateMachine {
   private mutating func channelChanged(
     from old: NoticeChannel, to new: NoticeChannel, _ output: inout ApplyOutput
   ) {
+    if !old.url.utf8.elementsEqual(new.url.utf8) || old.urlSecret != new.urlSecret {
+      destinationChanged(&output) { $0 == new.name }
+    }
     if new.addresses.isEmpty {
       if new.sendsSeparately { noticeState.outboxes.unsealDigest(new.name, at: time, &output) }
       noticeState.outboxes.wake(new.name, at: time, &output)
@@ -138,6 +147,9 @@ extension StateMachine {
     let isSeparate = sendsSeparately(to: command.recipient)
     noticeState.outboxes.seal(
       command, id: id, at: time, window: window, isSeparate: isSeparate, &output)
+    if noticeState.outboxes.byRecipient[command.recipient]?.messageID == id {
+      countMessage(to: command.recipient, &output)
+    }
     return .success([])
   }
 

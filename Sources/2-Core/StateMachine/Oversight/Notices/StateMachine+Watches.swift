@@ -51,6 +51,7 @@ extension StateMachine {
       if version.follows(.jobHealth), jobs[job: job].live > 0 {
         kept.enabled = isResumed ? time : watch.enabled
       }
+      store(AlertSource(), of: id, &output)
       return noticeState.watches.set(kept, of: id, &output)
     }
     if isResumed { watch.enabled = time }
@@ -63,6 +64,7 @@ extension StateMachine {
     // A new recipient is notified of the problems that the job already has.
     if version.follows(.newRecipientsAreNotified),
       jobs[job: job].counts.statistics.failingSince != nil || !watch.misses.isEmpty
+        || noticeState.incidents.sources[id] != nil
     {
       watch.nextCheck = time
     }
@@ -70,6 +72,7 @@ extension StateMachine {
   }
 
   mutating func removeWatch(of job: RecordID, _ output: inout ApplyOutput) {
+    store(AlertSource(), of: job, &output)
     noticeState.watches.set(JobWatch(), of: job, &output)
   }
 
@@ -94,6 +97,7 @@ extension StateMachine {
   // MARK: Did not start, no success
 
   private mutating func checkWatch(of id: RecordID, _ output: inout ApplyOutput) {
+    if let finding = noticeState.incidents.sources[id]?.finding { return check(finding, &output) }
     guard let job = jobs.slot(of: id) else { return removeWatch(of: id, &output) }
     guard let policy = notifyPolicy(of: job) else { return updateWatch(of: job, &output) }
     guard version.follows(.jobHealth) else {

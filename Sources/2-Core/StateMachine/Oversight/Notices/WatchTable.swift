@@ -19,7 +19,7 @@ struct JobWatch: Hashable, Sendable {
 
   // The other fields are set from machine version 10 on.
 
-  /// The recipients who have been notified of each of `alerts`.
+  /// The recipients who have been notified of each of `alerts`. Only machine version 10 sets it.
   var notified: [Notified] = []
   /// The alerts that have ended without a completed run, so that their recovery has yet to be
   /// announced.
@@ -79,7 +79,7 @@ struct JobWatch: Hashable, Sendable {
   }
 }
 
-/// The watches of jobs, and their timers.
+/// The watches of jobs, and their timers. A finding about the cluster has a watch with only a timer.
 struct WatchTable: Sendable {
   private var watches: [RecordID: JobWatch] = [:]
   /// The timers for `nextCheck`. The first item is never stale.

@@ -21,6 +21,9 @@ struct DepartedHosts: Sendable {
     hosts.values.joined().filter { $0.left > time }.map(\.session)
   }
 
+  /// All sessions in no particular order, or none if there are too many to examine for each job.
+  var sessionsIfFew: [SessionState] { hosts.count <= 100 ? sessions(leftAfter: .epoch) : [] }
+
   /// The host's last sessions, in the order in which they ended.
   subscript(host: String) -> [SessionState] { hosts[HostTable.key(host)]?.map(\.session) ?? [] }
 

@@ -1,0 +1,166 @@
+import Messages
+import Units
+
+/// Identifies an incident by its cause, in the form `TYPE/SUBJECT`. It compares bytes rather than
+/// Unicode characters, so it is safe to use in apply.
+struct IncidentID: Hashable, Sendable {
+  enum Kind: String {
+    case job, hosts, queue, module, freeze, workers, placement, outage
+  }
+
+  let text: String
+  let key: UInt64
+
+  init(_ text: String) { (self.text, key) = (text, Hash128(of: Bytes(text.utf8)).low) }
+
+  init(_ kind: Kind, _ subject: String) { self.init("\(kind.rawValue)/\(subject)") }
+
+  /// Nil for an incident that only a finding about the cluster can open.
+  var kind: Kind? { Kind(rawValue: String(decoding: typeBytes, as: UTF8.self)) }
+  var subject: String { String(decoding: text.utf8.dropFirst(typeBytes.count + 1), as: UTF8.self) }
+  var host: String? { kind == .hosts ? subject : nil }
+
+  /// The ID under which the incident's finding has its `AlertSource` and its timer. The highest bit
+  /// keeps it apart from the IDs of jobs.
+  var findingID: RecordID { RecordID(key | 1 << 63) }
+
+  private var typeBytes: Substring.UTF8View { text.utf8.prefix { $0 != UInt8(ascii: "/") } }
+}
+
+struct Acknowledgement: Hashable, Sendable {
+  var time: Instant
+  var author: String
+  var note: String
+}
+
+struct IncidentState: Hashable, Sendable {
+  var id: IncidentID
+  var start: Instant
+  var acknowledgement: Acknowledgement?
+}
+
+/// What one recipient has been sent, and is still owed, about one problem of a job or the cluster.
+struct AlertDelivery: Hashable, Sendable {
+  enum Phase: UInt8, CaseIterable, Sendable {
+    case open
+    /// The problem is gone, but no run has completed since.
+    case lapsed
+    /// The recovery has yet to be sent.
+    case recovering
+    /// The recovery has been sent. The delivery is kept for a day, to recognize a relapse.
+    case closed
+    /// The alert was sent before machine version 11, and has not been assigned to an incident yet.
+    case inherited
+  }
+
+  /// The next notification that the recipient needs.
+  enum Need: UInt8, CaseIterable, Sendable {
+    case reminder
+    /// More about a known cause, which waits for the incident's next message.
+    case update
+    case urgent
+    case afterSilence
+  }
+
+  var recipient: String
+  var kind: NotifyPolicy.Kind
+  /// Distinguishes the problems that share a kind and an incident.
+  var topic: UInt64 = 0
+  /// Nil once the problem has been gone for a day, so that only a recovery remains to be sent.
+  var incident: IncidentID?
+  /// The key of the `AlertThread`, or 0 if there is no incident.
+  var thread: UInt64 = 0
+  var phase = Phase.open
+  var need = Need.update
+  /// When the last notification was queued, or the epoch if there was none.
+  var sent = Instant.epoch
+  /// When the problem ended. It has no meaning while the delivery is open.
+  var ended = Instant.epoch
+
+  var isUnresolved: Bool { phase != .recovering && phase != .closed }
+}
+
+/// The part that one job, or one finding about the cluster, has in incidents.
+struct AlertSource: Hashable, Sendable {
+  /// The incidents of the problems that the last check found.
+  var open: [IncidentID] = []
+  var deliveries: [AlertDelivery] = []
+  /// The notification for the deliveries that are recovering.
+  var recovery: JobNotice?
+  var finding: ClusterFinding?
+
+  /// The open incidents, followed by those whose end has not been announced. It may have duplicates.
+  var incidents: [IncidentID] {
+    open + deliveries.filter { $0.phase != .closed }.compactMap(\.incident)
+  }
+
+  /// Records that all problems are fixed, except for those of the `lasting` kinds.
+  mutating func recover(with notice: JobNotice, lasting: [NotifyPolicy.Kind], at time: Instant) {
+    recovery = notice
+    for (index, delivery) in deliveries.enumerated()
+    where delivery.isUnresolved && !lasting.contains(delivery.kind) {
+      (deliveries[index].phase, deliveries[index].ended) = (.recovering, time)
+    }
+  }
+}
+
+// MARK: Encoding
+
+extension IncidentState {
+  init(from record: inout RecordReader) {
+    self.init(id: IncidentID(record.text()), start: record.time())
+    guard record.flag() else { return }
+    acknowledgement = Acknowledgement(
+      time: record.time(), author: record.text(), note: record.text())
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.text(id.text)
+    record.time(start)
+    record.flag(acknowledgement != nil)
+    guard let acknowledgement else { return }
+    record.time(acknowledgement.time)
+    record.text(acknowledgement.author)
+    record.text(acknowledgement.note)
+  }
+}
+
+extension AlertSource {
+  init(from record: inout RecordReader) {
+    self.init(open: record.texts().map { IncidentID($0) })
+    deliveries = (0..<record.items()).map { _ in
+      let incident = record.text()
+      return AlertDelivery(
+        recipient: record.text(),
+        kind: NotifyPolicy.Kind(rawValue: Int32(clamping: record.number())),
+        topic: record.number(), incident: incident.isEmpty ? nil : IncidentID(incident),
+        thread: record.number(), phase: record.value(), need: record.value(), sent: record.time(),
+        ended: record.time())
+    }
+    if record.flag() {
+      recovery = try? JobNotice(decoding: record.blob())
+      if recovery == nil { record.fail() }
+    }
+    if record.flag() { finding = ClusterFinding(&record) }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.texts(open.map(\.text))
+    record.number(deliveries.count)
+    for delivery in deliveries {
+      record.text(delivery.incident?.text ?? "")
+      record.text(delivery.recipient)
+      for number in [UInt64(delivery.kind.rawValue), delivery.topic, delivery.thread] {
+        record.number(number)
+      }
+      record.byte(delivery.phase.rawValue)
+      record.byte(delivery.need.rawValue)
+      record.time(delivery.sent)
+      record.time(delivery.ended)
+    }
+    record.flag(recovery != nil)
+    if let recovery { record.blob(recovery.encoded()) }
+    record.flag(finding != nil)
+    finding?.write(to: &record)
+  }
+}

@@ -1,0 +1,276 @@
+import Messages
+import Units
+
+/// A current problem of a job or of the cluster.
+struct IncidentAlert {
+  var notice: JobNotice
+  var incident: IncidentID
+  var topic: UInt64 = 0
+  var recipients: [String]
+  /// Nil if the incident's ID says all that is known about the cause.
+  var cause: AlertCause?
+  /// Whether the problem follows from another one, so that it is not urgent even if it is new.
+  var isExplained = false
+  /// Whether the problem has just begun, or begun again.
+  var isNew = false
+  var isSilenced = false
+}
+
+/// Who is notified about a job or a finding, and how often.
+struct AlertAudience {
+  var all: [String]
+  var ofRecovery: [String]
+  /// The recipients who are subscribed to nothing but recoveries.
+  var ofRecoveryOnly: [String] = []
+  var sendsReminders = true
+  var remindEvery: TimeSpan?
+}
+
+/// Decides which notifications are queued, from machine version 11 on. A notification that may not be
+/// sent yet is not queued at all. Instead, its source is checked again when the thread allows another
+/// message, so that the message describes the state at that time.
+extension StateMachine {
+  /// Compares a source's current alerts with what each recipient has been sent, and queues what is due.
+  /// Returns the time of the next check.
+  ///
+  /// - Parameter alerts: the alerts, most urgent first.
+  mutating func deliver(
+    _ alerts: [IncidentAlert], of id: RecordID, to audience: AlertAudience,
+    _ output: inout ApplyOutput
+  ) -> Instant {
+    var source = noticeState.incidents.sources[id] ?? AlertSource()
+    source.open = alerts.map(\.incident)
+    source.deliveries.removeAll { !audience.all.contains($0.recipient) }
+    var current: [(index: Int, alert: IncidentAlert)] = []
+    for alert in alerts {
+      for recipient in Set(alert.recipients + audience.ofRecoveryOnly).sorted() {
+        current.append((open(alert, for: recipient, in: &source, &output), alert))
+      }
+    }
+    let matched = Set(current.map(\.index))
+    for (index, delivery) in source.deliveries.enumerated() where !matched.contains(index) {
+      if delivery.phase == .open || delivery.phase == .inherited {
+        (source.deliveries[index].phase, source.deliveries[index].ended) = (.lapsed, time)
+      }
+    }
+    store(source, of: id, &output)
+
+    // A problem can end without anything that triggers a check.
+    var next = alerts.isEmpty ? Instant.distantFuture : time + AlertThread.day
+    for (index, alert) in current {
+      next = min(next, send(alert, at: index, in: &source, audience, &output))
+    }
+    source.deliveries.removeAll { $0.phase != .open && $0.sent == .epoch }
+    for recipient in audience.all {
+      next = min(next, sendRecovery(to: recipient, in: &source, audience, &output))
+    }
+    next = min(next, expireDeliveries(in: &source))
+    store(source, of: id, &output)
+    return next
+  }
+
+  /// Stores a source, and releases the recoveries that have been waiting for it.
+  mutating func store(_ source: AlertSource, of id: RecordID, _ output: inout ApplyOutput) {
+    for thread in noticeState.incidents.set(source, of: id, at: time, &output) {
+      checkSoon(sources: noticeState.incidents.byThread[thread].filter { $0 != id }, &output)
+    }
+  }
+
+  mutating func checkSoon(sources: some Sequence<RecordID>, _ output: inout ApplyOutput) {
+    for id in sources.sorted() {
+      var watch = noticeState.watches[id]
+      watch.nextCheck = min(watch.nextCheck, time)
+      noticeState.watches.set(watch, of: id, &output)
+    }
+  }
+
+  /// Counts a message that has just been sealed, once for each incident in it.
+  mutating func countMessage(to recipient: String, _ output: inout ApplyOutput) {
+    let serials = noticeState.outboxes.byRecipient[recipient]?.sending ?? []
+    let keys = serials.compactMap { noticeState.outboxes.notices[$0] }.compactMap { notice in
+      notice.incident.map { thread(of: IncidentID($0.id), job: notice.job, for: recipient).key }
+    }
+    for key in Set(keys).sorted() {
+      noticeState.incidents.update(thread: key, &output) { [time] in
+        ($0.messages, $0.lastMessage, $0.isCollecting) = ($0.messages + 1, time, false)
+      }
+    }
+  }
+
+  /// A pager opens and resolves its alerts by job, so it has a thread for each job, whatever the cause.
+  private func thread(of incident: IncidentID, job: String, for recipient: String)
+    -> (key: UInt64, isShared: Bool)
+  {
+    let id = !job.isEmpty && sendsSeparately(to: recipient) ? IncidentID(.job, job) : incident
+    return (Hash128(of: Bytes("\(recipient) \(id.text)".utf8)).low, id.kind != .job)
+  }
+
+  // MARK: Problems
+
+  /// Records what a recipient needs to be sent about an alert. Returns the index of the delivery.
+  private mutating func open(
+    _ alert: IncidentAlert, for recipient: String, in source: inout AlertSource,
+    _ output: inout ApplyOutput
+  ) -> Int {
+    let found = source.deliveries.firstIndex {
+      $0.recipient == recipient && $0.kind == alert.notice.kind
+        && ($0.phase == .inherited || $0.incident == alert.incident && $0.topic == alert.topic)
+    }
+    let index = found ?? source.deliveries.count
+    if found == nil {
+      source.deliveries.append(AlertDelivery(recipient: recipient, kind: alert.notice.kind))
+    }
+    var delivery = source.deliveries[index]
+    let (key, isShared) = thread(of: alert.incident, job: alert.notice.job, for: recipient)
+    var thread = noticeState.incidents.threads[key] ?? AlertThread(isShared: isShared)
+
+    if delivery.phase == .closed { (delivery.need, delivery.sent) = (.update, .epoch) }
+    if delivery.isUnresolved, delivery.need == .reminder, alert.isNew { delivery.need = .update }
+    // The recipient believes that the problem is over, which must be corrected at once.
+    if thread.hasSentRecovery,
+      delivery.phase == .closed || noticeState.incidents.unresolvedByThread[key].isEmpty
+    {
+      delivery.need = .urgent
+      if delivery.phase == .closed || !thread.isCollecting {
+        thread.isFlapping = !mutations.contains(.announcesEveryFlap)
+      }
+    }
+    let isKnownToRecipient = noticeState.incidents.threads[key] != nil
+    if let cause = alert.cause ?? (isShared ? nil : AlertCause(alert.incident.text)),
+      thread.learn(cause), !alert.isExplained, delivery.phase != .inherited
+    {
+      delivery.need = .urgent
+      // Another wording of the error may still be the same cause, so it gets no messages beyond this one.
+      if thread.errorCount(of: cause) == 1 { (thread.messages, thread.isFlapping) = (0, false) }
+      if isKnownToRecipient, alert.cause != nil {
+        noticeState.incidents.set(nil, of: alert.incident, &output)
+      }
+    }
+    if delivery.phase == .inherited, thread.messages == 0 {
+      (thread.messages, thread.lastMessage) = (1, delivery.sent)
+    }
+    (delivery.incident, delivery.topic, delivery.thread) = (alert.incident, alert.topic, key)
+    delivery.phase = .open
+    source.deliveries[index] = delivery
+    noticeState.incidents.set(thread, key: key, &output)
+    return index
+  }
+
+  /// Queues the notification of an open delivery if it is due. Returns when the next one is due.
+  private mutating func send(
+    _ alert: IncidentAlert, at index: Int, in source: inout AlertSource, _ audience: AlertAudience,
+    _ output: inout ApplyOutput
+  ) -> Instant {
+    let delivery = source.deliveries[index]
+    if alert.isSilenced {
+      if !isAcknowledged(delivery) || delivery.need == .urgent {
+        source.deliveries[index].need = .afterSilence
+      }
+      return .distantFuture
+    }
+    let due = dueTime(of: delivery, in: source, audience)
+    guard due <= time else { return due }
+    var notice = alert.notice
+    notice.reminder = delivery.need == .reminder
+    let isOmitted = mutations.contains(.notifiesOnce) && !alert.isNew
+    if alert.recipients.contains(delivery.recipient), !isOmitted {
+      queue(notice, for: delivery, &output)
+    }
+    if delivery.need == .urgent || delivery.need == .afterSilence {
+      noticeState.incidents.update(thread: delivery.thread, &output) { $0.hasSentRecovery = false }
+    }
+    (source.deliveries[index].need, source.deliveries[index].sent) = (.reminder, time)
+    return dueTime(of: source.deliveries[index], in: source, audience)
+  }
+
+  private func dueTime(
+    of delivery: AlertDelivery, in source: AlertSource, _ audience: AlertAudience
+  )
+    -> Instant
+  {
+    let thread = noticeState.incidents.threads[delivery.thread] ?? AlertThread()
+    switch delivery.need {
+    case .urgent, .afterSilence: return time
+    case .update:
+      if isAcknowledged(delivery), thread.messages > 0 { return .distantFuture }
+      return min(thread.nextUpdate, thread.lastMessage + (audience.remindEvery ?? AlertThread.day))
+    case .reminder:
+      guard audience.sendsReminders, !isAcknowledged(delivery) else { return .distantFuture }
+      // Only the job's most urgent problem is repeated.
+      let sent = source.deliveries.filter { $0.thread == delivery.thread }.map(\.sent).max() ?? time
+      // Counting from the last message makes the reminders of all jobs due together.
+      return audience.remindEvery.map { sent + $0 } ?? max(sent, thread.lastMessage)
+        + AlertThread.day
+    }
+  }
+
+  private func isAcknowledged(_ delivery: AlertDelivery) -> Bool {
+    delivery.incident.flatMap { noticeState.incidents.states[$0.key]?.acknowledgement } != nil
+  }
+
+  private mutating func queue(
+    _ notice: JobNotice, for delivery: AlertDelivery, _ output: inout ApplyOutput
+  ) {
+    var (notice, details) = (notice, notice.incident ?? NoticeIncident())
+    if let id = delivery.incident {
+      let affected = noticeState.incidents.unresolvedByThread[delivery.thread]
+      (details.id, details.startTime) = (id.text, noticeState.incidents.states[id.key]?.start)
+      details.jobCount = UInt32(affected.count - (affected.contains(id.findingID) ? 1 : 0))
+    }
+    details.flapping = noticeState.incidents.threads[delivery.thread]?.isFlapping == true
+    details.afterSilence = delivery.need == .afterSilence && delivery.phase == .open
+    notice.incident = details
+    noticeState.outboxes.add(notice, for: delivery.recipient, at: time, &output)
+    noticeState.incidents.update(thread: delivery.thread, &output) { $0.isCollecting = true }
+  }
+
+  // MARK: Recoveries
+
+  /// Queues a recipient's recovery if it is due, and otherwise returns when it will be. Pagers resolve
+  /// by job, so there is no recovery while the recipient has another alert for the job.
+  private mutating func sendRecovery(
+    to recipient: String, in source: inout AlertSource, _ audience: AlertAudience,
+    _ output: inout ApplyOutput
+  ) -> Instant {
+    let own = source.deliveries.enumerated().filter {
+      $1.recipient == recipient && $1.phase != .closed
+    }
+    guard let notice = source.recovery, own.allSatisfy({ $1.phase == .recovering }),
+      let latest = own.map(\.element).max(by: { $0.sent < $1.sent })
+    else { return .distantFuture }
+    let due = own.compactMap { _, delivery in
+      noticeState.incidents.threads[delivery.thread]?.recoveryTime(
+        after: delivery.ended,
+        isLast: noticeState.incidents.unresolvedByThread[delivery.thread].isEmpty)
+    }.max()
+    if let due, due > time { return due }
+    if audience.ofRecovery.contains(recipient) { queue(notice, for: latest, &output) }
+    for (index, delivery) in own {
+      source.deliveries[index].phase = .closed
+      noticeState.incidents.update(thread: delivery.thread, &output) { $0.hasSentRecovery = true }
+    }
+    return .distantFuture
+  }
+
+  /// Takes the problems that have been gone for a day out of their incidents. Returns when the next one
+  /// expires.
+  private func expireDeliveries(in source: inout AlertSource) -> Instant {
+    var (kept, next) = ([AlertDelivery](), Instant.distantFuture)
+    for var delivery in source.deliveries {
+      if delivery.phase != .open, delivery.ended + AlertThread.day <= time {
+        let isDuplicate = kept.contains {
+          $0.incident == nil && $0.recipient == delivery.recipient && $0.kind == delivery.kind
+            && $0.phase == delivery.phase
+        }
+        if delivery.phase == .closed || isDuplicate { continue }
+        (delivery.incident, delivery.thread) = (nil, 0)
+      } else if delivery.phase != .open {
+        next = min(next, delivery.ended + AlertThread.day)
+      }
+      kept.append(delivery)
+    }
+    source.deliveries = kept
+    if !kept.contains(where: { $0.phase == .recovering }) { source.recovery = nil }
+    return next
+  }
+}

@@ -1,0 +1,103 @@
+import Messages
+import Units
+
+extension JobProblem {
+  /// Whether the problem says only that runs or successes are missing, and not why.
+  var isSymptom: Bool {
+    switch reason {
+    case .waitingTooLong, .noRecentSuccess, .successMissing: true
+    case .runsSkipped: detail != MissedRuns.Cause.queueFull.name
+    case .lastRunFailed: kind == .didNotStart
+    default: false
+    }
+  }
+
+  /// Returns whether this problem can be the reason for a symptom. Runs that fail or do only a part of
+  /// their work explain a missing success, but not a missing start.
+  func explains(_ symptom: JobProblem) -> Bool {
+    switch reason {
+    case .paused: false
+    case .lastRunFailed, .hostLeftOut, .workSkipped: symptom.kind == .noSuccess
+    default: !isSymptom || kind != .noSuccess && symptom.kind == .noSuccess
+    }
+  }
+}
+
+/// Assigns each of a job's problems to the incident of its cause.
+extension StateMachine {
+  /// - Parameter begun: the job's problems that have begun, even if they are not due yet, most urgent
+  ///   first.
+  func incident(of problem: JobProblem, among begun: [JobProblem], of job: Int32) -> IncidentID {
+    let (id, own) = (jobs[job: job].id, IncidentID(.job, jobs[job: job].name))
+    // The effects of a cause last until the job has run again, and must not look like a new cause.
+    let earlier = noticeState.incidents.sources[id]?.incidents.filter { $0 != own } ?? []
+    if let cause = problem.sharedCause {
+      return cause == "scheduler" ? outage(earlier) : IncidentID(cause)
+    }
+    if problem.isSymptom {
+      if let cause = begun.first(where: { !$0.isSymptom && $0.explains(problem) }) {
+        return incident(of: cause, among: begun, of: job)
+      }
+      let isMissed = begun.contains { $0.detail == MissedRuns.Cause.missed.name }
+      if isMissed { return outage(earlier) }
+      // A host that is left out does not delay the runs on other hosts.
+      let leftOut = begun.first { $0.reason == .hostLeftOut }.map { IncidentID(.hosts, $0.host) }
+      return earlier.first { $0 != leftOut } ?? (problem.reason == .noRecentSuccess ? lowDisk : nil)
+        ?? own
+    }
+    let host = IncidentID(.hosts, problem.host)
+    switch problem.reason {
+    case .noWorker:
+      return executions.slot(of: problem.execution).flatMap(missingWorkers(for:)) ?? own
+    case .workerLost, .hostLeftOut: return problem.host.isEmpty ? own : host
+    case .runningTooLong:
+      return begun.contains { $0.reason == .workerLost && $0.execution == problem.execution }
+        ? host : own
+    case .lastRunFailed where problem.detail == "ATTEMPT_LOST":
+      return isUnavailable(host: problem.host) || earlier.contains(host) ? host : own
+    case .lastRunFailed where noticeState.watches[id].failure?.attempt == 0:
+      // No attempt has failed, so the run has given up waiting for a host.
+      return earlier.first { $0.kind == .hosts } ?? own
+    default: return own
+    }
+  }
+
+  private var lowDisk: IncidentID? {
+    noticeState.incidents.openFindings.values.filter { $0.check == "disk" && $0.isSevere }
+      .map { IncidentID($0.key) }.min { $0.key < $1.key }
+  }
+
+  /// Returns the incident for scheduled runs that the cluster did not create.
+  private func outage(_ earlier: [IncidentID]) -> IncidentID {
+    earlier.first { $0.kind == nil } ?? lowDisk ?? IncidentID(.outage, "cluster")
+  }
+
+  private func isUnavailable(host: String) -> Bool {
+    !host.isEmpty && !sessions(onHost: host).contains { sessions[$0].takesWork }
+  }
+
+  /// Returns the incident of the absent workers that an execution waits for. Returns nil if workers are
+  /// there but cannot run the job, which is a problem of that job.
+  private func missingWorkers(for slot: Int32) -> IncidentID? {
+    let kind = Admission.kind(of: slot, in: self)
+    let (queue, selectors) = (queues[kind.queue].name, kind.requirements?.selectors ?? [])
+    if let host = selectors.compactMap(\.onlyHost).last {
+      return isUnavailable(host: host) ? IncidentID(.hosts, host) : nil
+    }
+    func isSelected(_ session: SessionState) -> Bool {
+      (session.queues.isEmpty || session.queues.contains(queue))
+        && selectors.allSatisfy { $0.matches(session) }
+    }
+    let present = sessions.candidates(for: kind.requirements).map { sessions[$0] }.filter(
+      isSelected)
+    let departed = flows.departed.sessionsIfFew.filter {
+      isSelected($0) && hosts[$0.hostLabel]?.listing != nil
+    }
+    let able = (present + departed).filter { $0.runs(kind, from: queue) }
+    let names = Set(able.map { IncidentID(.hosts, $0.hostLabel) })
+    if names.count == 1, let host = names.first, isUnavailable(host: host.subject) { return host }
+    guard !present.contains(where: \.takesWork) else { return nil }
+    return selectors.last.map { IncidentID(.placement, $0.text.prefix(bytes: 200)) }
+      ?? IncidentID(.workers, queue)
+  }
+}

@@ -1,0 +1,157 @@
+import Messages
+import Units
+
+/// An incident whose problem exists now, or keeps returning.
+struct OpenIncident: Sendable {
+  var id: String
+  var start: Instant
+  /// The affected jobs, oldest first.
+  var jobs: [RecordID]
+  /// The job that the incident is about, or `none` if jobs can share its cause.
+  var job: RecordID
+  var host: String
+  var finding: ClusterFinding?
+  var isFlapping: Bool
+  var acknowledgement: Acknowledgement?
+
+  /// A human-readable description of a shared cause. It is empty for the incident of a single job.
+  var cause: String {
+    if let finding { return finding.message }
+    let id = IncidentID(id)
+    return switch id.kind {
+    case .job: ""
+    case .hosts: "Jobs could not run because host '\(id.subject)' was unavailable."
+    case .queue: "Jobs could not run because queue '\(id.subject)' was paused."
+    case .module: "Jobs could not run because module '\(id.subject)' was disabled."
+    case .freeze: "Jobs could not run because of freeze \(id.subject)."
+    case .workers: "Jobs could not run because queue '\(id.subject)' had no worker."
+    case .placement: "Jobs could not run because no worker matched '\(id.subject)'."
+    case .outage: "Scheduled runs were missed because the cluster could not start them in time."
+    case nil: "Jobs could not run because of a problem of the cluster (\(id.text))."
+    }
+  }
+}
+
+/// Lists incidents, and applies the changes that do not come from a job's health.
+extension StateMachine {
+  /// The open incidents, oldest first. O(jobs with alerts).
+  var openIncidents: [OpenIncident] {
+    noticeState.incidents.states.values.sorted { ($0.start, $0.id.key) < ($1.start, $1.id.key) }
+      .compactMap { openIncident($0.id.text) }
+  }
+
+  func openIncident(_ text: String) -> OpenIncident? {
+    let (id, table) = (IncidentID(text), noticeState.incidents)
+    guard let state = table.states[id.key] else { return nil }
+    func isFlapping(_ member: RecordID) -> Bool {
+      table.sources[member]?.deliveries.contains {
+        $0.incident == id && $0.phase != .lapsed && table.threads[$0.thread]?.isFlapping == true
+      } == true
+    }
+    let members = table.byIncident[id.key].sorted().filter {
+      table.sources[$0]?.open.contains(id) == true || isFlapping($0)
+    }
+    guard let first = members.first else { return nil }
+    return OpenIncident(
+      id: text, start: state.start, jobs: members.filter { $0 != id.findingID },
+      job: id.kind == .job ? first : .none, host: id.host ?? "",
+      finding: members.contains(id.findingID) ? table.sources[id.findingID]?.finding : nil,
+      isFlapping: members.contains(where: isFlapping), acknowledgement: state.acknowledgement)
+  }
+
+  /// Stops or resumes an incident's reminders and updates. A new cause withdraws the acknowledgement.
+  mutating func acknowledge(
+    _ text: String, by author: String, note: String, undo: Bool, _ output: inout ApplyOutput
+  ) {
+    let (id, acknowledgement) = (
+      IncidentID(text), Acknowledgement(time: time, author: author, note: note)
+    )
+    noticeState.incidents.set(undo ? nil : acknowledgement, of: id, &output)
+    if undo { checkSoon(sources: noticeState.incidents.byIncident[id.key], &output) }
+  }
+
+  /// Call this when a silence begins or ends. O(jobs with alerts) for a host, because a job's own
+  /// incident can also concern that host.
+  mutating func silenceChanged(job: Int32?, host: String, _ output: inout ApplyOutput) {
+    if let job { checkSoon(job, &output) }
+    if !host.isEmpty { checkSoon(sources: noticeState.incidents.sources.keys, &output) }
+  }
+
+  /// Announces the open problems again to recipients whose messages now go to another place, unless a
+  /// notification is still on its way. O(jobs with alerts).
+  mutating func destinationChanged(_ output: inout ApplyOutput, of isChanged: (String) -> Bool) {
+    var undelivered: [String: Set<Outbox.FoldKey>] = [:]
+    for notice in noticeState.outboxes.notices.values where notice.endTime == nil {
+      undelivered[notice.recipient, default: []].insert(Outbox.FoldKey(notice))
+    }
+    for (id, var source) in noticeState.incidents.sources.sorted(by: { $0.key < $1.key })
+    where source.deliveries.contains(where: { isChanged($0.recipient) }) {
+      for (index, delivery) in source.deliveries.enumerated() where isChanged(delivery.recipient) {
+        var notice = JobNotice(kind: delivery.kind, jobId: source.finding == nil ? id.text : "")
+        notice.incident = delivery.incident.map { NoticeIncident(id: $0.text) }
+        if undelivered[delivery.recipient]?.contains(Outbox.FoldKey(notice)) != true {
+          source.deliveries[index].need = .urgent
+        }
+      }
+      store(source, of: id, &output)
+      checkSoon(sources: [id], &output)
+    }
+  }
+
+  // MARK: Findings about the cluster
+
+  var openFindings: [ClusterFinding] {
+    noticeState.incidents.openFindings.values.sorted {
+      $0.key.utf8.lexicographicallyPrecedes($1.key.utf8)
+    }
+  }
+
+  /// Opens a finding, or replaces its text. An open finding is announced again when it first becomes
+  /// severe.
+  mutating func raise(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
+    let id = IncidentID(finding.key)
+    var source = noticeState.incidents.sources[id.findingID] ?? AlertSource()
+    let isWorse = finding.isSevere && source.finding?.isSevere == false
+    (source.finding, source.open) = (finding, [id])
+    store(source, of: id.findingID, &output)
+    check(finding, isWorse: isWorse, &output)
+  }
+
+  mutating func endFinding(key: String, _ output: inout ApplyOutput) {
+    let id = IncidentID(key).findingID
+    guard let finding = noticeState.incidents.openFindings[id],
+      var source = noticeState.incidents.sources[id]
+    else { return }
+    source.open = []
+    source.recover(with: notice(.recovered, about: finding), lasting: [], at: time)
+    store(source, of: id, &output)
+    check(finding, &output)
+  }
+
+  /// Announces the open findings to new operators.
+  mutating func operatorsChanged(_ output: inout ApplyOutput) {
+    checkSoon(sources: noticeState.incidents.openFindings.keys, &output)
+  }
+
+  /// Sends the notifications that are due for an open or ended finding, and sets its timer.
+  mutating func check(_ finding: ClusterFinding, isWorse: Bool = false, _ output: inout ApplyOutput)
+  {
+    let (id, operators) = (IncidentID(finding.key), noticeState.recipients(of: finding))
+    let alert = IncidentAlert(
+      notice: notice(.cluster, about: finding), incident: id, recipients: operators,
+      cause: finding.isSevere ? AlertCause("severe") : nil, isExplained: !isWorse,
+      isSilenced: silenceEnd(host: finding.host) != nil)
+    let next = deliver(
+      noticeState.incidents.openFindings[id.findingID] == nil ? [] : [alert], of: id.findingID,
+      to: AlertAudience(all: operators, ofRecovery: operators), &output)
+    noticeState.watches.set(JobWatch(nextCheck: next), of: id.findingID, &output)
+  }
+
+  private func notice(_ kind: NotifyPolicy.Kind, about finding: ClusterFinding) -> JobNotice {
+    var notice = JobNotice(kind: kind, time: time, count: 1, firstTime: time, host: finding.host)
+    notice.incident = NoticeIncident(
+      id: finding.key, finding: finding.message, nextStep: finding.nextStep,
+      severe: finding.isSevere)
+    return notice
+  }
+}

@@ -1,0 +1,117 @@
+import Messages
+import Units
+
+/// Turns a job's problems into the alerts of incidents, from machine version 11 on.
+extension StateMachine {
+  /// Publishes the events of new problems, which nothing limits or silences, and queues the
+  /// notifications that are due. Returns the time of the next check.
+  mutating func report(
+    _ due: [JobProblem], among all: [JobProblem], of job: Int32, _ policy: NotifyPolicy,
+    after ended: LiveExecution?, _ output: inout ApplyOutput
+  ) -> Instant {
+    let id = jobs[job: job].id
+    guard !due.isEmpty || noticeState.incidents.sources[id] != nil else { return .distantFuture }
+    let begun = all.filter { $0.begins <= time }
+    var (watch, alerts) = (noticeState.watches[id], [IncidentAlert]())
+    for problem in due {
+      var alert = alert(for: problem, among: begun, of: job, policy)
+      alert.isNew = !watch.alerts.contains(problem.kind)
+      if alert.isNew {
+        watch.alerts.append(problem.kind)
+        addEvent(
+          for: alert.notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
+      }
+      let isCovered = alerts.contains {
+        $0.notice.kind == problem.kind && $0.incident == alert.incident
+          && ($0.topic == alert.topic || problem.isSymptom)
+      }
+      if !isCovered { alerts.append(alert) }
+    }
+    noticeState.watches.set(watch, of: id, &output)
+    let audience = AlertAudience(
+      all: recipients(of: job, policy) { _ in true },
+      ofRecovery: recipients(of: job, policy) { $0.includes(.recovered) },
+      ofRecoveryOnly: recipients(of: job, policy) { $0.alerts == [.recovered] },
+      sendsReminders: !policy.once, remindEvery: policy.remindEvery)
+    return deliver(alerts, of: id, to: audience, &output)
+  }
+
+  private func alert(
+    for problem: JobProblem, among begun: [JobProblem], of job: Int32, _ policy: NotifyPolicy
+  ) -> IncidentAlert {
+    var alert = IncidentAlert(
+      notice: notice(about: problem, of: job),
+      incident: incident(of: problem, among: begun, of: job),
+      recipients: recipients(of: job, policy) { $0.includes(problem.kind) })
+    alert.isSilenced =
+      silenceEnd(job: jobs[job: job].id, host: alert.incident.host ?? problem.host) != nil
+    if problem.kind == .failed {
+      alert.notice.incident = NoticeIncident(pausedSchedule: problem.subject)
+    }
+    guard alert.incident.kind == .job else { return alert }
+    if problem.isSymptom || problem.reason == .noWorker {
+      // One wait shows as several problems over time, so they share a topic.
+      let hasWorker = !begun.contains { $0.reason == .noWorker }
+      alert.cause = AlertCause(hasWorker ? "kind \(problem.kind.rawValue)" : "no worker")
+      alert.isExplained =
+        problem.isSymptom && (begun.contains { $0.explains(problem) && $0.notifyTime <= time })
+    } else {
+      alert.topic = UInt64(problem.reason.rawValue)
+      let detail = problem.reason == .runningTooLong ? "" : problem.detail
+      alert.cause = AlertCause(
+        "\(alert.topic) \(detail) \(alert.notice.exitCode)", error: alert.notice.error)
+    }
+    return alert
+  }
+
+  /// Records a completed run that has ended some of the job's alerts, and sends the recoveries that are
+  /// due.
+  mutating func recover(
+    _ job: Int32, with notice: JobNotice, _ policy: NotifyPolicy, _ output: inout ApplyOutput
+  ) {
+    let id = jobs[job: job].id
+    guard var source = noticeState.incidents.sources[id] else { return }
+    var notice = notice
+    notice.incident = NoticeIncident(id: IncidentID(.job, notice.job).text)
+    source.recover(with: notice, lasting: noticeState.watches[id].alerts, at: time)
+    store(source, of: id, &output)
+    checkHealth(of: job, policy, &output)
+  }
+
+  /// Returns the recipients for whom a failed run is part of an incident. They get its output with the
+  /// incident's messages, and not in a message of its own.
+  func recipientsOfFailure(of job: Int32, _ policy: NotifyPolicy) -> [String] {
+    guard noticeState.watches[jobs[job: job].id].alerts.contains(.failed) else { return [] }
+    return recipients(of: job, policy) { $0.includes(.failed) }
+  }
+
+  /// Takes over the alerts that are open at the upgrade, so that they are not announced again, but are
+  /// repeated and followed by their recovery. O(jobs).
+  mutating func inheritAlerts(_ output: inout ApplyOutput) {
+    for job in jobs.order {
+      let id = jobs[job: job].id
+      var (watch, source) = (noticeState.watches[id], AlertSource())
+      guard !watch.alerts.isEmpty || !watch.lapsed.isEmpty, let policy = notifyPolicy(of: job)
+      else { continue }
+      let sent =
+        policy.remindEvery == nil || watch.lastNotified == .epoch ? time : watch.lastNotified
+      for kind in watch.alerts + watch.lapsed.filter({ !watch.alerts.contains($0) }) {
+        let isOpen = watch.alerts.contains(kind)
+        // The recipients are not recorded for a lapsed alert, or before machine version 10.
+        let known = watch.notified.filter { $0.kind == kind }.map(\.recipient)
+        let others = recipients(of: job, policy) {
+          $0.alerts == [.recovered]
+            || (!isOpen || watch.lastNotified == .epoch) && $0.includes(kind)
+        }
+        source.deliveries += Set(known + others).sorted().map {
+          AlertDelivery(
+            recipient: $0, kind: kind, phase: isOpen ? .inherited : .lapsed, need: .reminder,
+            sent: sent, ended: time)
+        }
+      }
+      (watch.notified, watch.lastNotified, watch.nextCheck) = ([], .epoch, time)
+      noticeState.watches.set(watch, of: id, &output)
+      store(source, of: id, &output)
+    }
+  }
+}

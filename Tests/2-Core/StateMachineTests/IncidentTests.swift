@@ -1,0 +1,241 @@
+import Messages
+import TestKit
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// A node whose messages are delivered as soon as they are due.
+private struct Inbox {
+  var node: SingleNode
+  var received: [(time: Instant, notices: [JobNotice])] = []
+
+  init(
+    version: UInt32 = StateMachine.newestVersion, _ change: (inout NotifyPolicy) -> Void = { _ in }
+  ) {
+    node = .notifying(version: version, change)
+  }
+
+  var last: JobNotice? { received.last?.notices.last }
+
+  /// Lets time pass, and returns the kind of the last notification in each message that arrives.
+  @discardableResult
+  mutating func wait(_ duration: TimeSpan = .minutes(2)) -> [NotifyPolicy.Kind] {
+    let (end, before) = (node.clock + duration, received.count)
+    while node.clock < end {
+      let due = node.machine.noticeState.outboxes.byRecipient.compactMap {
+        node.machine.due($1, of: $0)
+      }
+      let next = min(end, due.min() ?? end, node.machine.soonestNoticeCheck ?? end)
+      node.idle(for: max(next - node.clock, .milliseconds(1)))
+      for message in node.deliverMessages() { received.append((node.clock, message.notices)) }
+    }
+    return received[before...].compactMap { $0.notices.last?.kind }
+  }
+
+  @discardableResult
+  mutating func fail(_ error: String = "no", exitCode: Int32 = 1) -> [NotifyPolicy.Kind] {
+    _ = node.enqueue("a")
+    for grant in node.startAll() {
+      var report = Fail(
+        execution: grant.execution.text, token: grant.token.rawValue, error: error, outcome: .failed
+      )
+      report.exitCode = exitCode
+      node.send(.fail, FailExecutionRequest(fail: report), session: grant.session)
+    }
+    return wait()
+  }
+
+  @discardableResult
+  mutating func succeed() -> [NotifyPolicy.Kind] {
+    node.runOnce(succeeds: true)
+    return wait()
+  }
+
+  /// Creates a job whose run waits for a host.
+  mutating func strand(_ name: String, on host: String, notify: String = SingleNode.ops) {
+    _ = node.job(name) {
+      ($0.placement, $0.notify) = (
+        Placement(required: "host = \(host)"), NotifyPolicy(to: [notify])
+      )
+    }
+    _ = node.enqueue(name)
+  }
+
+  /// Changes the machine without a log entry, so the node cannot be reloaded afterwards.
+  mutating func change(_ body: (inout StateMachine, inout ApplyOutput) -> Void) -> [NotifyPolicy
+    .Kind]
+  {
+    var output = ApplyOutput()
+    node.tick(after: .seconds(1))
+    body(&node.machine, &output)
+    return wait()
+  }
+}
+
+@Suite struct IncidentTests {
+  @Test func alternatingJobIsOneIncidentUntilItHasBeenStableForADay() throws {
+    var inbox = Inbox()
+    #expect(inbox.fail() + inbox.succeed() + inbox.fail() == [.failed, .recovered, .failed])
+    #expect(inbox.last?.incident?.flapping == true)
+    #expect(inbox.succeed() + inbox.fail() + inbox.succeed() == [])
+    try inbox.node.continueReloaded()
+    #expect(inbox.node.alerts.count == 6 && inbox.node.machine.openIncidents.map(\.id) == ["job/a"])
+    #expect(inbox.wait(.hours(23)) == [])
+    #expect(inbox.wait(.hours(2)) == [.recovered])
+    #expect(inbox.node.records(.incident).isEmpty && inbox.node.machine.soonestNoticeCheck == nil)
+  }
+
+  /// The job never goes a day without a failure, so all failures belong to one incident.
+  @Test(arguments: UInt64(1)...4)
+  func oneCauseStaysWithinItsLimitsAndIsNeverCalledRecovered(seed: UInt64) throws {
+    var (random, inbox) = (SeededGenerator(seed: seed), Inbox { $0.to = ["hook"] })
+    var channel = NoticeChannel(name: "hook", url: "https://h")
+    channel.separate = seed % 2 == 0
+    inbox.node.createChannel(channel)
+    for step in 0..<48 {
+      if step != 1, step % 4 == 0 || random.below(2) == 0 {
+        inbox.fail("lock held by process \(step)")
+        #expect(inbox.last?.kind == .failed)
+      } else {
+        inbox.succeed()
+      }
+      inbox.wait(.minutes(90 + Int64(random.below(90))))
+      if step % 16 == 0 { try inbox.node.continueReloaded() }
+    }
+    let times = inbox.received.dropFirst(2).map(\.time)
+    let gaps = zip(times, times.dropFirst()).map { $1 - $0 }
+    #expect(!gaps.isEmpty && gaps.allSatisfy { $0 > .minutes(24 * 60 - 1) && $0 < .hours(37) })
+  }
+
+  @Test func newCauseIsAnnouncedAtOnceAndWithdrawsTheAcknowledgement() {
+    var inbox = Inbox()
+    inbox.fail()
+    _ = inbox.change { $0.acknowledge("job/a", by: "ann", note: "", undo: false, &$1) }
+    #expect(inbox.fail() + inbox.wait(.hours(50)) == [])
+    #expect(inbox.fail("No space left on device") == [.failed])
+    #expect(inbox.fail(exitCode: 2) == [.failed])
+    #expect(inbox.fail() == [])
+    #expect(inbox.wait(.hours(24)) == [.failed])
+  }
+
+  @Test func errorThatIsNeverTheSameSendsThreeMessages() {
+    var inbox = Inbox()
+    for letter in "abcdef" { inbox.fail("cannot open /tmp/\(letter)") }
+    #expect(inbox.received.count == 3)
+  }
+
+  @Test(arguments: [false, true]) func remindersAreDailyUnlessTurnedOff(once: Bool) {
+    var inbox = Inbox { $0.once = once }
+    inbox.fail()
+    #expect(inbox.wait(.hours(73)).count == (once ? 0 : 3))
+    #expect(inbox.succeed() == [.recovered])
+  }
+
+  @Test func failuresBelowTheThresholdSendNothing() {
+    var inbox = Inbox { $0.afterFailures = 2 }
+    #expect(inbox.fail() + inbox.succeed() + inbox.fail() == [])
+    #expect(inbox.fail() + inbox.succeed() == [.failed, .recovered])
+  }
+
+  @Test func jobsOfAnAbsentHostAreOneIncident() throws {
+    var inbox = Inbox()
+    for number in 0..<6 {
+      inbox.strand("j\(number)", on: "db1")
+      inbox.wait(.minutes(25))
+    }
+    try inbox.node.continueReloaded()
+    #expect(inbox.received.map(\.notices.count) == [1, 2])
+    #expect(inbox.node.machine.openIncidents.map { "\($0.id) \($0.jobs.count)" } == ["hosts/db1 6"])
+    #expect(inbox.wait(.hours(24)) == [.didNotStart])
+    #expect(inbox.received.last?.notices.count == 6 && inbox.last?.incident?.jobCount == 6)
+
+    inbox.strand("other", on: "db2")
+    #expect(inbox.wait(.minutes(16)) == [.didNotStart])
+    let session = inbox.node.session("db1")
+    for _ in 0..<6 {
+      for grant in inbox.node.dispatch([session], credits: 1) { inbox.node.complete(grant) }
+      inbox.wait(.minutes(5))
+    }
+    #expect(inbox.received.count == 5)
+    #expect(inbox.received.last?.notices.map(\.kind) == Array(repeating: .recovered, count: 6))
+  }
+
+  @Test func pagerGetsAndResolvesEachJobOfASharedIncident() {
+    var inbox = Inbox()
+    inbox.node.createChannel(
+      NoticeChannel(name: "pager", url: "https://h", bodyTemplate: #"{"a": "{{action}}"}"#))
+    for number in 0..<3 {
+      inbox.strand("j\(number)", on: "db1", notify: "pager")
+      #expect(inbox.wait(.minutes(16)) == [.didNotStart])
+    }
+    _ = inbox.node.session("db1")
+    for grant in inbox.node.startAll() { inbox.node.complete(grant) }
+    #expect(inbox.wait() == [.recovered, .recovered, .recovered])
+  }
+
+  @Test(arguments: ["root", "hook"]) func correctedDestinationIsNotifiedAgain(recipient: String) {
+    var inbox = Inbox { $0.to = [recipient] }
+    inbox.node.createChannel(NoticeChannel(name: "hook", url: "https://h"))
+    func move(to domain: String) -> [NotifyPolicy.Kind] {
+      let settings = NoticeSettings(mailDomain: domain)
+      inbox.node.send(
+        .updateNoticeSettings,
+        UpdateNoticeSettingsRequest(settings: settings, updateMask: ["mail_domain"]))
+      let channel = NoticeChannel(name: "hook", url: "https://\(domain)")
+      inbox.node.send(.updateNoticeChannel, UpdateNoticeChannelRequest(channel: channel))
+      return inbox.wait()
+    }
+    inbox.node.runOnce(succeeds: false)
+    #expect(move(to: "exmaple.org") == [.failed])
+    #expect(inbox.last?.count == 1)
+    #expect(move(to: "example.org") == [.failed])
+    #expect(move(to: "example.org") == [])
+  }
+
+  @Test(arguments: [false, true]) func silenceEndsWithWhatIsStillWrong(recovers: Bool) {
+    var inbox = Inbox()
+    let silence = Silence(job: "a", untilTime: inbox.node.clock + .hours(2), note: "n")
+    #expect(inbox.node.send(.createSilence, CreateSilenceRequest(silence: silence)).isSuccess)
+    #expect(inbox.fail() == [])
+    if recovers { #expect(inbox.succeed() == []) }
+    #expect(inbox.wait(.hours(2)) == (recovers ? [] : [.failed]))
+  }
+
+  @Test func findingIsAnnouncedWhenItBeginsWorsensAndEnds() {
+    var inbox = Inbox()
+    inbox.node.createChannel(NoticeChannel(name: "all", url: "https://h", allJobs: true))
+    let steps: [(isSevere: Bool, messages: Int)] = [
+      (false, 1), (false, 0), (true, 1), (false, 0), (true, 0),
+    ]
+    for step in steps {
+      let finding = ClusterFinding(check: "disk", subject: "n1", isSevere: step.isSevere)
+      let sent = inbox.change { $0.raise(finding, &$1) }
+      #expect(sent.count == step.messages)
+    }
+    #expect(inbox.wait(.hours(24)) == [.cluster])
+    let sent = inbox.change { $0.endFinding(key: "disk/n1", &$1) }
+    #expect(sent == [.recovered] && inbox.node.machine.openFindings.isEmpty)
+    #expect(inbox.wait(.hours(25)) == [])
+    #expect(inbox.node.machine.noticeState.incidents.memoryLines.isEmpty)
+  }
+
+  @Test(arguments: [UInt32(9), 10]) func alertThatIsOpenAtTheUpgradeCarriesOver(version: UInt32)
+    throws
+  {
+    var inbox = Inbox(version: version)
+    #expect(inbox.fail() + inbox.wait(.hours(50)) == [.failed])
+    inbox.node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    try inbox.node.continueReloaded()
+    #expect(inbox.wait(.hours(23)) == [])
+    #expect(inbox.wait(.hours(2)) + inbox.succeed() == [.failed, .recovered])
+  }
+
+  @Test func deletedJobLeavesNoIncident() {
+    var inbox = Inbox()
+    inbox.fail()
+    inbox.node.send(.deleteJob, DeleteJobRequest(job: "a"))
+    #expect(inbox.wait(.hours(50)) == [])
+    #expect(inbox.node.records(.incident).isEmpty)
+  }
+}
