@@ -14,7 +14,7 @@ extension SingleNode {
   }
 
   /// Decides the only schedule's next time, as a leader does.
-  fileprivate mutating func fireSchedule(after period: TimeSpan = .minutes(1)) {
+  mutating func fireSchedule(after period: TimeSpan = .minutes(1)) {
     let schedule = machine.allSchedules[0]
     let due = schedule.next ?? clock + period
     if schedule.next == nil {

@@ -106,6 +106,30 @@ import Units
     #expect(node.deliverMessages().map(\.seal.recipient) == ["root"])
   }
 
+  @Test func aDeletedChannelDoesNotBecomeAnAddress() throws {
+    var node = SingleNode.notifying { $0.to = ["dba"] }
+    let domain = NoticeSettings(mailDomain: "example.org")
+    node.send(
+      .updateNoticeSettings,
+      UpdateNoticeSettingsRequest(settings: domain, updateMask: ["mail_domain"]))
+    for (name, users) in [("dba", ["a"]), ("unused", [])] {
+      node.createChannel(NoticeChannel(name: name, addresses: [SingleNode.ops]))
+      let read = node.query(.getNoticeChannel, GetNoticeChannelRequest(channel: name))
+      #expect(read.message(NoticeChannel.self)?.usedBy == users)
+      node.send(.deleteNoticeChannel, DeleteNoticeChannelRequest(channel: name))
+    }
+    try node.continueReloaded()
+    node.runOnce(succeeds: false)
+    node.idle(for: .minutes(5))
+    #expect(node.deliverMessages().isEmpty)
+    #expect(node.listedNotices().first?.lastError.contains("was deleted") == true)
+
+    node.createChannel(NoticeChannel(name: "dba", addresses: [SingleNode.ops]))
+    node.idle(for: .minutes(5))
+    #expect(node.deliverMessages().map(\.seal.recipient) == [SingleNode.ops])
+    #expect(node.machine.noticeSettings.deletedChannels.isEmpty)
+  }
+
   @Test func theResultOfAHeartbeatBelongsToItsURL() throws {
     var node = SingleNode()
     func set(_ url: String) {

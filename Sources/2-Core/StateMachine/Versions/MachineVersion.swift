@@ -72,6 +72,11 @@ extension StateMachine {
       settings.idempotencyKeys = MachineSettings.defaults(at: command.version).idempotencyKeys
       output.put(Keys.key(.setting), settings.encoded())
     }
+    if earlier == StateMachine.firstVersion, begins(.scheduledDeadLetters) {
+      settings.scheduledDeadLetters =
+        MachineSettings.defaults(at: command.version).scheduledDeadLetters
+      output.put(Keys.key(.setting), settings.encoded())
+    }
     version = command.version
     if begins(.fixedRuns) { fixEarlierRuns(&output) }
     if begins(.incidents) { inheritAlerts(&output) }

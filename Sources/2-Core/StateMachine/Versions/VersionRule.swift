@@ -295,6 +295,14 @@ public struct VersionRule: Sendable {
   public static let incidents = VersionRule(since: .v11)
   /// The operators are notified of the cluster's findings, and a withheld heartbeat is recorded.
   public static let operators = VersionRule(since: .v11)
+  /// Hosts that a fleet run leaves out, and runs that skip their work, are recorded and reported.
+  public static let omittedWork = VersionRule(since: .v11)
+  /// A job keeps a limited number of dead letters of scheduled runs.
+  public static let scheduledDeadLetters = VersionRule(since: .v11)
+  /// The name of a deleted channel does not become an email address.
+  public static let deletedChannels = VersionRule(since: .v11)
+  /// The time for which a window or a stop held a run back does not make its schedule overdue.
+  public static let heldRunsAreNotOverdue = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.
   public static let timeCanBeSetBack = VersionRule(since: .v11)
 }

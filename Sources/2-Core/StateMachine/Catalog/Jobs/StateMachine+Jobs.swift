@@ -242,6 +242,7 @@ extension StateMachine {
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
+    flows.leftOut.set([], of: id, &output)
     removeWatch(of: id, &output)
     retireVersions(ofRemoved: slot, &output)
     noticeState.silences.remove(job: id, &output)

@@ -91,6 +91,7 @@ extension StateMachine {
     if let silence = noticeState.silences.find(host: name) { lift(silence, &output) }
     hosts.unlist(name, &output)
     flows.departed.remove(host: name, &output)
+    forgetLeftOut(host: name, &output)
     return answer(output) {
       ForgetHostResponse(warnings: Rendering.warnings(aboutForgetting: name, in: self)).encoded()
     }

@@ -44,6 +44,8 @@ public struct MachineSettings: Hashable, Sendable {
   /// The maximum depth of a chain of causes through listeners and follow-ups.
   public var chainDepth: UInt64 = 32
   public var deadLetters: UInt64 = 1_000_000
+  /// The maximum number of one job's scheduled runs that stay dead letters.
+  var scheduledDeadLetters: UInt64 = 1_000_000
   /// The maximum number of executions that one root cause may lead to.
   public var chainBudget: UInt64 = 10_000
   /// Audit events are kept for at least this long, in milliseconds.
@@ -70,6 +72,7 @@ public struct MachineSettings: Hashable, Sendable {
   static func defaults(at version: UInt32) -> MachineSettings {
     var settings = MachineSettings()
     if version.follows(.keyFingerprints) { settings.idempotencyKeys = 64_000_000 }
+    if version.follows(.scheduledDeadLetters) { settings.scheduledDeadLetters = 10 }
     return settings
   }
 
@@ -120,6 +123,7 @@ public struct MachineSettings: Hashable, Sendable {
       ("confine_roles", \.confineRoles, 0...1),
       ("flow_depth", \.flowDepth, 1...UInt64(FlowCheck.maxDepth)),
       ("flow_width", \.flowWidth, 1...UInt64(FlowCheck.maxWidth)),
+      ("scheduled_dead_letters", \.scheduledDeadLetters, 1...1_000_000),
     ]
 
   /// The names and values of all numeric settings, in the order of the record.

@@ -13,7 +13,9 @@ enum SettingsValidation {
       return try readUpToVersion8(message, over: settings, mask, version: version)
     }
     var new = settings
-    let wanted = try values(message, version: version) + retentionBounds(message, mask)
+    var wanted = try values(message, version: version) + retentionBounds(message, mask)
+    // An earlier client that replaces all settings must not make the cluster discard dead letters.
+    if mask.isEmpty { wanted.removeAll { $0.name == "scheduled_dead_letters" && $0.value == 0 } }
     try check(mask: mask.filter { $0 != "redaction_rules" }, names: wanted)
     if mask.isEmpty || mask.contains("redaction_rules") {
       try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
@@ -99,6 +101,10 @@ enum SettingsValidation {
           "events_must_be_declared", "events_must_be_declared", message.eventsMustBeDeclared ? 1 : 0
         ),
       ]
+    }
+    if version.follows(.scheduledDeadLetters) {
+      wanted.append(
+        ("scheduled_dead_letters", "scheduled_dead_letters", UInt64(message.scheduledDeadLetters)))
     }
     return wanted
   }

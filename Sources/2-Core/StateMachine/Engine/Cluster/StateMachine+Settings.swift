@@ -77,6 +77,9 @@ extension Rendering {
       settings.flowDepth = UInt32(clamping: own.flowDepth)
       settings.flowWidth = UInt32(clamping: own.flowWidth)
     }
+    if version.follows(.scheduledDeadLetters) {
+      settings.scheduledDeadLetters = UInt32(clamping: own.scheduledDeadLetters)
+    }
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
     settings.redactionRules = own.redactionRules
     settings.noDefaultMasking = own.noDefaultMasking != 0

@@ -49,6 +49,7 @@ public import Units
 /// 32 hash of a host's name    its workers in DepartedHosts
 /// 33 execution                the store in ResultStores that it holds
 /// 34 store                    the number of its results
+/// 35 job                      its hosts in LeftOutHosts
 /// 36 execution                the window in ThrottleWindows that it opened
 /// 39 name of a queue          WindowPlan
 /// 3A issuer                   IssuerRecord
@@ -145,6 +146,7 @@ public enum Keys {
     case departedHost = 0x32
     case resultHolder = 0x33
     case resultStore = 0x34
+    case leftOutHosts = 0x35
     /// Keyed by the execution that opened the window.
     case throttleWindow = 0x36
     /// Keyed by queue name.

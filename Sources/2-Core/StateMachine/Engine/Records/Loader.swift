@@ -159,7 +159,7 @@ extension StateMachine {
       case .flow:
         return machine.flows.load(kind, key, value)
           && machine.trackLoadedFlow(RecordID(key.number() ?? 0))
-      case .departedHost, .resultHolder, .resultStore, .flowProgress, .flowMember:
+      case .departedHost, .leftOutHosts, .resultHolder, .resultStore, .flowProgress, .flowMember:
         return machine.flows.load(kind, key, value)
       case .live: return loadLive(key, value)
       case .deadLetter:

@@ -69,7 +69,7 @@ extension StateMachine {
     case .bundle:
       for bundle in modules.bundles { add("bundle", bundle.encoded(), "\(bundle.hash)") }
     case .live: return executionLines
-    case .deadLetter: return ["dead \(deadLetters.sorted().map(\.id))"]
+    case .deadLetter: return deadLetters.memoryLines
     case .batch, .batchProgress: return kind == .batch ? batchLines : []
     case .indexedLabel:
       for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
@@ -95,7 +95,8 @@ extension StateMachine {
     case .clock: return clock == ClockRecord() ? [] : ["clock \(Hash128(of: clock.encoded()))"]
     case .secret, .secretKey: return kind == .secret ? secrets.memoryLines : []
     case .calendar, .windowPlan, .restore: return kind == .calendar ? exclusionLines : []
-    case .flow, .flowProgress, .flowMember, .departedHost, .resultHolder, .resultStore:
+    case .flow, .flowProgress, .flowMember, .departedHost, .leftOutHosts, .resultHolder,
+      .resultStore:
       return kind == .flow ? flows.memoryLines : []
     case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
       return kind == .consumer ? consumers.memoryLines : []

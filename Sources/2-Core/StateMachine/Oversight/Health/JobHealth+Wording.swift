@@ -65,6 +65,8 @@ extension JobHealth {
         cancel + " If this duration is normal, raise the job's limit with --notify-longer-than."
       )
     case .runsSkipped: return sentencesForSkippedRuns(job: job)
+    case .hostLeftOut: return sentencesForLeftOutHosts(job: job)
+    case .workSkipped: return sentencesForSkippedWork(job: job)
     case .workerLost:
       return (
         "\(run) was in progress\(onHost) when its worker stopped responding",
@@ -136,6 +138,28 @@ extension JobHealth {
     case "WAITING": return ("\(runs) delayed by an earlier run", next)
     default: return ("\(runs) skipped because an earlier run had not finished", next)
     }
+  }
+
+  private func sentencesForLeftOutHosts(job: String) -> (what: String, next: String) {
+    let hosts = count > 1 ? "\(host) and \(count - 1) more, because they" : "\(host), because it"
+    return (
+      "The job has left out the host \(hosts) had been away for too long",
+      """
+      Start the host's worker, and run the job with 'clusterctl run \(job)'. If the host is permanently \
+      gone, remove it with 'clusterctl host forget \(host)'.
+      """
+    )
+  }
+
+  private func sentencesForSkippedWork(job: String) -> (what: String, next: String) {
+    let runs = count > 1 ? "\(count) runs have skipped their" : "A run has skipped its"
+    return (
+      "\(runs) work, and no run has succeeded for more than \(JobHealth.text(limit ?? .zero))",
+      """
+      Find the condition that is not met with 'clusterctl logs \(execution)'. If the job rarely has \
+      work to do, allow more time with 'clusterctl job update \(job) --notify-success-within DURATION'.
+      """
+    )
   }
 
   /// Formats a duration, rounded down to a useful precision: `88ms`, `4m12s`, `2h5m`.

@@ -23,6 +23,7 @@ struct JobProblem: Sendable {
 
   var state: JobHealth.State {
     switch reason {
+    case .hostLeftOut, .workSkipped: .stale
     case .lastRunFailed: .failing
     case .runningTooLong, .runsSkipped, .workerLost, .stopFailed: .overdue
     case .noWorker, .waitingTooLong, .paused: .stuck
@@ -39,6 +40,7 @@ struct JobProblem: Sendable {
     case .noWorker: 1
     case .runningTooLong: 2
     case .waitingTooLong: 3
+    case .hostLeftOut, .workSkipped: 6
     case .runsSkipped: execution == .none ? 6 : 4
     case .lastRunFailed: 5
     case .noRecentSuccess: 7
@@ -50,6 +52,7 @@ struct JobProblem: Sendable {
     switch reason {
     case .lastRunFailed: detail == "EXPIRED" ? .didNotStart : .failed
     case .runningTooLong, .stopFailed: .ranTooLong
+    case .workSkipped: .noSuccess
     case .workerLost: .workerLost
     case .noRecentSuccess: .noSuccess
     default: .didNotStart

@@ -38,7 +38,7 @@ extension StateMachine {
       watch.misses[index] = MissedRuns(schedule: before.schedule, since: time)
     }
     let isDropped = cause == .queueFull || cause == .missed && !isMadeUp
-    let gap = other.map { time - $0.created } ?? .zero
+    let gap = other.map { time - blockingSince($0) } ?? .zero
     watch.misses[index].add(count, cause, isSerious: isDropped || gap > MissedRuns.maxGap)
     // An operator has cancelled a hung run and believes that the job is fixed, but the next run
     // hangs too, so the alert must be sent again.
@@ -50,6 +50,14 @@ extension StateMachine {
     noticeState.watches.set(watch, of: schedules[position].job, &output)
     guard watch.misses[index].isOverdue, let policy = notifyPolicy(of: job) else { return }
     checkHealth(of: job, policy, &output)
+  }
+
+  /// Returns since when a run has blocked its schedule without being held back by a window or a stop.
+  private func blockingSince(_ live: LiveExecution) -> Instant {
+    guard version.follows(.heldRunsAreNotOverdue) else { return live.created }
+    let resumed = lastResumption(of: live.job, in: live.queue)
+    // An attempt that was already running was not held back.
+    return max(live.created, live.phase == .running ? min(resumed, live.granted) : resumed)
   }
 
   /// Returns whether a worker has started the execution or one of its parts. A flow begins without a

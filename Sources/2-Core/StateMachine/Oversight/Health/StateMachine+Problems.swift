@@ -20,7 +20,7 @@ extension StateMachine {
   /// Returns at most one problem for each reason, most urgent first. The result includes problems
   /// that will begin later unless something changes.
   func problems(of job: Int32, _ reader: inout HealthReader) -> [JobProblem] {
-    var found = problemsOfHistory(of: job, at: reader.now)
+    var found = problemsOfHistory(of: job, at: reader.now) + problemsOfOmissions(of: job)
     if jobs[job: job].live > 0 {
       found += problemsOfRuns(of: job, &reader) + problemsOfWaits(of: job, &reader)
     }

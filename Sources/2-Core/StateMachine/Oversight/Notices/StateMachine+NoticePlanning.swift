@@ -48,6 +48,13 @@ extension StateMachine {
     }
     if !recipient.utf8.contains(UInt8(ascii: "@")) {
       if noticeState.channel(named: recipient)?.addresses.isEmpty == true { return nil }
+      if noticeState.settings.deletedChannels.contains(recipient) {
+        return """
+          the channel '\(recipient)' was deleted: create it again with 'clusterctl notification \
+          channel create', or name another recipient and run 'clusterctl notification discard \
+          \(recipient)'
+          """
+      }
       if lacksMailDomain(for: recipient) {
         return
           """

@@ -6,7 +6,11 @@ extension StateMachine {
     guard let index = noticeState.channels.index(nameOrID: request.channel) else {
       return .refused(.notFound(.noticeChannel, name: request.channel))
     }
-    return .answer(view(of: noticeState.channels[index].message, for: principal).encoded())
+    var channel = view(of: noticeState.channels[index].message, for: principal)
+    if version.follows(.deletedChannels), !visibility(for: principal, as: .admin).isLimited {
+      channel.usedBy = jobNames(notifying: channel.name, maxCount: 20)
+    }
+    return .answer(channel.encoded())
   }
 
   func listNoticeChannels(_ request: ListNoticeChannelsRequest, _ principal: String?)

@@ -52,6 +52,7 @@ extension StateMachine {
       channel.id = entry.nextID()
       channel.message.id = channel.id.text
       noticeState.channels.insert(channel, &output)
+      updateDeletedChannels(channel.name, &output)
       channelChanged(from: NoticeChannel(), to: channel.message, &output)
     }
     return answer(output) { channel.encoded() }
@@ -85,6 +86,7 @@ extension StateMachine {
     if !request.validateOnly {
       let old = noticeState.channels[index].message
       noticeState.channels.remove(at: index, &output)
+      updateDeletedChannels(old.name, &output)
       channelChanged(from: old, to: NoticeChannel(), &output)
     }
     return .success([])

@@ -14,6 +14,7 @@ struct JobStatistics: Sendable, Hashable {
 
   private(set) var lastSuccess = End()
   private(set) var lastFailure = End()
+  private(set) var skipped = SkippedWork()
   private(set) var minute = OutcomeMinute()
   var history = JobHistory()
   /// The durations of the most recent completed attempts, oldest first.
@@ -25,11 +26,14 @@ struct JobStatistics: Sendable, Hashable {
 
   var isEmpty: Bool { minute.number == 0 }
 
+  /// When a run last completed, even if it skipped its work.
+  var lastCompletion: Instant { max(lastSuccess.time, skipped.last.time) }
+
   /// The time of the first failure after the last success. Falls back to the last failure if there
   /// is no history.
   var failingSince: Instant? {
     if history.failures > 0 { return history.firstFailure }
-    return lastFailure.time > lastSuccess.time ? lastFailure.time : nil
+    return lastFailure.time > lastCompletion ? lastFailure.time : nil
   }
 
   /// The median of the recent durations. A mean would be distorted by a single run that hung.
@@ -38,10 +42,15 @@ struct JobStatistics: Sendable, Hashable {
   }
 
   mutating func add(
-    _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
+    _ id: RecordID, _ ended: borrowing FinishedExecution, maySkip: Bool, _ output: inout ApplyOutput
   ) {
     minute.add(ended.state, at: ended.ended, job: ended.job, &output)
-    if ended.state == .completed {
+    if maySkip, SkippedWork.isReported(by: ended) {
+      if skipped.count == 0 { skipped.since = ended.ended }
+      skipped.count += 1
+      skipped.last = End(execution: id, time: ended.ended)
+    } else if ended.state == .completed {
+      skipped = SkippedWork()
       lastSuccess = End(execution: id, time: ended.ended)
       if durations.count == JobStatistics.maxDurations { durations.removeFirst() }
       durations.append(ended.last.ended - ended.last.started)
@@ -59,6 +68,7 @@ struct JobStatistics: Sendable, Hashable {
     record.number(durations.count)
     for duration in durations { record.duration(duration) }
     if !history.runs.isEmpty { history.write(to: &record) }
+    if skipped.count > 0 { skipped.write(to: &record) }
   }
 
   init(from record: inout RecordReader) {
@@ -67,11 +77,14 @@ struct JobStatistics: Sendable, Hashable {
     minute = OutcomeMinute(from: &record)
     durations = (0..<record.items()).map { _ in record.duration() }
     if !record.isAtEnd { history = JobHistory(from: &record) }
+    if !record.isAtEnd { skipped = SkippedWork(from: &record) }
   }
 
   mutating func correct(_ rewind: Rewind) {
     rewind.clamp(&lastSuccess.time)
     rewind.clamp(&lastFailure.time)
+    rewind.clamp(&skipped.since)
+    rewind.clamp(&skipped.last.time)
     history.correct(rewind)
   }
 }

@@ -4,11 +4,15 @@ public import Units
 public struct DeadLetterRecord: Hashable, Sendable {
   public var id: RecordID
   public var job: RecordID
+  /// Whether the execution counts towards `scheduled_dead_letters`. Never set before machine version
+  /// 11, so that no setting discards what an earlier release promised to keep.
+  var isScheduled = false
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 12)
     record.byte(1)
     record.id(job)
+    if isScheduled { record.flag(true) }
     return record.bytes
   }
 
@@ -21,14 +25,16 @@ public struct DeadLetterRecord: Hashable, Sendable {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     self.init(id: id, job: record.id())
+    if !record.isAtEnd { isScheduled = record.flag() }
     if record.isDamaged { return nil }
   }
 }
 
 /// Dead letters by id.
-struct DeadLetterTable: Sendable, Equatable {
+struct DeadLetterTable: Sendable {
   private var jobs: [RecordID: RecordID] = [:]
   private var counts: [RecordID: Int] = [:]
+  private var scheduled: [RecordID: SortedDeque<RecordID>] = [:]
 
   init() {}
 
@@ -38,19 +44,31 @@ struct DeadLetterTable: Sendable, Equatable {
 
   func count(ofJob job: RecordID) -> Int { counts[job] ?? 0 }
 
+  /// Returns the dead letters of a job's scheduled runs that precede the newest `kept`, oldest first.
+  func oldestScheduled(of job: RecordID, keeping kept: Int, maxCount: Int) -> [RecordID] {
+    scheduled[job].map { Array($0.dropLast(kept).prefix(maxCount)) } ?? []
+  }
+
   mutating func insert(_ letter: DeadLetterRecord) {
     if jobs.updateValue(letter.job, forKey: letter.id) == nil {
       counts[letter.job, default: 0] += 1
     }
+    if letter.isScheduled { scheduled[letter.job, default: SortedDeque()].insert(letter.id) }
   }
 
   mutating func remove(_ id: RecordID) {
     guard let job = jobs.removeValue(forKey: id), let count = counts[job] else { return }
     counts[job] = count == 1 ? nil : count - 1
+    scheduled[job]?.remove(id)
+    if scheduled[job]?.isEmpty == true { scheduled[job] = nil }
   }
 
   /// Returns the dead letters sorted by id, for comparisons. Takes O(n log n).
   func sorted() -> [DeadLetterRecord] {
     jobs.map { DeadLetterRecord(id: $0.key, job: $0.value) }.sorted { $0.id < $1.id }
+  }
+
+  var memoryLines: [String] {
+    ["dead \(sorted().map(\.id))"] + scheduled.map { "dead scheduled \($0) \(Array($1))" }.sorted()
   }
 }

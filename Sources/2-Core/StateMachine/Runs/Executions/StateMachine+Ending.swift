@@ -50,13 +50,8 @@ extension StateMachine {
       ended.result = result
     }
     if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
-    if state == .failed || state == .timeout, UInt64(deadLetters.count) < settings.deadLetters,
-      !before.options.isChild, !isOneOff(job: before.job)
-    {
-      ended.isDeadLetter = true
-      let letter = DeadLetterRecord(id: before.id, job: job)
-      deadLetters.insert(letter)
-      output.put(Keys.key(.deadLetter, before.id), letter.encoded())
+    if state == .failed || state == .timeout, !before.options.isChild, !isOneOff(job: before.job) {
+      ended.isDeadLetter = addDeadLetter(before, job: job, &output)
     }
     if version.follows(.runContexts) {
       addToHistory(before, &ended, &output)
@@ -109,6 +104,12 @@ extension StateMachine {
     outcomes.add(ended.state, at: time, job: .none, &output)
     if !before.options.isOwnPart {
       jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
+      // The check sets the timer for reporting a job that keeps skipping its work.
+      if SkippedWork.isReported(by: ended),
+        jobs[job: before.job].counts.statistics.skipped.count == 1
+      {
+        checkSoon(before.job, &output)
+      }
     }
   }
 

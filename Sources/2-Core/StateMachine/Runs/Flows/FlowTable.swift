@@ -32,6 +32,7 @@ struct FlowTable: Sendable {
   private(set) var running: [RecordID: Int] = [:]
   var results = ResultStores()
   var departed = DepartedHosts()
+  var leftOut = LeftOutHosts()
 
   @inline(__always) var isEmpty: Bool { all.isEmpty }
   var soonest: Instant? { agenda.soonest }
@@ -182,6 +183,7 @@ struct FlowTable: Sendable {
     let id = RecordID(number)
     switch kind {
     case .departedHost: departed.load(number, &record)
+    case .leftOutHosts: leftOut.load(id, &record)
     case .resultStore: results.load(store: id, &record)
     case .resultHolder: results.load(holder: id, &record)
     case .flow: set(Flow.Source(from: &record), of: id)
@@ -196,13 +198,14 @@ struct FlowTable: Sendable {
   }
 
   var memoryLines: [String] {
-    all.sorted { $0.key < $1.key }.map { id, flow in
+    let others = results.memoryLines + departed.memoryLines + leftOut.memoryLines
+    return all.sorted { $0.key < $1.key }.map { id, flow in
       var record = RecordWriter()
       record.members(flow.members)
       let job = flow.source.job
       return "flow \(id) \(Hash128(of: flow.source.encoded() + record.bytes)) \(flow.progress) "
         + "\(lines[job]?[flow.progress.line]?.count ?? 0) \(running[job] ?? 0)"
-    } + (bytes == 0 ? [] : ["flow bytes \(bytes)"]) + results.memoryLines + departed.memoryLines
+    } + (bytes == 0 ? [] : ["flow bytes \(bytes)"]) + others
   }
 
   mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
@@ -218,5 +221,6 @@ struct FlowTable: Sendable {
       }
     }
     departed.correct(rewind, &output)
+    leftOut.correct(rewind, &output)
   }
 }

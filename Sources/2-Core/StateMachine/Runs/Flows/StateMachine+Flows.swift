@@ -131,6 +131,7 @@ extension StateMachine {
       source.options.depth < settings.flowDepth, flows.hasRoom(for: growth),
       (growth + stepsOfHosts + (flows[source.top]?.progress.size ?? FlowSize())).fits
     else { return FlowReason.tooLarge }
+    if source.kind == .hosts { noteSelectedHosts(members, of: slot, source, &output) }
     setMembers(members, of: id, &output)
     return nil
   }

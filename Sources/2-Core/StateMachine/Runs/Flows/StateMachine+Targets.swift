@@ -111,6 +111,15 @@ extension StateMachine {
     return hosts
   }
 
+  /// Returns the listed hosts from which a suitable worker has left, however long ago.
+  func listedHosts(thatLeft search: HostSearch) -> Set<Bytes> {
+    let kind = jobs.kindName(search.version, search.queue, search.placement)
+    let suitable = flows.departed.sessions(leftAfter: .epoch).filter {
+      hosts[$0.hostLabel]?.listing != nil && isEligible($0, kind, version: search.version)
+    }
+    return Set(suitable.map { Bytes($0.hostLabel.utf8) })
+  }
+
   mutating func advanceWaves(
     _ slot: Int32, _ target: Target, failures: Int, _ budget: inout Int, _ output: inout ApplyOutput
   ) {

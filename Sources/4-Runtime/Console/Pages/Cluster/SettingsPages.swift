@@ -121,7 +121,10 @@ enum SettingsPages {
     [
       .count(
         "retention.keep_last", \.retention.orEmpty.keepLast, "",
-        "Min executions kept per job and outcome")
+        "Min executions kept per job and outcome"),
+      .number(
+        "scheduled_dead_letters", \.scheduledDeadLetters, "",
+        "Max unacknowledged scheduled runs per job"),
     ],
     rule("event_retention", \.eventRetention, "events"),
     [.duration("audit_age", \.auditAge, "", "Keep audit events for")],

@@ -9,10 +9,13 @@ extension NoticeChannel: EditableResource {
 
   var labels: [Label] { [] }
   var deletion: HTML {
-    """
-    Undelivered notifications are kept until you discard them or create a new channel with the \
-    same name.
-    """
+    let users =
+      usedBy.isEmpty
+      ? "" : "These jobs still notify this channel: \(usedBy.joined(separator: ", ")). "
+    return """
+      \(users)Undelivered notifications are kept until you discard them or create a new channel with the \
+      same name.
+      """
   }
   var editing: HTML {
     "After you save, the channel's undelivered notifications are retried immediately."

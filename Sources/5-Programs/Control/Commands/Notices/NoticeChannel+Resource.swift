@@ -12,13 +12,24 @@ extension NoticeChannel: NamedResource {
     exampleFilter: "", exampleUpdates: ["--mail ana@example.org", "--all-jobs --on failed"])
 
   var lines: [String] {
-    ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["description": description])
+    ["\(name)   version \(version)   id \(id)"]
+      + FieldLine.all(["description": description, "used by": usedBy.joined(separator: ", ")])
       + FieldValues(of: self).lines(
         of: Flags.type, except: ["name", "description", "body_template"])
       + bodyTemplate.split(whereSeparator: \.isNewline).enumerated().map {
         FieldLine.text($0 == 0 ? "template" : "", String($1))
       }
       + warnings.map { "warning: \($0)" }
+  }
+
+  var deletionWarnings: [String] {
+    guard !usedBy.isEmpty else { return [] }
+    return [
+      """
+      channel \(name) is a recipient of \(usedBy.joined(separator: ", ")); give these jobs another \
+      recipient with 'clusterctl job update JOB --notify RECIPIENT'
+      """
+    ]
   }
 
   static func table(_ channels: [NoticeChannel], wide: Bool) -> Table {
@@ -58,5 +69,6 @@ extension NoticeChannel: NamedResource {
     let _: Empty = try await cluster.write(
       Methods.NoticeService.deleteNoticeChannel,
       DeleteNoticeChannelRequest(channel: name, expectedVersion: version, validateOnly: isDryRun))
+    Terminal.warn(deletionWarnings)
   }
 }

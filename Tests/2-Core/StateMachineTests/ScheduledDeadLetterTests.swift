@@ -1,0 +1,64 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+@Suite struct ScheduledDeadLetterTests {
+  private var node = SingleNode(version: StateMachine.firstVersion)
+
+  private var letters: [RecordID] { node.machine.deadLetters.sorted().map(\.id) }
+
+  private mutating func found(at version: UInt32) {
+    node.propose(.raiseVersion, RaiseVersionCommand(version).encoded())
+    node.clean()
+    _ = node.session()
+    node.job("a", notify: nil, schedule: "* * * * *")
+  }
+
+  private mutating func failScheduledRuns(_ count: Int) -> [RecordID] {
+    var failed: [RecordID] = []
+    for _ in 0..<count {
+      node.fireSchedule()
+      for grant in node.startAll() {
+        node.fail(grant)
+        failed.append(grant.execution)
+      }
+    }
+    #expect(failed.count == count)
+    return failed
+  }
+
+  @Test mutating func newClusterKeepsTheNewestScheduledRunsAndAllOthers() throws {
+    found(at: 11)
+    node.runOnce(succeeds: false)
+    let manual = letters
+    var scheduled = failScheduledRuns(11)
+    try node.continueReloaded()
+    scheduled += failScheduledRuns(1)
+    #expect(manual.count == 1 && letters == manual + scheduled[2...])
+    #expect(scheduled[1...2].map { node.storedExecution($0.text).deadLetter } == [false, true])
+
+    node.set(Retention(failed: Retention.Rule(age: .minutes(1))))
+    node.tick(after: .hours(1))
+    node.clean()
+    #expect((manual + scheduled).filter { node.finished($0) != nil } == letters)
+    try node.checkLedger()
+  }
+
+  @Test mutating func upgradedClusterDiscardsNothingUntilItOptsIn() throws {
+    found(at: 10)
+    let earlier = failScheduledRuns(2)
+    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    #expect(node.send(.updateSettings, UpdateSettingsRequest(settings: Settings())).isSuccess)
+    let later = failScheduledRuns(11)
+    #expect(letters == earlier + later)
+
+    let request = UpdateSettingsRequest(
+      settings: Settings(scheduledDeadLetters: 1), updateMask: ["scheduled_dead_letters"])
+    #expect(node.send(.updateSettings, request).isSuccess)
+    try node.continueReloaded()
+    let newest = failScheduledRuns(1)
+    #expect(letters == earlier + newest)
+  }
+}
