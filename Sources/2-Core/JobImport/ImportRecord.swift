@@ -15,6 +15,9 @@ struct ImportRecord: Equatable {
     case origin = "@origin"
     /// Present while the job keeps the defaults of release 0.3.0.
     case earlierDefaults = "@earlier"
+    /// The working job that was deleted in favor of this paused one. The cluster reads this entry, and
+    /// reports the pause.
+    case replaces = "@replaces"
   }
 
   var entries: [String: String] = [:]

@@ -10,6 +10,8 @@ public struct ImportedJob: Sendable {
   public static let schedulePrefix = "import-"
   /// A run that has waited this long for its host is dropped, unless missed runs are caught up.
   static let maxStartDelay = TimeSpan.minutes(15)
+  /// The longest catch-up window that a schedule can have.
+  static let catchUpWindow = TimeSpan.hours(24 * 366)
 
   public internal(set) var job: Job
   /// The job's schedules, or empty if `job.schedule` is sufficient. The first one corresponds to
@@ -72,6 +74,11 @@ public struct ImportedJob: Sendable {
     for (index, var schedule) in schedules.enumerated() {
       schedule.overlap = options.overlap ?? schedule.overlap
       schedule.catchUp = options.catchUp ?? schedule.catchUp
+      // The default window of one day is enough to reach the latest run of a daily schedule.
+      if line != nil || options.catchUp != nil, schedule.catchUp != .nothing, !schedule.runsEveryDay
+      {
+        schedule.catchUpWindow = Self.catchUpWindow
+      }
       if index == 0 { (self.job.schedule, self.job.zone) = (schedule.expression, schedule.zone) }
       if schedules.count == 1, schedule == Schedule(schedule.expression, in: schedule.zone) {
         break
@@ -131,6 +138,9 @@ extension Job {
     }
   }
 
+  /// Whether the job still has the pause with which the import created it.
+  public var isNewlyImported: Bool { enabled == false && disabled == nil }
+
   /// The job's import set, or nil if the job was not imported.
   public var importSet: String? { labels.first { $0.key == ImportedJob.setLabel }?.value }
 }
@@ -139,6 +149,10 @@ extension Schedule {
   init(_ expression: String, in zone: String) {
     self.init(zone: zone)
     timing = .cron(expression)
+  }
+
+  fileprivate var runsEveryDay: Bool {
+    ["@hourly", "@daily", "@midnight"].contains(expression) || expression.hasSuffix(" * * *")
   }
 
   var expression: String { if case .cron(let text) = timing { text } else { "" } }

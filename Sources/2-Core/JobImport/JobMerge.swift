@@ -1,4 +1,5 @@
 public import Messages
+import Units
 
 /// A three-way merge of a line or timer into its job. Each value that has changed in the file since
 /// the last import is updated. All other values are kept, because an operator may have edited them.
@@ -54,10 +55,12 @@ public struct JobMerge: Sendable {
   private let base: ImportRecord?
   private var record = ImportRecord()
 
-  /// - Parameter schedules: the schedules that `source.match` has in the cluster.
+  /// - Parameters:
+  ///   - schedules: the schedules that `source.match` has in the cluster.
+  ///   - replaced: the name of an enabled job of the same set that this import deletes.
   public init(
     _ source: ImportedJob, of result: Import, schedules: [Schedule] = [],
-    options: Options = Options()
+    replacing replaced: String? = nil, options: Options = Options()
   ) {
     var one = source
     overwrites = options.overwrites
@@ -89,6 +92,7 @@ public struct JobMerge: Sendable {
     (record[.job], record[.identity]) = (JobName.hash(job.name), one.identity)
     (record[.scope], record[.origin]) = (JobName.hash(result.options.scope), one.origin)
     record[.earlierDefaults] = isEarlier ? "1" : nil
+    record[.replaces] = base?[.replaces] ?? (job.isNewlyImported ? replaced : nil)
     var interim = record
     interim.entries.merge(base?.entries.filter { $0.key.hasPrefix(Self.schedulePrefix) } ?? [:]) {
       $1
@@ -99,7 +103,7 @@ public struct JobMerge: Sendable {
     // A record allows a paused job to start requested runs. A run that was already waiting must not
     // start as a side effect.
     let hasForgottenRun =
-      job.importRecord.isEmpty && job.enabled == false && job.disabled == nil
+      job.importRecord.isEmpty && job.isNewlyImported
       && job.counts.contains { $0.name == "WAITING" && $0.count > 0 }
     guard options.hasRecords, !hasForgottenRun else { return }
     let text = (scheduleChanges.isEmpty ? record : interim).text
@@ -178,6 +182,11 @@ public struct JobMerge: Sendable {
         // The other fields of a deleted or soon-to-be-deleted schedule do not matter.
         if field.path != "cron", (name == "default" ? job.schedule : merged.expression).isEmpty {
           record.entries[path] = base?.entries[path]
+        } else if field.path == "catch_up_window", base?.entries[path] == nil, !overwrites,
+          let window = old?.catchUpWindow, window != .hours(24), window != wanted?.catchUpWindow
+        {
+          // Imports before release 0.5.0 left the default window, so this one is an operator's choice.
+          continue
         } else if merge(field, path: path, of: wanted ?? Schedule(), into: &merged) {
           paths.append(field.path)
         }

@@ -133,6 +133,38 @@ struct MergeTests {
     #expect(outcomes(cluster.load(text)) == ["schedules.default.spread EDIT_KEPT"])
   }
 
+  @Test(arguments: [
+    ("0 3 * * 6", true), ("0 3 1 * *", true), ("* * * 1 *", true), ("@weekly", true),
+    ("@every 48h", true), ("0 3 * * *", false), ("@daily", false),
+  ])
+  func aLineCatchesUpOnItsLatestRunHoweverOld(times: String, needsLongWindow: Bool) {
+    let window = Import(crontab: "\(times) a").jobs[0].schedules.first?.catchUpWindow
+    #expect(window == (needsLongWindow ? .hours(24 * 366) : nil))
+  }
+
+  @Test(arguments: [(TimeSpan.hours(24), 1), (.hours(2), 0)])
+  func onlyTheDefaultCatchUpWindowIsExtended(stored: TimeSpan, changes: Int) {
+    var cluster = ImportTarget()
+    cluster.load("@daily a")
+    let schedule = Schedule(name: "default", catchUpWindow: stored)
+    #expect(cluster.load("@weekly a", schedules: [schedule])[0].scheduleChanges.count == changes)
+  }
+
+  @Test func onlyAPausedJobThatReplacesAWorkingOneIsMarked() {
+    var cluster = ImportTarget()
+    cluster.load("@daily a\n@hourly b\n@hourly c")
+    let text = "@daily x\n@hourly c"
+    #expect(Import(crontab: text).replacedJobs(among: cluster.jobs) == [nil, nil])
+    for index in 0...2 { cluster.jobs[index].enabled = true }
+    #expect(Import(crontab: text, host: "db2").replacedJobs(among: cluster.jobs) == [nil, nil])
+
+    let result = Import(crontab: text, stored: cluster.jobs)
+    let replaced = result.replacedJobs(among: Array(cluster.jobs[...1]))
+    cluster.jobs = zip(result.jobs, replaced).map { JobMerge($0, of: result, replacing: $1).job }
+    let records = cluster.load(text).map(\.job.importRecord)
+    #expect(records[0].contains(" @replaces=db1-a ") && !records[1].contains("@replaces"))
+  }
+
   @Test func aMovedJobIsRecognizedAndAnotherHostsIsMentioned() {
     var cluster = ImportTarget()
     cluster.load("@daily a\n@daily b")

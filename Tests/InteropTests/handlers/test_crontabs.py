@@ -126,7 +126,8 @@ class CrontabTests(NodeCase):
         self.load(text, "--prune", status=64)
         self.load("", "--prune", "--yes", status=65)
         self.assertIn("c", self.jobs())
-        self.load(text, "--prune", "--yes")
+        self.assertIn("so neither runs", str(self.load(text, "--prune", "--yes")["warnings"]))
+        self.assertIn("@replaces=db1-c", self.jobs()["d"]["importRecord"])
         self.ctl("import", "disable", job["labels"]["import"])
         self.assertFalse(self.jobs()["a"]["enabled"])
         self.follow(first)
@@ -175,7 +176,10 @@ class CrontabTests(NodeCase):
         slots = self.api.ok("GET", "/workers")["workers"][0]["capacity"]
         answer = self.load("0 2 1 1 * echo tried\n", "--zone", "Asia/Tokyo")
         self.assertIn(f"db1 has {slots} slot", str(answer["warnings"]))
-        self.assertIn("--mail-domain", str(answer["warnings"]))
+        for flag in ("--mail-domain", "--operators", "--heartbeat-url"):
+            self.assertIn(flag, str(answer["warnings"]))
+        window = self.api.ok("GET", "/schedules/db1-echo/default")["catchUpWindow"]
+        self.assertEqual(window, f"{366 * 86400}s")
         (job,) = answer["jobs"]
         self.assertEqual((job["keepBackground"], job["notify"]["on"]), (True, ["OUTPUT"]))
         self.assertIn("tried", self.ctl("job", "run", "db1-echo", "--wait").stdout)

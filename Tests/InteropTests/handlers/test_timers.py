@@ -96,6 +96,8 @@ class TimerTests(NodeCase):
             "asserted": f"ExecStart=true\n{retried}\n[Unit]\nAssertPathExists=/none",
             "accepted": "ExecStart=sh -c 'exit 75'\nSuccessExitStatus=TEMPFAIL",
             "numeric": "ExecStart=id -u",
+            "unmet": "ExecStart=true\n[Unit]\nConditionPathIsMountPoint=/none",
+            "declined": "ExecCondition=false\nExecStart=true",
         }
         user = pwd.getpwnam("daemon").pw_uid if is_root else os.geteuid()
         units = self.folder / "units"
@@ -124,10 +126,14 @@ class TimerTests(NodeCase):
             ("asserted", "FAILED", 1, "AssertPathExists=/none is not met"),
             ("accepted", "COMPLETED", 1, ""),
             ("numeric", "COMPLETED", 1, str(user)),
+            ("unmet", "COMPLETED", 1, "skipped"),
+            ("declined", "COMPLETED", 1, "skipped"),
         ]:
             end = self.ended(runs[name])
             self.assertEqual((end["state"], end["attempt"]), (state, attempts), end)
             self.assertIn(printed, log(name))
+            succeeded = "lastSuccess" in self.api.ok("GET", f"/jobs/{name}")
+            self.assertEqual(succeeded, name in ("accepted", "numeric"), name)
 
         services["retried"] += "\nRestartSec=10min\nTimeoutStopSec=20"
         self.assertEqual(load().count("UPDATED"), 1)

@@ -210,9 +210,13 @@ struct ServiceScript {
       calls.isEmpty ? [] : [calls.joined(separator: " &&\n    ")]
     }
     let start = chain("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost")
+    let skip =
+      has("ExecCondition")
+      ? [#"[ "$_result" != exec-condition ] || "# + ShellFunction.reportSkip] : []
+    let end: [String] = joined(start + ["_stop"]) + skip + ["_finish"]
     let body =
       ["export _unit_PATH=\"$PATH\" PATH=\(Self.path)"] + preparation + ["trap _interrupt TERM"]
-      + joined(start + ["_stop"]) + ["_finish"]
+      + end
     var cleanup = joined(chain("ExecStopPost")) + runtimeDirectories.map { "rm -rf \($0)" }
     if !cleanup.isEmpty, !keepsBackground { cleanup.insert("_terminate", at: 0) }
     let change = directoryChange.map {

@@ -1,3 +1,5 @@
+import StateMachine
+
 /// The functions that the script of an imported service can call. A script includes only the ones
 /// that it needs.
 enum ShellFunction: CaseIterable {
@@ -12,7 +14,7 @@ enum ShellFunction: CaseIterable {
 
   var text: String {
     switch self {
-    case .skip: #"_skip() { echo "skipped: $1" >&2; exit 0; }"#
+    case .skip: #"_skip() { echo "skipped: $1" >&2; \#(Self.reportSkip); exit 0; }"#
     case .fail: #"_fail() { echo "$1" >&2; exit 1; }"#
     case .failWithoutRetry:
       #"""
@@ -97,6 +99,10 @@ enum ShellFunction: CaseIterable {
     case .runner: Self.runnerText + "\n" + Self.expanderText
     }
   }
+
+  /// Keeps a run whose condition is not met from counting as a success. The result's descriptor is not
+  /// open if somebody runs the script by hand.
+  static let reportSkip = "echo '\(SkippedWork.result)' 2>/dev/null >&3"
 
   /// `_run SETTING PREFIXES PROGRAM ARGUMENTS…` runs one command and returns whether the next may
   /// follow. The script defines `_launch`, `_stop`, `_stop_post` and the variables that

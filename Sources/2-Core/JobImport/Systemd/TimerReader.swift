@@ -106,7 +106,7 @@ private struct TimerReader {
       let event = try CalendarEvent(value, isZone: options.isZone)
       var schedule = Schedule(event.expression, in: event.zone ?? options.zone)
       schedule.catchUp = isPersistent ? .latest : .nothing
-      if isPersistent { schedule.catchUpWindow = .hours(24 * 366) }
+      if isPersistent { schedule.catchUpWindow = ImportedJob.catchUpWindow }
       if !schedules.contains(schedule) { schedules.append(schedule) }
       return
     }

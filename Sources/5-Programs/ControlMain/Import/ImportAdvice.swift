@@ -1,6 +1,7 @@
 internal import Control
 internal import JobImport
 internal import Messages
+internal import StateMachine
 internal import Units
 
 /// Warnings about how the cluster will treat imported jobs.
@@ -45,6 +46,32 @@ enum ImportAdvice {
       domain is set: use 'clusterctl notification setup --mail-domain DOMAIN', or import with \
       --notify ADDRESS
       """
+  }
+
+  /// Warns if nobody would learn that the cluster itself has a problem. Returns nothing unless the caller
+  /// is an admin, because nobody else can read or change these settings.
+  static func monitoring(of cluster: Cluster) async -> [String] {
+    let settings: NoticeSettings? = try? await cluster.read(
+      Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
+    let page: ListNoticeChannelsResponse? = try? await cluster.read(
+      Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: 1_000))
+    guard let settings, let page else { return [] }
+    var warnings: [String] = []
+    if settings.operators.isEmpty, !page.channels.contains(where: \.allJobs) {
+      warnings.append(
+        """
+        nobody is notified of the cluster's own problems, such as low disk space: use 'clusterctl \
+        notification setup --operators ADDRESS'
+        """)
+    }
+    if !settings.hasHeartbeat {
+      warnings.append(
+        """
+        nobody is notified if the whole cluster stops: send a heartbeat to an external monitor with \
+        'clusterctl notification setup --heartbeat-url URL'
+        """)
+    }
+    return warnings
   }
 
   /// Returns the warnings for a cluster below machine version 10.

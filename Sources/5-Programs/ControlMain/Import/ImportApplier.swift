@@ -22,7 +22,9 @@ struct ImportApplier {
   }
 
   /// Compares the import with the cluster, without changing anything.
-  func plan(_ report: inout ImportReport, _ options: JobMerge.Options) async throws -> Plan {
+  func plan(_ report: inout ImportReport, _ options: JobMerge.Options, prunes: Bool) async throws
+    -> Plan
+  {
     let all = try await jobs()
     report.result.assignNames(
       among: all.filter { !$0.isDeleted }, reserved: Set(all.filter(\.isDeleted).map(\.name)))
@@ -35,18 +37,28 @@ struct ImportApplier {
       schedules += try await self.schedules(of: job)
     }
     let byJob = Dictionary(grouping: schedules, by: \.job)
-    let merges = result.jobs.map {
-      JobMerge($0, of: result, schedules: byJob[$0.job.name] ?? [], options: options)
+    let names = Set(result.jobs.map(\.job.name))
+    let gone = all.filter {
+      $0.module.isEmpty && result.sets.contains($0.importSet ?? "") && !$0.isDeleted
+        && !names.contains($0.name)
+    }
+    let replaced = result.replacedJobs(among: prunes ? gone : [])
+    let merges = zip(result.jobs, replaced).map { one, old in
+      JobMerge(
+        one, of: result, schedules: byJob[one.job.name] ?? [], replacing: old, options: options)
+    }
+    for case (let merge, let old?) in zip(merges, replaced) where merge.job.isNewlyImported {
+      report.result.warn(
+        """
+        job \(merge.job.name) is paused, and --prune deletes the enabled job \(old), so neither runs \
+        until you use 'clusterctl import enable \(merge.job.importSet ?? "")'
+        """)
     }
     report.merges = merges
     report.stored = Dictionary(merges.map { ($0.job.name, $0.job) }) { $1 }
     report.changes = zip(result.jobs, merges).map { one, merge in
       one.match == nil
         ? .created : merge.differences.contains { $0.outcome != .editKept } ? .updated : .unchanged
-    }
-    let gone = all.filter {
-      $0.module.isEmpty && result.sets.contains($0.importSet ?? "") && !$0.isDeleted
-        && report.stored[$0.name] == nil
     }
     return Plan(merges: merges, gone: gone)
   }

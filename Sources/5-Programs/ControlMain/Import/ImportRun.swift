@@ -32,7 +32,7 @@ struct ImportRun {
     if flags.out == nil, let (cluster, version) = try await connect(&report) {
       do {
         try await send(
-          &report, to: cluster, hasRecords: UInt32(clamping: version).follows(.importRecords))
+          &report, to: cluster, version: UInt32(clamping: version))
       } catch {
         await cluster.close()
         throw error
@@ -40,7 +40,7 @@ struct ImportRun {
       await cluster.close()
     } else {
       report.result.assignNames()
-      await advise(&report, on: nil, hasRecords: true)
+      await advise(&report, on: nil, version: StateMachine.newestVersion)
       if let out = flags.out, !flags.dryRun {
         report.changes = read.jobs.map { _ in .written }
         report.steps = try ImportModules.write(report.result.jobs, to: out).map {
@@ -88,14 +88,14 @@ struct ImportRun {
     }
   }
 
-  private func send(_ report: inout ImportReport, to cluster: Cluster, hasRecords: Bool)
+  private func send(_ report: inout ImportReport, to cluster: Cluster, version: UInt32)
     async throws
   {
     var options = JobMerge.Options()
-    (options.hasRecords, options.overwrites) = (hasRecords, flags.overwrite)
+    (options.hasRecords, options.overwrites) = (version.follows(.importRecords), flags.overwrite)
     options.updatesDefaults = flags.updateDefaults
     let applier = ImportApplier(cluster: cluster)
-    let plan = try await applier.plan(&report, options)
+    let plan = try await applier.plan(&report, options, prunes: flags.prune)
     if flags.dryRun {
       if flags.prune { report.deleted = plan.gone.map(\.name).sorted() }
     } else {
@@ -107,7 +107,7 @@ struct ImportRun {
       try await applier.apply(plan, to: &report, prunes: flags.prune)
     }
     for warning in ImportReport.warnings(of: report.jobs) { report.result.warn(warning) }
-    await advise(&report, on: cluster, hasRecords: hasRecords)
+    await advise(&report, on: cluster, version: version)
     for job in plan.gone where !flags.prune {
       let state = job.enabled == false ? "" : " but is still enabled"
       report.result.warn(
@@ -118,13 +118,16 @@ struct ImportRun {
     }
   }
 
-  private func advise(_ report: inout ImportReport, on cluster: Cluster?, hasRecords: Bool) async {
+  private func advise(_ report: inout ImportReport, on cluster: Cluster?, version: UInt32) async {
     guard !report.result.jobs.isEmpty else { return }
     var warnings: [String?] = []
     if report.changes?.contains(.created) != false {
       warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster))
+      if let cluster, version.follows(.operators) {
+        warnings += await ImportAdvice.monitoring(of: cluster)
+      }
     }
-    if !hasRecords {
+    if !version.follows(.importRecords) {
       warnings += ImportAdvice.olderCluster(report.result)
     } else {
       warnings.append(ImportAdvice.earlierDefaults(report.merges))

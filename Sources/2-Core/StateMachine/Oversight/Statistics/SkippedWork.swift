@@ -11,7 +11,7 @@ public struct SkippedWork: Sendable, Hashable {
   var since = Instant.epoch
   var last = JobStatistics.End()
 
-  static func isReported(by ended: borrowing FinishedExecution) -> Bool {
+  static func isReported(by ended: FinishedExecution) -> Bool {
     ended.resultSize == result.utf8.count && ended.state == .completed
       && ended.result?.elementsEqual(result.utf8) == true
   }
