@@ -69,6 +69,8 @@ import Units
       to: ["t"], on: [.failed], longerThan: .zero, startWithin: .zero, successWithin: .zero)
     full.notify?.afterFailures = 2
     full.notify?.once = true
+    full.notify?.stoppedFor = .zero
+    full.notify?.ignoreDisabled = true
     full.notify?.remindEvery = .zero
     var job = Job()
     for field in FieldTable.job.leaves {

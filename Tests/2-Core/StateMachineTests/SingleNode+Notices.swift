@@ -1,4 +1,5 @@
 import Messages
+import Scheduler
 import Testing
 import Units
 
@@ -49,6 +50,14 @@ extension SingleNode {
       tick(after: max(next - clock, .microseconds(1)))
     }
     clock = max(clock, end)
+    // Only the watchdog can find that `success_within` has run out.
+    var watchdog = Watchdog()
+    guard
+      machine.jobs.order.contains(where: { machine.ownNotifyPolicy(of: $0)?.successWithin != nil }),
+      let command = watchdog.examine(machine, at: clock)
+    else { return }
+    _ = apply([command])
+    tick(after: .microseconds(1))
   }
 
   /// The events about troubles, without their prefix.

@@ -84,21 +84,20 @@ import Units
     #expect(node.listedNotices().map(\.reason) == ["MISSED"])
   }
 
-  @Test(arguments: ["queue", "job", "freeze", "hold", "schedule"])
-  func clocksBeginAnewAfterAPause(of subject: String) throws {
-    var node = SingleNode.notifying(schedule: "0 * * * *") { $0.successWithin = .minutes(15) }
+  @Test(arguments: ["queue", "freeze", "hold", "schedule"])
+  func timedPauseDoesNotCountTowardsLimits(of subject: String) throws {
+    var node = SingleNode.notifying(schedule: "@every 24h") { $0.successWithin = .minutes(15) }
+    let end = node.clock + .minutes(131)
     if subject != "schedule" { _ = node.enqueue("a") }
     switch subject {
-    case "queue": node.send(.pauseQueue, PauseQueueRequest(queue: "default"))
-    case "job": node.send(.disableJob, DisableJobRequest(job: "a"))
+    case "queue": node.send(.pauseQueue, PauseQueueRequest(queue: "default", untilTime: end))
     case "freeze":
       node.send(.freeze, FreezeRequest(note: "n", untilTime: node.clock + .minutes(130)))
     case "hold": node.machine.heldSince = node.clock
-    default: node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a"))
+    default: node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a", untilTime: end))
     }
     node.idle(for: .minutes(130))
     node.send(.resumeQueue, ResumeQueueRequest(queue: "default"))
-    node.send(.enableJob, EnableJobRequest(job: "a"))
     node.send(.release, ReleaseRequest(rerunRunning: true))
     node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
     try node.continueReloaded()

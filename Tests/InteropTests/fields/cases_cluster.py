@@ -68,7 +68,11 @@ method("GetModule", lambda w: {"module": w.module}, {"module": Acts()}, reads=Tr
 method("ListModules", lambda w: w.module and {}, pages("ListModules"), reads=True)
 CHANGE = {"module": Acts(), "expected_version": STALE}
 method("EnableModule", disabled, CHANGE)
-method("DisableModule", lambda w: {"module": w.module}, CHANGE | {"note": Shown("why")})
+method(
+    "DisableModule",
+    lambda w: {"module": w.module},
+    CHANGE | {"note": Shown("why"), "permanent": Shown(True)},
+)
 method(
     "RollbackModule",
     three_versions,

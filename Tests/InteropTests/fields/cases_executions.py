@@ -193,7 +193,12 @@ method(
 method(
     "PauseQueue",
     lambda w: {"queue": w.job},
-    {"queue": Acts(), "note": Shown("why"), "until_time": Shown(in_days(2))},
+    {
+        "queue": Acts(),
+        "note": Shown("why"),
+        "permanent": Shown(True),
+        "until_time": Shown(in_days(2)),
+    },
 )
 method("ResumeQueue", paused, {"queue": Acts()})
 IN_QUEUE = {"queue": Acts(), "filter": Acts("priority = 9"), "validate_only": Acts(True)}
@@ -228,6 +233,7 @@ method(
     "Freeze",
     lambda w: w.waiting and w.outlook and {"note": "why"},
     {
+        "permanent": Shown(True),
         "scope=SCHEDULES": Acts(),
         "scope=QUEUES": Acts(),
         "scope=MODULES": Acts(),

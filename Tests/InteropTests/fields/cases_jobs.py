@@ -251,7 +251,7 @@ method("EnableJob", disabled, {"job": Acts(), "expected_version": STALE})
 method(
     "DisableJob",
     lambda w: {"job": w.job},
-    {"job": Acts(), "expected_version": STALE, "note": Shown("why")},
+    {"job": Acts(), "expected_version": STALE, "note": Shown("why"), "permanent": Shown(True)},
 )
 
 
@@ -405,7 +405,11 @@ method(
     then=due,
 )
 UNTIL = Tested(MAKE_UP + "aPauseEndsAtItsTimeEvenInAnOutage")
-method("PauseSchedule", named, {"schedule": Acts(), "note": Shown("why"), "until_time": UNTIL})
+method(
+    "PauseSchedule",
+    named,
+    {"schedule": Acts(), "note": Shown("why"), "permanent": Shown(True), "until_time": UNTIL},
+)
 method("ResumeSchedule", paused, {"schedule": Acts()})
 method(
     "TriggerSchedule",

@@ -86,6 +86,10 @@ NOTIFY = {
     "remind_every": Shown("3600s"),
     "start_within": Tested("InteropTests/notices/test_delivery.py:test_the_other_kinds"),
     "success_within": Tested(TROUBLES + "editsDoNotPutOffNoSuccess"),
+    "stopped_for": Tested("StateMachineTests/WatchdogTests.swift:jobCanShortenTheLimitOfAStop"),
+    "ignore_disabled": Tested(
+        "StateMachineTests/WatchdogTests.swift:definitionCanAllowADisabledSchedule"
+    ),
 } | values("on", Shown(given={"longer_than": "3600s", "success_within": "3600s"}), KINDS)
 
 for name, field in [("CreateJob", "job"), ("UpdateJob", "job"), ("ApplyJobs", "jobs")]:

@@ -39,6 +39,7 @@ struct LeaderTasks: OptionSet, Sendable {
   static let consumers = LeaderTasks(rawValue: 128)
   /// Confirming the time. The next entry waits, because its stamp could undo a rewind.
   static let clock = LeaderTasks(rawValue: 256)
+  static let watchdog = LeaderTasks(rawValue: 512)
 }
 
 /// An entry that this node proposed and has not applied yet.

@@ -1,4 +1,5 @@
 import Raft
+import Scheduler
 import StateMachine
 import Units
 
@@ -36,6 +37,8 @@ struct Leadership: Sendable {
   /// The scheduler's last commands, so that the leader does not repeat commands that change
   /// nothing.
   var lastCommands: [Command] = []
+  var watchdog = Watchdog()
+  var nextWatchdogAt = Monotonic.zero
   var nextRetentionAt = Monotonic.distantFuture
   var isRetentionRunning = false
   var retention = RetentionPlanner()
@@ -166,6 +169,7 @@ struct Leadership: Sendable {
     if !isStepBeingRead, !tasksInProgress.contains(.operation), let nextStepAt {
       next = min(next, nextStepAt)
     }
+    if !tasksInProgress.contains(.watchdog) { next = min(next, nextWatchdogAt) }
     if let nextConsumerStepAt { next = min(next, nextConsumerStepAt) }
     if !sessions.isConfirming, !tasksInProgress.contains(.sessionExpiry) {
       next = min(next, sessions.nextExpiry)

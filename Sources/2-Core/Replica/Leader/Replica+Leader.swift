@@ -91,6 +91,7 @@ extension Replica {
       expireSilentSessions()
       watchIdleWorkers()
       runScheduler()
+      if now >= leadership.nextWatchdogAt { runWatchdog() }
       retain()
       continueOperations()
       continueConsumers()
@@ -140,6 +141,18 @@ extension Replica {
       // Commands are applied in order, so the task ends with the last one.
       propose(command, index == decisions.commands.count - 1 ? .time : [])
     }
+  }
+
+  /// Examines a slice of the jobs. It uses the clocks' time instead of the log's, and also runs while
+  /// the scheduler may not fire.
+  private mutating func runWatchdog() {
+    guard isLeader, !leadership.tasksInProgress.contains(.watchdog) else { return }
+    var command: Command?
+    if let time = leadership.reading?.time, !leadership.tasksInProgress.contains(.clock) {
+      command = leadership.watchdog.examine(machine, at: time)
+    }
+    leadership.nextWatchdogAt = now + .milliseconds(leadership.watchdog.isInPass ? 250 : 2_000)
+    if let command { propose(command, .watchdog) }
   }
 
   /// Sets the next wake-up, at least a millisecond from now. Work that is due but could not be done

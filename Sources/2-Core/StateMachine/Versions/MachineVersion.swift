@@ -80,6 +80,7 @@ extension StateMachine {
     version = command.version
     if begins(.fixedRuns) { fixEarlierRuns(&output) }
     if begins(.incidents) { inheritAlerts(&output) }
+    if begins(.watchdog) { restartWatchdog(&output) }
     versionSource = version.follows(.storedVersionSource) ? invocation.principal : ""
     return .success([])
   }

@@ -34,6 +34,7 @@ struct FreezeCommand: ClusterCommand {
     help: ArgumentHelp(
       "The reason for the freeze, which is shown in the cluster's status.", valueName: "text"))
   var note = ""
+  @OptionGroup var stop: PermanenceOption
   @Option(help: "What to freeze: everything, schedules, queues or modules.")
   var scope = "everything"
   @Option(
@@ -46,7 +47,8 @@ struct FreezeCommand: ClusterCommand {
   @Flag(help: "Show what would be frozen, without changing anything.") var dryRun = false
 
   func request(_ moments: MomentText) throws(Problem) -> FreezeRequest {
-    var request = FreezeRequest(filter: filter, note: note, validateOnly: dryRun)
+    var request = FreezeRequest(
+      filter: filter, note: note, validateOnly: dryRun, permanent: stop.permanent)
     request.untilTime = try moments.end(until: until, for: span)
     request.scope = try ChoiceText.read(
       scope, "scope", among: [.everything, .schedules, .queues, .modules])
@@ -144,7 +146,9 @@ enum FreezeText {
     }
     let scope = ChoiceText.name(freeze.scope)
     let some = "\(freeze.scope == .everything ? "jobs" : scope) matching \(freeze.filter)"
-    return "\(freeze.filter.isEmpty ? scope : some) until \(end ?? "further notice")"
+    let length =
+      freeze.pause?.permanent == true ? "permanently" : "until \(end ?? "further notice")"
+    return "\(freeze.filter.isEmpty ? scope : some) \(length)"
   }
 
   static func touched(_ freeze: FreezeRecord) -> String {

@@ -189,7 +189,7 @@ enum JobText {
 
   private static func who(_ off: Pause) -> String {
     [off.author.isEmpty ? "" : "by \(off.author)", off.note].filter { !$0.isEmpty }
-      .joined(separator: ": ")
+      .joined(separator: ": ") + (off.permanent ? " (permanent)" : "")
   }
 
   /// The fields that `lines` formats itself. All other fields are shown with their labels.
@@ -360,10 +360,12 @@ struct JobDisable: ClusterCommand {
     help: ArgumentHelp(
       "The reason for disabling the job, which other users will see.", valueName: "text"))
   var note = ""
+  @OptionGroup var stop: PermanenceOption
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.write(
-      Methods.JobService.disableJob, DisableJobRequest(job: job, note: note))
+      Methods.JobService.disableJob,
+      DisableJobRequest(job: job, note: note, permanent: stop.permanent))
     Printer(format: cluster.output).object(job, name: job.name) { ["job \(job.name) disabled"] }
   }
 }

@@ -155,6 +155,7 @@ struct QueuePause: ClusterCommand {
     name: .note,
     help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
   var note = ""
+  @OptionGroup var stop: PermanenceOption
   @Option(
     help: ArgumentHelp(
       "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
@@ -170,7 +171,7 @@ struct QueuePause: ClusterCommand {
     guard until == nil || span == nil else {
       throw Problem("--until and --for cannot be used together", status: .usage)
     }
-    var request = PauseQueueRequest(queue: queue, note: note)
+    var request = PauseQueueRequest(queue: queue, note: note, permanent: stop.permanent)
     if let until { request.untilTime = try moments.read(until, "--until").local }
     if let span {
       request.untilTime = try moments.read(DurationText.read(span, "--for").exactText, "--for")

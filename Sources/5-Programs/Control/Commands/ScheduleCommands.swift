@@ -46,7 +46,8 @@ enum ScheduleText {
   }
 
   static func end(of pause: Pause?) -> String {
-    pause?.untilTime.map { " until \(TimeText.minute($0))" } ?? ""
+    if pause?.permanent == true { return " permanently" }
+    return pause?.untilTime.map { " until \(TimeText.minute($0))" } ?? ""
   }
 
   /// The fields that `lines` formats itself. All other fields are shown with their labels.
@@ -344,6 +345,7 @@ struct SchedulePause: ClusterCommand {
     name: .note,
     help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
   var note = ""
+  @OptionGroup var stop: PermanenceOption
   @Option(
     help: ArgumentHelp(
       "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
@@ -360,7 +362,8 @@ struct SchedulePause: ClusterCommand {
       Methods.ScheduleService.pauseSchedule,
       PauseScheduleRequest(
         schedule: schedule, note: note,
-        untilTime: try MomentText.local(.future).end(until: until, for: span)))
+        untilTime: try MomentText.local(.future).end(until: until, for: span),
+        permanent: stop.permanent))
     Printer(format: cluster.output).object(paused, name: paused.id) {
       ["schedule \(paused.name) of \(paused.job) paused\(ScheduleText.end(of: paused.pause))"]
     }

@@ -125,6 +125,7 @@ extension StateMachine {
       schedules[index].calendars = linked
       guard changesTimes else { continue }
       schedules[index].number += 1
+      noteSkipRequest(of: index, &output)
       if schedules[index].isActive { schedules[index].next = nil }
       schedules.refresh(index)
       putSchedule(index, &output)

@@ -114,6 +114,12 @@ extension FieldTable<Job> {
       "notify.success_within", \.notify.orEmpty.successWithin, "notify/successWithin",
       .duration(max: NotifyCheck.maxLimit)),
     row(
+      "notify.stopped_for", \.notify.orEmpty.stoppedFor, "notify/stoppedFor",
+      .duration(max: NotifyCheck.maxLimit), since: .v11),
+    row(
+      "notify.ignore_disabled", \.notify.orEmpty.ignoreDisabled, "notify/ignoreDisabled", .flag,
+      since: .v11),
+    row(
       "notify.remind_every", \.notify.orEmpty.remindEvery, "notify/remindEvery",
       .duration(max: NotifyCheck.maxLimit), since: .v10),
   ]

@@ -9,6 +9,8 @@ public struct DisableRecord: Sendable, Hashable {
   public var author = ""
   public var note = ""
   public var since: Instant
+  /// Whether the stop was declared permanent. The job's or module's own record stores this flag.
+  var isPermanent = false
 
   func write(to record: inout RecordWriter) {
     record.text(author)
@@ -16,7 +18,8 @@ public struct DisableRecord: Sendable, Hashable {
     record.time(since)
   }
 
-  init(author: String = "", note: String = "", since: Instant) {
+  init(author: String = "", note: String = "", since: Instant, isPermanent: Bool = false) {
+    self.isPermanent = isPermanent
     self.author = author
     self.note = note
     self.since = since
@@ -28,5 +31,5 @@ public struct DisableRecord: Sendable, Hashable {
     since = record.time()
   }
 
-  var message: Pause { Pause(note: note, author: author, startTime: since) }
+  var message: Pause { Pause(note: note, author: author, startTime: since, permanent: isPermanent) }
 }

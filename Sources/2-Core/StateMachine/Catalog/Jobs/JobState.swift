@@ -116,6 +116,7 @@ struct JobState: Sendable {
   /// The bit that indicates that `definedAt` follows the stored byte of `deletion`.
   private static let definedAtBit: UInt8 = 0x40
   private static let revisionsBit: UInt8 = 0x20
+  private static let permanentBit: UInt8 = 0x10
 
   var lastStart: ReadyIndex.LastStart {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
@@ -160,10 +161,12 @@ struct JobState: Sendable {
     record.text(creator)
     record.id(module)
     record.text(owner)
+    let permanence = disableRecord?.isPermanent == true ? JobState.permanentBit : 0
     record.byte(
       deletion.rawValue | (isAttached ? JobState.attachedBit : 0)
         | (definedAt == nil ? 0 : JobState.definedAtBit)
-        | (hasRevisions ? JobState.revisionsBit : 0))
+        | (hasRevisions ? JobState.revisionsBit : 0)
+        | permanence)
     if let definedAt { record.number(definedAt) }
     definition.write(to: &record)
     // Up to machine version 2, the record ends here.
@@ -195,14 +198,16 @@ struct JobState: Sendable {
     job.owner = record.text()
     let service = record.byte()
     job.deletion =
-      Deletion(rawValue: service & ~(attachedBit | definedAtBit | revisionsBit)) ?? .none
+      Deletion(rawValue: service & ~(attachedBit | definedAtBit | revisionsBit | permanentBit))
+      ?? .none
     job.hasRevisions = service & revisionsBit != 0
     job.isAttached = service & attachedBit != 0
     if service & definedAtBit != 0 { job.definedAt = record.number() }
     let definition = JobDefinition(from: &record)
     job.name = definition.name
     if !record.isAtEnd {
-      let disableRecord = DisableRecord(from: &record)
+      var disableRecord = DisableRecord(from: &record)
+      disableRecord.isPermanent = service & permanentBit != 0
       if disableRecord.since != .epoch { job.disableRecord = disableRecord }
       if !record.isAtEnd { job.lastDeclaration = ModuleState.Handler(from: &record) }
       if !record.isAtEnd { job.lastDeclaration?.readSchedules(from: &record) }

@@ -169,16 +169,18 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     return try setEnabled(
-      request.job, request.expectedVersion, false, note: request.note, command, &output)
+      request.job, request.expectedVersion, false, note: request.note,
+      isPermanent: checkedPermanence(request.permanent), command, &output)
   }
 
   private mutating func setEnabled(
-    _ name: String, _ expected: UInt64, _ isEnabled: Bool, note: String, _ command: Invocation,
-    _ output: inout ApplyOutput
+    _ name: String, _ expected: UInt64, _ isEnabled: Bool, note: String, isPermanent: Bool = false,
+    _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let slot = try liveJob(name, "job")
     try expect(expected, of: slot)
-    setEnabled(slot, isEnabled, note: note, principal: command.principal, &output)
+    setEnabled(
+      slot, isEnabled, note: note, isPermanent: isPermanent, principal: command.principal, &output)
     return answer(output) { Rendering.job(self, slot).encoded() }
   }
 

@@ -184,7 +184,8 @@ extension StateMachine {
 
   /// Enables or disables a job at a user's request. The decision holds until a user changes it.
   mutating func setEnabled(
-    _ slot: Int32, _ isEnabled: Bool, note: String = "", principal: String,
+    _ slot: Int32, _ isEnabled: Bool, note: String = "", isPermanent: Bool = false,
+    principal: String,
     _ output: inout ApplyOutput
   ) {
     var definition = jobs[version: jobs[job: slot].current].definition
@@ -192,11 +193,19 @@ extension StateMachine {
     let before = jobs[job: slot].disableRecord
     if isKnown {
       if isEnabled && before == nil { return }
-      if !isEnabled, let before, note.isEmpty || note == before.note { return }
+      if !isEnabled, let before, note.isEmpty || note == before.note,
+        before.isPermanent || !isPermanent
+      {
+        return
+      }
     }
     definition.isEnabled = isEnabled
     jobs[job: slot].disableRecord =
       isEnabled ? nil : DisableRecord(author: principal, note: note, since: time)
+    if isPermanent || before?.isPermanent == true {
+      jobs[job: slot].disableRecord?.isPermanent = true
+      if note.isEmpty { jobs[job: slot].disableRecord?.note = before?.note ?? "" }
+    }
     let event = isEnabled ? "job.enabled" : "job.disabled"
     guard !update(slot, to: definition, principal: principal, event: event, &output) else { return }
     // The definition is unchanged, but the user's decision still has to be recorded.
@@ -244,6 +253,7 @@ extension StateMachine {
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     flows.leftOut.set([], of: id, &output)
     removeWatch(of: id, &output)
+    noticeState.watchdog.set(WatchdogTable.Record(), of: id, &output)
     retireVersions(ofRemoved: slot, &output)
     noticeState.silences.remove(job: id, &output)
     if version.follows(.executionIndex), jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {

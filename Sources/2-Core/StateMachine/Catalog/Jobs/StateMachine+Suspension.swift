@@ -35,6 +35,7 @@ extension StateMachine {
       schedules[index].number += 1
       schedules[index].decided = max(schedules[index].decided, time)
       schedules[index].next = nil
+      noteSkipRequest(of: index, &output)
       schedules.refresh(index)
       putSchedule(index, &output)
     }

@@ -140,7 +140,7 @@ public struct ModuleState: Sendable, Hashable {
     if applied == .epoch && disableRecord == nil && history.isEmpty && scripts == nil {
       return record.bytes
     }
-    record.flag(disableRecord != nil)
+    record.byte(disableRecord.map { $0.isPermanent ? 2 : 1 } ?? 0)
     if let disableRecord { disableRecord.write(to: &record) }
     record.time(applied)
     record.text(appliedBy)
@@ -183,7 +183,9 @@ public struct ModuleState: Sendable, Hashable {
     manifest = record.blob()
     if format == 3 { readEventParts(from: &record) }
     if !record.isAtEnd {
-      if record.flag() { disableRecord = DisableRecord(from: &record) }
+      let stop = record.byte()
+      if stop != 0 { disableRecord = DisableRecord(from: &record) }
+      disableRecord?.isPermanent = stop == 2
       applied = record.time()
       appliedBy = record.text()
       for _ in 0..<record.items() { history.append(PastModule(from: &record)) }

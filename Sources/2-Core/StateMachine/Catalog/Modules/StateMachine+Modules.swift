@@ -172,7 +172,9 @@ extension StateMachine {
     _ request: DisableModuleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
-    let disableRecord = DisableRecord(author: command.principal, note: request.note, since: time)
+    let disableRecord = DisableRecord(
+      author: command.principal, note: request.note, since: time,
+      isPermanent: try checkedPermanence(request.permanent))
     return try setModuleEnabled(
       request.module, request.expectedVersion, disableRecord, command, &output)
   }
@@ -204,6 +206,10 @@ extension StateMachine {
       put(module, &output)
       announceModule(
         isEnabled ? "module.enabled" : "module.disabled", module, command.principal, &output)
+    } else if disableRecord?.isPermanent == true, module.disableRecord?.isPermanent != true {
+      module.disableRecord = module.disableRecord ?? disableRecord
+      module.disableRecord?.isPermanent = true
+      put(module, &output)
     }
     changes += changesOfAttachedJobs(of: module)
     updateAttachedJobs(of: module, &output)

@@ -49,6 +49,7 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var end = Instant.epoch
   public internal(set) var isEnabled = true
   public internal(set) var isPaused = false
+  var isPausePermanent = false
   public internal(set) var note = ""
   public internal(set) var overlap = OverlapPolicy.skip
   public internal(set) var catchUp = CatchUpPolicy.latest
@@ -147,6 +148,9 @@ public struct ScheduleState: Sendable, Hashable {
   /// The maximum number of runs that BUFFER_ALL holds, regardless of the schedule's own limit.
   static let maxBuffered = 1_000
 
+  /// The value of `pausedBy` after a failed run has paused the schedule.
+  static let authorOfFailurePause = "pause_on_failure"
+
   public init() {}
 
   /// Whether the schedule can become due.
@@ -188,7 +192,7 @@ public struct ScheduleState: Sendable, Hashable {
     record.time(start)
     record.time(end)
     record.flag(isEnabled)
-    record.flag(isPaused)
+    record.byte(isPaused ? (isPausePermanent ? 2 : 1) : 0)
     record.text(note)
     record.byte(overlap.rawValue)
     record.byte(catchUp.rawValue)
@@ -256,7 +260,8 @@ public struct ScheduleState: Sendable, Hashable {
     start = record.time()
     end = record.time()
     isEnabled = record.flag()
-    isPaused = record.flag()
+    let pause = record.byte()
+    (isPaused, isPausePermanent) = (pause != 0, pause == 2)
     note = record.text()
     overlap = OverlapPolicy(rawValue: record.byte()) ?? .skip
     catchUp = CatchUpPolicy(rawValue: record.byte()) ?? .latest

@@ -105,7 +105,7 @@ extension Rendering {
     if state.isPaused {
       schedule.pause = Pause(
         note: state.note, author: state.pausedBy, startTime: time(state.pausedSince),
-        untilTime: time(state.pausedUntil))
+        untilTime: time(state.pausedUntil), permanent: state.isPausePermanent)
     }
     schedule.nextRunTime = state.isActive && state.nextRun != .distantFuture ? state.nextRun : nil
     schedule.nextRunSkipped =

@@ -54,6 +54,7 @@ extension StateMachine {
       putSchedule(index, &output)
     }
     dropWindowPlans(&output)
+    restartWatchdog(&output)
     // `moves` has no information about exclusions, so schedules with exclusions are computed again.
     for move in command.moves where schedule(move.schedule)?.hasExclusions != true {
       setNext(move, &output)

@@ -7,12 +7,17 @@ extension StateMachine {
   private static let maxResumedPerEntry = 100
 
   /// Pauses a schedule. Pausing it again changes nothing, unless the new pause has a different end
-  /// time.
+  /// time or is declared permanent.
   mutating func pauseSchedule(
-    at index: Int, note: String, until: Instant = .epoch, principal: String,
+    at index: Int, note: String, until: Instant = .epoch, isPermanent: Bool = false,
+    principal: String,
     _ output: inout ApplyOutput
   ) {
-    guard !schedules[index].isPaused || schedules[index].pausedUntil != until else { return }
+    guard
+      !schedules[index].isPaused || schedules[index].pausedUntil != until
+        || isPermanent && !schedules[index].isPausePermanent
+    else { return }
+    schedules[index].isPausePermanent = isPermanent
     if !schedules[index].isPaused { schedules[index].pausedSince = time }
     schedules[index].isPaused = true
     schedules.setPauseEnd(until, at: index)
@@ -34,7 +39,19 @@ extension StateMachine {
     skipBuffered(index, .paused, &output)
     putSchedule(index, &output)
     pauseSchedule(
-      at: index, note: "\(failed.text) \(state.name)", principal: "pause_on_failure", &output)
+      at: index, note: "\(failed.text) \(state.name)",
+      principal: ScheduleState.authorOfFailurePause, &output)
+  }
+
+  /// Pauses the schedule of a failed run before the failure is announced, so that the notification
+  /// can mention the pause.
+  mutating func pauseSchedule(
+    ofFailed run: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
+  ) {
+    guard version.follows(.watchdog), !run.role.isBackfill,
+      let index = schedules.index(of: run.schedule), schedules[index].options.pausesOnFailure
+    else { return }
+    pauseSchedule(at: index, after: run.id, state, &output)
   }
 
   /// Resumes a schedule. Scheduled times during the pause count as decided, and only run on
@@ -55,6 +72,9 @@ extension StateMachine {
     schedules[index].isPaused = false
     schedules.setPauseEnd(.epoch, at: index)
     expectSuccessAnew(ofJob: schedules[index].job, &output)
+    extendSuccessPeriod(ofJob: schedules[index].job, from: since, to: last, &output)
+    noteSkipRequest(of: index, &output)
+    schedules[index].isPausePermanent = false
     schedules[index].note = ""
     schedules[index].pausedBy = ""
     schedules[index].pausedSince = .epoch

@@ -96,8 +96,10 @@ extension StateMachine {
     try Bounds.check(text: request.note, "note")
     let index = try scheduleIndex(request.schedule)
     let until = version.follows(.pausesCanEnd) ? try checkedEnd(request.untilTime) : nil
+    let isPermanent = try checkedPermanence(request.permanent, until: until)
     pauseSchedule(
-      at: index, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
+      at: index, note: request.note, until: until ?? .epoch, isPermanent: isPermanent,
+      principal: command.principal, &output)
     return answer(output) { Rendering.schedule(self, index).encoded() }
   }
 

@@ -107,6 +107,10 @@ extension StateMachine {
       if new.isActive { new.next = nil }
     }
     schedules[index] = new
+    noteSkipRequest(of: index, &output)
+    if !old.isEnabled, new.isEnabled {
+      extendSuccessPeriod(ofJob: new.job, from: old.updated, to: time, &output)
+    }
     if new.isActive, !old.isActive { expectSuccessAnew(ofJob: new.job, &output) }
     schedules.refresh(index)
     putSchedule(index, &output)
@@ -217,6 +221,7 @@ extension ScheduleState {
     updated = other.updated
     creator = other.creator
     isPaused = other.isPaused
+    isPausePermanent = other.isPausePermanent
     note = other.note
     pausedBy = other.pausedBy
     pausedSince = other.pausedSince

@@ -49,6 +49,7 @@ extension StateMachine {
     if times != schedules[index].skipTimes || count != schedules[index].skipNext {
       schedules[index].skipTimes = times
       schedules[index].skipNext = count
+      noteSkipRequest(of: index, &output)
       // Increasing the version invalidates any `FireCommand` that was computed before this request.
       schedules[index].number += 1
       schedules[index].updated = time

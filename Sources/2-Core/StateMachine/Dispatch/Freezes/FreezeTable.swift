@@ -17,6 +17,7 @@ struct FreezeState: Hashable, Sendable {
   var start = Instant.epoch
   /// When the freeze ends automatically.
   var until = Instant.distantFuture
+  var isPermanent = false
   /// When the freeze ended, or nil while it is active.
   var ended: Instant?
   var endedBy = ""
@@ -58,11 +59,12 @@ extension FreezeState {
     record.text(endedBy)
     record.number(leftOut)
     record.number(touches)
-    if !filterText.isEmpty || makesUp {
+    if !filterText.isEmpty || makesUp || isPermanent {
       record.text(filterText)
       record.flag(makesUp)
       record.id(makeUpFrom)
       record.number(madeUp)
+      if isPermanent { record.flag(true) }
     }
     return record.bytes
   }
@@ -85,6 +87,7 @@ extension FreezeState {
       (makeUpFrom, madeUp) = (record.id(), record.number())
       guard let parsed = try? scope.filter(filterText) else { return nil }
       filter = parsed
+      isPermanent = !record.isAtEnd && record.flag()
     }
     if record.isDamaged { return nil }
   }

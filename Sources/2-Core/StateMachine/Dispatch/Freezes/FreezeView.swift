@@ -12,7 +12,8 @@ extension FreezeState {
       }
     return FreezeRecord(
       id: Rendering.text(id), scope: shown, filter: filterText,
-      pause: Pause(note: note, author: author, startTime: start, untilTime: plannedEnd),
+      pause: Pause(
+        note: note, author: author, startTime: start, untilTime: plannedEnd, permanent: isPermanent),
       endTime: ended, endedBy: endedBy, leftOut: leftOut, touches: touches, madeUp: madeUp)
   }
 

@@ -24,6 +24,7 @@ extension StateMachine {
     }
     try Bounds.check(text: request.note, "note", StateMachine.maxFreezeNote)
     freeze.until = try checkedEnd(request.untilTime) ?? .distantFuture
+    freeze.isPermanent = try checkedPermanence(request.permanent, until: request.untilTime)
     let count = freezes.inForce.count
     guard count < StateMachine.maxFreezes else { throw .quota(.freeze, count: count) }
     freeze.touches = UInt64(countStopped(by: freeze, onProgress: output.onProgress))

@@ -6,12 +6,15 @@ struct QueueState: Sendable, Hashable {
   var name = ""
   var number: UInt64 = 1
   var isPaused = false
+  var isPausePermanent = false
   var note = ""
   /// The principal who paused the queue.
   var author = ""
   var pausedSince = Instant.epoch
   /// When the pause ends, or the epoch if it is indefinite.
   var pausedUntil = Instant.epoch
+  /// The most recent pauses, which extend the `success_within` of the queue's jobs.
+  var endedPauses: [Range<Instant>] = []
   var description = ""
   var labels: [Label] = []
   /// The maximum number of concurrent executions; 0 means no limit.
@@ -59,7 +62,7 @@ struct QueueState: Sendable, Hashable {
     var record = RecordWriter()
     record.byte(1)
     record.number(number)
-    record.flag(isPaused)
+    record.byte(isPaused ? (isPausePermanent ? 2 : 1) : 0)
     record.text(note)
     record.text(author)
     record.time(pausedSince)
@@ -70,9 +73,13 @@ struct QueueState: Sendable, Hashable {
     record.time(created)
     record.time(updated)
     let limits = limits.encoded()
-    if !limits.isEmpty || pausedUntil != .epoch {
+    if !limits.isEmpty || pausedUntil != .epoch || !endedPauses.isEmpty {
       record.time(pausedUntil)
       record.blob(limits)
+      for pause in endedPauses {
+        record.time(pause.lowerBound)
+        record.time(pause.upperBound)
+      }
     }
     return record.bytes
   }
@@ -84,7 +91,8 @@ struct QueueState: Sendable, Hashable {
     guard record.byte() == 1 else { return nil }
     self.name = name
     number = record.number()
-    isPaused = record.flag()
+    let pause = record.byte()
+    (isPaused, isPausePermanent) = (pause != 0, pause == 2)
     note = record.text()
     author = record.text()
     pausedSince = record.time()
@@ -98,6 +106,10 @@ struct QueueState: Sendable, Hashable {
       pausedUntil = record.time()
       guard let stored = try? Queue(decoding: record.blob()) else { return nil }
       limits = stored
+      while !record.isAtEnd, !record.isDamaged {
+        let start = record.time()
+        endedPauses.append(start..<max(start, record.time()))
+      }
     }
     if record.isDamaged { return nil }
   }

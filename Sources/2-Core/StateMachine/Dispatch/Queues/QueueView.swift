@@ -11,7 +11,7 @@ extension Rendering {
     if state.isPaused {
       queue.pause = Pause(
         note: state.note, author: state.author, startTime: time(state.pausedSince),
-        untilTime: time(state.pausedUntil))
+        untilTime: time(state.pausedUntil), permanent: state.isPausePermanent)
     }
     queue.nextWindow = machine.nextWindow(ofQueue: state.name)
     queue.createTime = time(state.created)

@@ -2,6 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
+  private static let maxEndedPauses = 16
   static let maxQueues = 10_000
   private static let maxQueuePause = TimeSpan.hours(24 * 366)
 
@@ -78,9 +79,13 @@ extension StateMachine {
       }
       until = end
     }
+    let isPermanent = try checkedPermanence(request.permanent, until: request.untilTime)
     let slot = try findOrCreateQueue(request.queue, &output)
-    if !queues[slot].isPaused || queues[slot].pausedUntil != until {
+    if !queues[slot].isPaused || queues[slot].pausedUntil != until
+      || isPermanent && !queues[slot].isPausePermanent
+    {
       var queue = queues[slot]
+      queue.isPausePermanent = isPermanent
       if !queue.isPaused { queue.pausedSince = time }
       queue.isPaused = true
       if !request.note.isEmpty { queue.note = request.note }
@@ -116,7 +121,12 @@ extension StateMachine {
 
   private mutating func resume(queue slot: Int32, principal: String, _ output: inout ApplyOutput) {
     var queue = queues[slot]
-    queue.isPaused = false
+    (queue.isPaused, queue.isPausePermanent) = (false, false)
+    if version.follows(.watchdog) {
+      let end = queue.pausedUntil == .epoch ? time : min(time, queue.pausedUntil)
+      queue.endedPauses.append(min(queue.pausedSince, end)..<end)
+      if queue.endedPauses.count > StateMachine.maxEndedPauses { queue.endedPauses.removeFirst() }
+    }
     (queue.note, queue.author) = ("", "")
     (queue.pausedSince, queue.pausedUntil) = (.epoch, .epoch)
     put(queue, slot, "queue.resumed", principal, &output)

@@ -20,6 +20,8 @@ extension StateMachine {
       for source in TimerSource.ordered { correct(source, rewind, &output) }
       correctSchedules(rewind, command, &output)
       correctJobs(rewind, &output)
+      noticeState.watchdog.correct(rewind, &output)
+      restartWatchdog(&output)
       correctCluster(rewind, &output)
       clock.rewinds.all = clock.rewinds.all.suffix(Rewinds.maxCount - 1) + [rewind]
     }
@@ -75,6 +77,9 @@ extension StateMachine {
       for slot in queues.sortedSlots() where queues[slot].updated > time {
         rewind.clamp(&queues[slot].updated)
         rewind.clamp(&queues[slot].pausedSince)
+        queues[slot].endedPauses = queues[slot].endedPauses.map {
+          $0.clamped(to: .epoch..<rewind.to)
+        }
         output.put(Keys.key(.queue, queues[slot].name), queues[slot].encoded())
       }
     case .flows: flows.correct(rewind, &output)

@@ -167,7 +167,7 @@ extension CommandKind {
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
     case .fire, .setNextDue, .planWindow, .grant, .returnLeases, .timeoutAttempts, .retain, .clean,
-      .tick,
+      .tick, .recordVerdicts,
       .sessionLost, .endSilence, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }

@@ -215,4 +215,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   // The cluster's time.
   case confirmTime = 420
+
+  // The watchdog.
+  case recordVerdicts = 440
 }

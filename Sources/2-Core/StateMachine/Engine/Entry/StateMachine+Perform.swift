@@ -143,6 +143,7 @@ extension StateMachine {
     case .createCalendar: try createCalendar(command.request(), command, &output)
     case .updateCalendar: try updateCalendar(command.request(), &output)
     case .deleteCalendar: try deleteCalendar(command.request(), &output)
+    case .recordVerdicts: recordVerdicts(try command.decode(VerdictsCommand.init(_:)), &output)
     case .planWindow: planWindow(try command.decode(PlanWindowCommand.init), &output)
     case .createPool: try createPool(command.request(), command, &output)
     case .updatePool: try updatePool(command.request(), &output)

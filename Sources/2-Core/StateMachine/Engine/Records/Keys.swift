@@ -154,6 +154,8 @@ public enum Keys {
     case issuer = 0x3A
     case identity = 0x3B
     case silence = 0x3C
+    /// Keyed by job.
+    case watchdog = 0x3E
     /// Keyed by `GateID`. Holds the usage of a rate limit, and any hold on the gate.
     case bucket = 0x3F
     case live = 0x40

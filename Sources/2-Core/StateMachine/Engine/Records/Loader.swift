@@ -143,7 +143,7 @@ extension StateMachine {
       case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
         return machine.consumers.load(kind, key, value)
-      case .noticeSettings, .noticeChannel, .jobWatch, .incident, .noticeCounts, .outbox,
+      case .noticeSettings, .noticeChannel, .jobWatch, .watchdog, .incident, .noticeCounts, .outbox,
         .noticeMessage,
         .notice:
         return machine.noticeState.load(kind, key, value)

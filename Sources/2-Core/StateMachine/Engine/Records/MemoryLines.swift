@@ -100,7 +100,8 @@ extension StateMachine {
       return kind == .flow ? flows.memoryLines : []
     case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
       return kind == .consumer ? consumers.memoryLines : []
-    case .notice, .noticeSettings, .noticeChannel, .jobWatch, .incident, .noticeCounts, .outbox,
+    case .notice, .noticeSettings, .noticeChannel, .jobWatch, .watchdog, .incident, .noticeCounts,
+      .outbox,
       .noticeMessage:
       return kind == .notice ? noticeState.memoryLines : []
     case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .byState, .byLabel,

@@ -228,6 +228,7 @@ extension StateMachine {
       let target = ConfirmTimeCommand(command.item.body)?.time ?? .epoch
       return .cluster(target == .epoch ? "" : "from=\(time) to=\(target)")
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
+      .recordVerdicts,
       .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,
       .raiseVersion,

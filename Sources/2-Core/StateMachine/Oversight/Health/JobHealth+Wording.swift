@@ -10,6 +10,10 @@ extension JobHealth {
     let because = cause.split(whereSeparator: \.isNewline).first.map { ": \($0)" } ?? ""
     message = what.isEmpty ? "" : what + because + (because.last == "." ? "" : ".")
     nextStep = next
+    if reason == .lastRunFailed, !subject.isEmpty {
+      message += " The schedule '\(subject)' has been paused."
+      nextStep += " Then resume the schedule with 'clusterctl schedule resume \(job)/\(subject)'."
+    }
   }
 
   /// Turns the codes that apply stores in place of a worker's error into readable text.
@@ -105,6 +109,18 @@ extension JobHealth {
         \(execution)'.
         """
       )
+    case .successMissing: return sentencesForMissingSuccess(job: job)
+    case .stopped: return sentencesForStop(job: job)
+    case .pauseImposed where detail == "IMPORT":
+      return (
+        "An import has replaced the working job '\(subject)' with this job, which is still paused",
+        "Check the job, and enable it with 'clusterctl job enable \(job)'."
+      )
+    case .pauseImposed:
+      return (
+        "The schedule '\(subject)' was paused after a failed run, and has not been resumed",
+        "Resume the schedule with 'clusterctl schedule resume \(job)/\(subject)'."
+      )
     case .noRecentSuccess:
       return (
         "The job has had no successful run for more than \(limitText)",
@@ -115,6 +131,64 @@ extension JobHealth {
       )
     case .unspecified, .unrecognized: return ("", "")
     }
+  }
+
+  private var sinceText: String { "\(Instant(seconds: sinceTime?.seconds ?? 0))" }
+
+  private func sentencesForMissingSuccess(job: String) -> (what: String, next: String) {
+    let what = "The job was scheduled to run at \(sinceText), but "
+    let runNow = "Run the job now with 'clusterctl run \(job)'."
+    switch WatchdogVerdict.Status(rawValue: detail) {
+    case .cancelled: return (what + "its run was cancelled, and none has succeeded since", runNow)
+    case .unfinished:
+      return (
+        what + "no run has finished since",
+        "Find the unfinished run with 'clusterctl execution list --job \(job)'."
+      )
+    default:
+      return (
+        what + "no run was created",
+        """
+        Look for the cause with 'clusterctl doctor' and 'clusterctl schedule get \(job)/\(subject)'. \
+        \(runNow)
+        """
+      )
+    }
+  }
+
+  private func sentencesForStop(job: String) -> (what: String, next: String) {
+    let schedule = "\(job)/\(subject)"
+    let (what, end, keep): (String, String, String) =
+      switch JobStop.Kind(rawValue: detail) {
+      case .schedulePaused:
+        (
+          "The schedule '\(subject)' has been paused", "schedule resume \(schedule)",
+          "schedule pause \(schedule) --permanent"
+        )
+      case .scheduleDisabled:
+        (
+          "The schedule '\(subject)' has been disabled", "schedule update \(schedule) --enable",
+          "job update \(job) --notify-ignore-disabled"
+        )
+      case .moduleDisabled:
+        (
+          "The module '\(subject)' has been disabled", "module enable \(subject)",
+          "module disable \(subject) --permanent"
+        )
+      case .queuePaused:
+        (
+          "The queue '\(subject)' has been paused", "queue resume \(subject)",
+          "queue pause \(subject) --permanent"
+        )
+      case .frozen: ("A freeze has been in effect", "unfreeze \(subject)", "")
+      case .jobDisabled, nil:
+        ("The job has been disabled", "job enable \(job)", "job disable \(job) --permanent")
+      }
+    let advice = keep.isEmpty ? "repeat the freeze with --permanent" : "run 'clusterctl \(keep)'"
+    return (
+      "\(what) since \(sinceText), with no end time",
+      "End the stop with 'clusterctl \(end)'. If it is meant to last, \(advice)."
+    )
   }
 
   private func sentencesForSkippedRuns(job: String) -> (what: String, next: String) {

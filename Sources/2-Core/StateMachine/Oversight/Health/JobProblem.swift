@@ -18,6 +18,7 @@ struct JobProblem: Sendable {
   var detail = ""
   var step = ""
   var host = ""
+  var subject = ""
 
   var notifyTime: Instant { grace.map { begins + $0 } ?? .distantFuture }
 
@@ -27,7 +28,7 @@ struct JobProblem: Sendable {
     case .lastRunFailed: .failing
     case .runningTooLong, .runsSkipped, .workerLost, .stopFailed: .overdue
     case .noWorker, .waitingTooLong, .paused: .stuck
-    case .noRecentSuccess: .stale
+    case .noRecentSuccess, .successMissing, .stopped, .pauseImposed: .stale
     case .unspecified, .unrecognized: .unspecified
     }
   }
@@ -43,7 +44,8 @@ struct JobProblem: Sendable {
     case .hostLeftOut, .workSkipped: 6
     case .runsSkipped: execution == .none ? 6 : 4
     case .lastRunFailed: 5
-    case .noRecentSuccess: 7
+    case .stopped, .pauseImposed: 6
+    case .noRecentSuccess, .successMissing: 7
     case .paused, .unspecified, .unrecognized: 8
     }
   }
@@ -54,7 +56,9 @@ struct JobProblem: Sendable {
     case .runningTooLong, .stopFailed: .ranTooLong
     case .workSkipped: .noSuccess
     case .workerLost: .workerLost
-    case .noRecentSuccess: .noSuccess
+    case .noRecentSuccess, .stopped: .noSuccess
+    case .successMissing: detail == "NO_RUN" ? .didNotStart : .noSuccess
+    case .pauseImposed: detail == "FAILURE" ? .failed : .didNotStart
     default: .didNotStart
     }
   }
@@ -64,6 +68,6 @@ struct JobProblem: Sendable {
     JobHealth(
       state: state, reason: reason, sinceTime: since,
       execution: execution == .none ? "" : execution.text, host: host, count: count, limit: limit,
-      usualDuration: usualDuration, detail: detail, step: step)
+      usualDuration: usualDuration, detail: detail, step: step, subject: subject)
   }
 }

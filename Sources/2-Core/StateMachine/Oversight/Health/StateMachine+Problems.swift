@@ -24,6 +24,7 @@ extension StateMachine {
     if jobs[job: job].live > 0 {
       found += problemsOfRuns(of: job, &reader) + problemsOfWaits(of: job, &reader)
     }
+    if version.follows(.watchdog) { addVerdict(of: job, at: reader.now, to: &found) }
     guard found.count > 1 else { return found }
     found.sort { ($0.rank, $0.begins, $0.execution) < ($1.rank, $1.begins, $1.execution) }
     var seen: [JobHealth.Reason] = []
@@ -68,7 +69,7 @@ extension StateMachine {
           reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
           count: misses.count, detail: misses.cause.name, host: host(ofSession: session ?? .none)))
     }
-    if let limit = ownNotifyPolicy(of: job)?.successWithin,
+    if !version.follows(.watchdog), let limit = ownNotifyPolicy(of: job)?.successWithin,
       let since = successExpectedSince(of: job, within: limit, at: now)
     {
       found.append(
@@ -81,7 +82,7 @@ extension StateMachine {
     jobs[job: job].deletion == .none && jobs[version: jobs[job: job].current].definition.isEnabled
   }
 
-  private func ownNotifyPolicy(of job: Int32) -> NotifyPolicy? {
+  func ownNotifyPolicy(of job: Int32) -> NotifyPolicy? {
     jobs[version: jobs[job: job].current].definition.policy.notify
   }
 

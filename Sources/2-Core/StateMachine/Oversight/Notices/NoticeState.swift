@@ -10,6 +10,7 @@ struct NoticeState: Sendable {
   var channels = ResourceTable<ChannelState>()
   var silences = SilenceTable()
   var incidents = IncidentTable()
+  var watchdog = WatchdogTable()
   var watches = WatchTable()
   var outboxes = OutboxTable()
   /// The events of the current entry. They are published at its end, so that they cannot use up
@@ -90,6 +91,7 @@ struct NoticeState: Sendable {
     case .noticeChannel:
       defer { indexSubscriptions() }
       return channels.load(key, value)
+    case .watchdog: return watchdog.load(key, value)
     case .jobWatch: return watches.load(key, value)
     default: return outboxes.load(kind, key, value)
     }
@@ -98,5 +100,6 @@ struct NoticeState: Sendable {
   var memoryLines: [String] {
     ["notices \(Hash128(of: settings.encoded())) \(hearsAllJobs) \(heardModules.sorted())"]
       + incidents.memoryLines + channels.memoryLines + watches.memoryLines + outboxes.memoryLines
+      + watchdog.memoryLines
   }
 }

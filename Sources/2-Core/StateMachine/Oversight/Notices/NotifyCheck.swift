@@ -31,11 +31,12 @@ enum NotifyCheck {
     try check(duration: policy.longerThan, "\(field).longer_than", max: maxLimit)
     try check(duration: policy.startWithin, "\(field).start_within", max: maxLimit)
     try check(duration: policy.successWithin, "\(field).success_within", max: maxLimit)
+    try check(duration: policy.stoppedFor, "\(field).stopped_for", max: maxLimit)
     if policy.on.contains(.ranTooLong), policy.longerThan == nil, requiresRunLimit {
       throw .required("\(field).longer_than")
     }
     try check(duration: policy.remindEvery, "\(field).remind_every", max: maxLimit)
-    if policy.on.contains(.noSuccess), policy.successWithin == nil {
+    if policy.on.contains(.noSuccess), policy.successWithin == nil, policy.stoppedFor == nil {
       throw .required("\(field).success_within")
     }
   }

@@ -6,9 +6,8 @@ import Units
 /// from the state, and sets the timer again.
 extension StateMachine {
   private static let maxChecksPerEntry = 200
-  /// A job with more schedules than this never counts as paused, because each check would have to
-  /// visit them all.
-  private static let maxPausedSchedules = 1_000
+  /// The maximum number of a job's schedules that a check or the watchdog visits.
+  static let maxWatchedSchedules = 1_000
   /// A freeze or a queue pause excuses a missing success only if it ended less than this long
   /// before the success was due. Otherwise a short daily freeze would hide a weekly job's failure
   /// forever.
@@ -57,7 +56,9 @@ extension StateMachine {
     if isResumed { watch.enabled = time }
     if policy.successWithin == nil {
       watch.expectedSince = .epoch
-    } else if isResumed || watch.expectedSince == .epoch {
+    } else if isResumed && (isInService(job) || !version.follows(.watchdog))
+      || watch.expectedSince == .epoch
+    {
       watch.expectedSince = time
     }
     if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
@@ -65,6 +66,7 @@ extension StateMachine {
     if version.follows(.newRecipientsAreNotified),
       jobs[job: job].counts.statistics.failingSince != nil || !watch.misses.isEmpty
         || noticeState.incidents.sources[id] != nil
+        || noticeState.watchdog[id].verdict != WatchdogVerdict()
     {
       watch.nextCheck = time
     }
@@ -77,10 +79,10 @@ extension StateMachine {
   }
 
   /// Restarts the period within which a success is expected, after a user has kept the job's
-  /// schedule from firing.
+  /// schedule from firing. From machine version 11 on, the period is only extended.
   mutating func expectSuccessAnew(ofJob id: RecordID, _ output: inout ApplyOutput) {
     var watch = noticeState.watches[id]
-    guard watch.expectedSince != .epoch else { return }
+    guard watch.expectedSince != .epoch, !version.follows(.watchdog) else { return }
     watch.expectedSince = time
     noticeState.watches.set(watch, of: id, &output)
   }
@@ -113,7 +115,7 @@ extension StateMachine {
       noticeState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
     )
     let since = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
-    guard since + limit <= now else { return since }
+    guard since + limit <= now, !version.follows(.watchdog) else { return since }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
     // Pausing the job after the alert was raised does not end the alert.
     if version.follows(.pauseKeepsAlert), watch.alerts.contains(.noSuccess) { return since }
@@ -169,14 +171,14 @@ extension StateMachine {
     let ids = jobs[job: job].schedules
     guard !ids.isEmpty else { return false }
     if freezes.inForce.contains(where: { $0.stopsSchedules && !$0.isPartial }) { return true }
-    return ids.count <= StateMachine.maxPausedSchedules
+    return ids.count <= StateMachine.maxWatchedSchedules
       && !scheduleIndexes(of: job).contains {
         schedules[$0].isActive && freeze(leavingOut: time, of: $0) == nil
       }
   }
 
-  private func scheduleIndexes(of job: Int32) -> [Int] {
-    jobs[job: job].schedules.prefix(StateMachine.maxPausedSchedules).compactMap(
+  func scheduleIndexes(of job: Int32) -> [Int] {
+    jobs[job: job].schedules.prefix(StateMachine.maxWatchedSchedules).compactMap(
       schedules.index(of:))
   }
 

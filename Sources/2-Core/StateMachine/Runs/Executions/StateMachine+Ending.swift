@@ -79,6 +79,7 @@ extension StateMachine {
       (ended.event, ended.eventOffset) = (event, offset)
       output.insert(.finished, before.id) { ended.write(to: &$0) }
     }
+    if before.schedule != .none, state.isFailure { pauseSchedule(ofFailed: before, state, &output) }
     noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     if jobs[job: before.job].deletion != .none { settleDeletion(of: before.job, &output) }

@@ -49,7 +49,7 @@ extension Queue {
     return "by \(pause.author)\(pauseEndText)" + (pause.note.isEmpty ? "" : ": \(pause.note)")
   }
 
-  var pauseEndText: String { pause?.untilTime.map { " until \(TimeText.minute($0))" } ?? "" }
+  var pauseEndText: String { ScheduleText.end(of: pause) }
 }
 
 extension Queue.Depth {

@@ -9,7 +9,7 @@ enum ModuleText {
     let time = off.startTime.map { TimeText.moment($0, now: TimeText.now()) } ?? ""
     return [
       "  disabled  \(time)" + (off.author.isEmpty ? "" : " by \(off.author)")
-        + (off.note.isEmpty ? "" : ": \(off.note)")
+        + (off.note.isEmpty ? "" : ": \(off.note)") + (off.permanent ? " (permanent)" : "")
     ]
   }
 
@@ -195,10 +195,12 @@ struct ModuleDisable: ClusterCommand {
     help: ArgumentHelp(
       "The reason for disabling the module, which 'module get' shows.", valueName: "text"))
   var note = ""
+  @OptionGroup var stop: PermanenceOption
 
   func run(on cluster: Cluster) async throws {
     let module: Module = try await cluster.write(
-      Methods.ModuleService.disableModule, DisableModuleRequest(module: module, note: note))
+      Methods.ModuleService.disableModule,
+      DisableModuleRequest(module: module, note: note, permanent: stop.permanent))
     Printer(format: cluster.output).object(module, name: module.name) {
       // List only the jobs that still have unfinished executions.
       ModuleChanges(tense: .done).lines(module.changes.filter { $0.waiting + $0.running > 0 })

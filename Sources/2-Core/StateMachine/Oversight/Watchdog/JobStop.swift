@@ -1,0 +1,83 @@
+import Messages
+package import Units
+
+/// A period in which a job or one of its schedules is deliberately kept from running.
+package struct JobStop: Hashable, Sendable {
+  /// The raw values are codes of `JobHealth.detail`.
+  package enum Kind: String, Sendable {
+    case schedulePaused = "SCHEDULE_PAUSED"
+    case scheduleDisabled = "SCHEDULE_DISABLED"
+    case jobDisabled = "JOB_DISABLED"
+    case moduleDisabled = "MODULE_DISABLED"
+    case queuePaused = "QUEUE_PAUSED"
+    case frozen = "FROZEN"
+  }
+
+  package var kind: Kind
+  /// The name or id with which the stop is lifted.
+  var subject: String
+  package var since: Instant
+  package var until = Instant.distantFuture
+  package var isPermanent = false
+
+  package var isOpenEnded: Bool { until == .distantFuture }
+}
+
+extension StateMachine {
+  /// Validates a request's declaration that a stop is permanent.
+  func checkedPermanence(_ isPermanent: Bool, until: Instant? = nil) throws(Refusal) -> Bool {
+    guard isPermanent, version.follows(.watchdog) else { return false }
+    guard until == nil else { throw .exclusive("permanent", other: "until_time") }
+    return true
+  }
+
+  /// Returns the stops of a job and of one of its schedules that last beyond `start`. They are read
+  /// from what operators have requested, and not from the flags that enforce them.
+  func stops(of job: Int32, schedule index: Int?, queue: Int32, after start: Instant) -> [JobStop] {
+    var found: [JobStop] = []
+    func add(_ kind: JobStop.Kind, _ name: String, _ since: Instant, _ end: Instant, _ lasts: Bool)
+    {
+      let until = end == .epoch ? .distantFuture : end
+      guard until > start else { return }
+      found.append(
+        JobStop(
+          kind: kind, subject: name, since: min(since, time), until: until, isPermanent: lasts))
+    }
+    let (current, updated) = (jobs[job: job].current, jobs[job: job].updated)
+    let mayStayDisabled = ownNotifyPolicy(of: job)?.ignoreDisabled == true
+    if !jobs[version: current].definition.isEnabled {
+      let record = jobs[job: job].disableRecord
+      let lasts = mayStayDisabled || record?.isPermanent == true
+      add(.jobDisabled, jobs[job: job].name, record?.since ?? updated, .epoch, lasts)
+    }
+    if jobs[job: job].deletion == .moduleDisabled {
+      let name = jobs[version: current].definition.module
+      let record = modules.index(ofName: name).flatMap { modules.modules[$0].disableRecord }
+      add(.moduleDisabled, name, record?.since ?? updated, .epoch, record?.isPermanent == true)
+    }
+    if let index, !schedules[index].isEnabled {
+      add(
+        .scheduleDisabled, schedules[index].name, schedules[index].updated, .epoch, mayStayDisabled)
+    }
+    if let index, schedules[index].isPaused {
+      let own = schedules[index]
+      add(.schedulePaused, own.name, own.pausedSince, own.pausedUntil, own.isPausePermanent)
+    }
+    let state = queues[queue]
+    if state.isPaused {
+      add(.queuePaused, state.name, state.pausedSince, state.pausedUntil, state.isPausePermanent)
+    }
+    for pause in state.endedPauses {
+      add(.queuePaused, state.name, pause.lowerBound, pause.upperBound, false)
+    }
+    for freeze in freezes.all where freeze.end > start {
+      guard
+        covers(freeze, job: job) || covers(freeze, queue: queue)
+          || index.map({ covers(freeze, schedule: $0) }) == true
+      else { continue }
+      let lasts = freeze.isPermanent && freeze.ended == nil
+      add(.frozen, freeze.id.text, freeze.start, freeze.end, lasts)
+    }
+    return found
+  }
+}

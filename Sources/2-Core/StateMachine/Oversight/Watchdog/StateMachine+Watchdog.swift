@@ -1,0 +1,143 @@
+import Messages
+import Units
+
+/// Stores the watchdog's verdicts, and turns them into problems (decision 0063).
+extension StateMachine {
+  /// Whether a scheduled time has created no run for no known reason, and no schedule has fired
+  /// since. Takes O(1).
+  public var hasUnexplainedMisses: Bool { noticeState.watchdog.blameCount > 0 }
+
+  mutating func recordVerdicts(_ command: VerdictsCommand, _ output: inout ApplyOutput)
+    -> CommandOutcome
+  {
+    for item in command.items where version.follows(.watchdog) {
+      guard let job = jobs.slot(of: item.job) else { continue }
+      var record = noticeState.watchdog[item.job]
+      record.verdict = item.verdict
+      noticeState.watchdog.set(record, of: item.job, &output)
+      checkSoon(job, &output)
+    }
+    return .success([])
+  }
+
+  /// Makes the watchdog ignore the scheduled times up to now, because their excuses are unknown.
+  mutating func restartWatchdog(_ output: inout ApplyOutput) {
+    guard version.follows(.watchdog), !schedules.schedules.isEmpty else { return }
+    noticeState.watchdog.restart(at: time, &output)
+    for index in schedules.schedules.indices {
+      if index % 1_024 == 1_023 { output.onProgress?() }
+      noteSkipRequest(of: index, &output)
+    }
+  }
+
+  /// Copies a schedule's pending skips. Call it whenever they or the scheduled times change.
+  mutating func noteSkipRequest(of index: Int, _ output: inout ApplyOutput) {
+    guard version.follows(.watchdog) else { return }
+    let (id, job) = (schedules[index].id, schedules[index].job)
+    let (count, times) = (Int(schedules[index].skipNext), schedules[index].skipTimes)
+    var record = noticeState.watchdog[job]
+    record.skips.removeAll { $0.schedule == id || schedules.index(of: $0.schedule) == nil }
+    if count > 0 || !times.isEmpty, let slot = jobs.slot(of: job),
+      jobs[job: slot].schedules.prefix(StateMachine.maxWatchedSchedules).contains(id)
+    {
+      record.skips.append(SkipRequest(schedule: id, since: time, count: count, times: times))
+    }
+    noticeState.watchdog.set(record, of: job, &output)
+  }
+
+  /// Extends the period of `success_within` by the length of a pause that has ended.
+  mutating func extendSuccessPeriod(
+    ofJob id: RecordID, from since: Instant, to until: Instant, _ output: inout ApplyOutput
+  ) {
+    var watch = noticeState.watches[id]
+    guard version.follows(.watchdog), watch.expectedSince != .epoch, let job = jobs.slot(of: id)
+    else { return }
+    let start = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
+    watch.expectedSince = start + max(.zero, until - max(start, since))
+    noticeState.watches.set(watch, of: id, &output)
+  }
+
+  func lastSettlement(of job: Int32) -> Instant {
+    max(
+      jobs[job: job].counts.statistics.lastCompletion,
+      jobs[job: job].counts.statistics.lastFailure.time)
+  }
+
+  // MARK: Problems
+
+  /// Adds the job's verdict and its imposed pause to the other problems that the job has.
+  func addVerdict(of job: Int32, at now: Instant, to found: inout [JobProblem]) {
+    let verdict = noticeState.watchdog[jobs[job: job].id].verdict
+    if let pause = imposedPause(of: job) {
+      guard pause.kind == .failed,
+        let index = found.firstIndex(where: { $0.reason == .lastRunFailed })
+      else { return found.append(pause) }
+      // No further run will follow, so the failure cannot wait for a threshold.
+      found[index].subject = pause.subject
+      found[index].grace = .zero
+      return
+    }
+    if let stop = verdict.stop, verdict.isStopOverdue, !verdict.hasImposedPause {
+      found.append(
+        JobProblem(
+          reason: .stopped, since: stop.since, detail: stop.kind.rawValue, subject: stop.subject))
+    }
+    // A run may have ended since the leader reached its verdict.
+    if let since = verdict.staleSince, since >= jobs[job: job].counts.statistics.lastSuccess.time,
+      let limit = ownNotifyPolicy(of: job)?.successWithin
+    {
+      found.append(JobProblem(reason: .noRecentSuccess, since: since, limit: limit))
+    }
+    guard let owed = verdict.owed, owed.status != .pending, owed.time > lastSettlement(of: job),
+      !found.contains(where: { $0.notifyTime <= now && $0.explains(owed.status) })
+    else { return }
+    found.append(
+      JobProblem(
+        reason: .successMissing, since: owed.time, detail: owed.status.rawValue,
+        subject: owed.schedule))
+  }
+
+  /// Returns the pause that a failed run or a repeated import has put on the job.
+  func imposedPause(of job: Int32) -> JobProblem? {
+    guard isInService(job) else {
+      guard jobs[job: job].deletion == .none, jobs[job: job].disableRecord?.isPermanent != true,
+        ownNotifyPolicy(of: job)?.ignoreDisabled != true, let name = jobReplacedByImport(job)
+      else { return nil }
+      return JobProblem(
+        reason: .pauseImposed, since: jobs[job: job].created, detail: "IMPORT", subject: name)
+    }
+    let index = scheduleIndexes(of: job).first {
+      schedules[$0].isPaused && schedules[$0].isEnabled
+        && schedules[$0].pausedBy == ScheduleState.authorOfFailurePause
+    }
+    return index.map {
+      JobProblem(
+        reason: .pauseImposed, since: schedules[$0].pausedSince, detail: "FAILURE",
+        subject: schedules[$0].name)
+    }
+  }
+}
+
+extension JobProblem {
+  /// Returns whether this problem already tells the recipients why a success is missing.
+  fileprivate func explains(_ status: WatchdogVerdict.Status) -> Bool {
+    switch reason {
+    case .runningTooLong, .runsSkipped, .workerLost, .stopFailed, .noWorker, .waitingTooLong: true
+    // It is news if an unsuccessful job no longer runs at all.
+    case .lastRunFailed, .noRecentSuccess: status != .noRun
+    default: false
+    }
+  }
+
+  /// Identifies a cause that other jobs may have too.
+  var sharedCause: String? {
+    if reason == .successMissing, detail == "NO_RUN" { return "scheduler" }
+    guard reason == .stopped else { return nil }
+    switch JobStop.Kind(rawValue: detail) {
+    case .frozen: return "freeze/\(subject)"
+    case .queuePaused: return "queue/\(subject)"
+    case .moduleDisabled: return "module/\(subject)"
+    default: return nil
+    }
+  }
+}
