@@ -6,6 +6,7 @@ internal import Units
 /// Implements `carillon.v1.MaintenanceService`: backups, diagnosis, compaction and log levels.
 struct MaintenanceService {
   let context: ServiceContext
+  let diagnosis: Diagnosis
 
   func register(into router: inout Router) {
     let (context, node) = (context, context.node)
@@ -16,7 +17,6 @@ struct MaintenanceService {
         call.fail(error, at: node.appliedPosition)
       }
     }
-    let diagnosis = Diagnosis(node: node, probe: HostProbe(node: node))
     node.serve(into: &router, Methods.MaintenanceService.diagnose, .local) { call in
       do throws(Failure) {
         try diagnosis.start(try DiagnoseRequest(decoding: call.request), call)

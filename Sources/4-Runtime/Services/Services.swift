@@ -11,6 +11,7 @@ public enum Services {
   public static func register(on node: Node, into router: inout Router) {
     node.clientFailure = { $0.failure($0.sentence) }
     let context = ServiceContext(node: node)
+    let diagnosis = Diagnosis(node: node, probe: HostProbe(node: node))
     JobService(context: context).register(into: &router)
     ScheduleService(context: context).register(into: &router)
     ExecutionService(context: context).register(into: &router)
@@ -21,12 +22,12 @@ public enum Services {
     EventService(context: context).register(into: &router)
     EventTypeService(context: context).register(into: &router)
     ConsumerService(context: context).register(into: &router)
-    NoticeService(context: context).register(into: &router)
+    NoticeService(context: context, diagnosis: diagnosis).register(into: &router)
     SecretService(context: context).register(into: &router)
     ModuleService(context: context).register(into: &router)
     ClusterService(context: context).register(into: &router)
     SettingsService(context: context).register(into: &router)
-    MaintenanceService(context: context).register(into: &router)
+    MaintenanceService(context: context, diagnosis: diagnosis).register(into: &router)
     AccessService(context: context).register(into: &router)
     HealthService(context: context).register(into: &router)
     ReflectionService(context: context).register(into: &router)

@@ -2,6 +2,7 @@ import Certificates
 import Messages
 import Node
 import NodeTestKit
+import StateMachine
 import Testing
 import Units
 
@@ -88,6 +89,20 @@ import Units
     expect(["n1/trial warning"], saying: "sandbox (hung)") {
       $0.trial.timedOut = ["sandbox (hung)"]
     }
+  }
+
+  @Test func operatorsAreNotifiedOfProblemsButNotOfAdvice() {
+    var facts = FindingsTests.healthy
+    func reported() -> [String] { SelfCheck.problems(in: Findings(facts: facts).all).map(\.key) }
+    (facts.alerting, facts.certificate.acceptsPlaintext) = (Facts.Alerting(), true)
+    facts.workers[0].isolation = ["nothing"]
+    facts.host?.fileLimit = 1_024
+    facts.host?.syncs = [.milliseconds(21)]
+    #expect(Findings(facts: facts).all.count { $0.verdict == .warning } == 7)
+    #expect(reported().isEmpty)
+    facts.certificate.inUse[0].end = facts.now + .hours(720)
+    facts.members[2].report = nil
+    #expect(reported() == ["member/n3", "certificate/n1"])
   }
 
   @Test func quorum() {

@@ -14,7 +14,8 @@ extension ProcessTests {
       let (status, text) = try await cluster.ctl("doctor", "-o", "json")
       var findings: [String: String] = [:]
       for line in text.split(separator: "\n") where line.hasPrefix("{") {
-        let found = try JSONDecoder().decode([String: String].self, from: Data(line.utf8))
+        let object = try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any]
+        let found = try #require(object).compactMapValues { $0 as? String }
         findings["\(found["node"] ?? "")/\(found["check"] ?? "")"] =
           "\(found["verdict"] ?? "") \(found["finding"] ?? "")"
       }

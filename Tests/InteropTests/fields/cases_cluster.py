@@ -355,4 +355,11 @@ method(
         **values("make_up", RELEASE, "NOTHING LATEST EACH"),
     },
 )
-method("Diagnose", lambda w: {}, {"node": Guards("n9")})
+method(
+    "Diagnose",
+    lambda w: {},
+    {
+        "node": Guards("n9"),
+        "local": Tested("InteropTests/notices/test_operators.py:test_a_full_disk_is_reported"),
+    },
+)

@@ -57,6 +57,7 @@ SETTINGS = {
     "heartbeat_url": Guards("no URL"),
     "heartbeat_url_secret": Shown("s"),
     "heartbeat_interval": Shown("5s"),
+    "operators": Guards(["not a recipient"]),
 }
 CHANNEL = (
     {

@@ -65,10 +65,13 @@ extension CallPipeline {
 
   /// The sender of a signed hook has no credentials, and neither has a user who is signing in through an
   /// issuer. The call is admitted without any rights, and the handler verifies the signature.
+  /// The leader is admitted in the same way when it checks the members.
   private func needsNoCredentials(_ call: ServerCall, _ method: ServedMethod) -> Bool {
     switch method.definition {
     case Methods.ModuleService.callHook: call.metadata[HookSignature.metadataKey] != nil
     case Methods.AccessService.getSignInOptions, Methods.AccessService.exchangeToken: true
+    case Methods.ClusterService.getStatus, Methods.MaintenanceService.diagnose:
+      call.isForwarded && call.metadata[Trailers.callerNode] != nil
     default: false
     }
   }

@@ -55,6 +55,14 @@ extension ServerCall {
 }
 
 extension CallPipeline {
+  /// The metadata for a call that this node makes to another node on its own behalf.
+  var ownMetadata: Metadata {
+    var metadata = Metadata()
+    metadata.add(Trailers.callerNode, node.options.name)
+    metadata.add(Trailers.forwarded, String(node.id.rawValue))
+    return metadata
+  }
+
   /// Returns the metadata for a call to another node on behalf of `requester`. It carries this
   /// node's ID and the client's credentials.
   func forwarded(_ metadata: Metadata, for requester: Requester) -> Metadata {

@@ -18,6 +18,11 @@ extension Node {
     return max(offset, .zero - offset) <= options.replica.clockTolerance
   }
 
+  /// Whether this node's clock is known to disagree with the cluster's time or with the voters' clocks.
+  public var isClockWrong: Bool {
+    clockProblem != nil || (replicaBox?.status.clockOffset != nil && !isClockAgreed)
+  }
+
   private var clockProblem: ClockProblem? {
     let (system, now) = (Clock.now, Clock.monotonic)
     return replicaBox?.read { $0.clockProblem(system, now: now) }

@@ -17,19 +17,67 @@ struct Diagnosis {
   static let relayPatience = HostProbe.patience + .seconds(2)
 
   func start(_ request: DiagnoseRequest, _ call: NodeCall) throws(Failure) {
-    guard let other = try node.otherMember(named: request.node) else { return diagnose(call) }
-    relay(to: other, call)
+    // The leader's own calls have no rights, and get only the checks of this node.
+    let isLocal = request.local || !call.requester.principal.rights.hasEverywhere(.admin)
+    if let other = try node.otherMember(named: request.node) {
+      return ask(other, isLocal: isLocal, for: call) { findings, _ in answer(findings, call) }
+    }
+    guard isLocal else { return diagnose(call) }
+    diagnoseLocally { answer($0, call) }
+  }
+
+  /// Checks the cluster and every member on the node's own behalf. It leaves out the checks that
+  /// `ClusterMonitor` makes itself, and those that visit every job.
+  func survey(_ completion: @escaping ([DiagnoseResponse], _ unreachable: Set<String>) -> Void) {
+    askMembers(nil) { members, leaderStatus in
+      var facts = ownFacts()
+      (facts.members, facts.leaderStatus) = (members, leaderStatus)
+      var found = Findings(facts: facts).ofCluster
+      var unreachable = Set(members.filter { $0.report == nil }.map(\.name))
+      let others = node.status().members.map(\.id).filter { $0 != node.id }
+      var missing = others.count + 1
+      func arrived(_ findings: [DiagnoseResponse]) {
+        found += findings
+        missing -= 1
+        if missing == 0 { completion(found, unreachable) }
+      }
+      for id in others {
+        ask(id, isLocal: true, for: nil) { findings, hasResponded in
+          if !hasResponded { unreachable.insert(node.name(of: id)) }
+          arrived(findings)
+        }
+      }
+      diagnoseLocally(arrived)
+    }
+  }
+
+  private func diagnoseLocally(_ completion: @escaping ([DiagnoseResponse]) -> Void) {
+    var facts = ownFacts()
+    facts.members = node.status().members.map { Facts.Member(name: node.name(of: $0.id)) }
+    facts.secretKeys = KeySurvey(node: node).own
+    probe.measure { host in
+      facts.host = host
+      completion(Findings(facts: facts).ofNode)
+    }
   }
 
   private func diagnose(_ call: NodeCall) {
     var facts = ownFacts()
+    facts.notices = node.readMachine { $0.noticeStatistics } ?? NoticeStatistics()
+    facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
+    if node.machineVersion.follows(.operators) {
+      facts.alerting = node.readMachine { machine in
+        Facts.Alerting(
+          settings: machine.noticeSettings, operators: machine.operatorRecipients,
+          obstacle: machine.operatorRecipients.compactMap(machine.noticeObstacle(for:)).first,
+          jobsWithoutRecipients: machine.jobsWithoutRecipients)
+      }
+    }
     var missing = 3
     func arrived() {
       missing -= 1
-      if missing == 0 { answer(Findings(facts: facts).all.map { $0.encoded() }, call) }
+      if missing == 0 { answer(Findings(facts: facts).all, call) }
     }
-    // Do not wait for the key file to be reread, because its disk may hang.
-    facts.keyWarning = node.keyWarning
     KeySurvey(node: node).gather(for: call) { keys in
       facts.secretKeys = keys
       arrived()
@@ -46,20 +94,26 @@ struct Diagnosis {
 
   /// Asks another member for its diagnosis. If it cannot respond, that is a finding and the call
   /// still succeeds.
-  private func relay(to id: NodeID, _ call: NodeCall) {
+  private func ask(
+    _ id: NodeID, isLocal: Bool, for call: NodeCall?,
+    _ completion: @escaping ([DiagnoseResponse], _ hasResponded: Bool) -> Void
+  ) {
     let name = node.name(of: id)
     node.collect(
-      from: id, Methods.MaintenanceService.diagnose, [], for: call, limit: 1_024,
+      from: id, Methods.MaintenanceService.diagnose, DiagnoseRequest(local: isLocal).encoded(),
+      for: call, limit: 1_024,
       deadline: node.turn.now + Diagnosis.relayPatience
     ) { messages, status in
-      if status.isOK { return answer(messages, call) }
-      answer([Findings.unanswered(by: name, at: node.options.name, status).encoded()], call)
+      guard status.isOK else {
+        return completion([Findings.unanswered(by: name, at: node.options.name, status)], false)
+      }
+      completion(messages.compactMap { try? DiagnoseResponse(decoding: $0) }, true)
     }
   }
 
-  private func answer(_ messages: [Bytes], _ call: NodeCall) {
+  private func answer(_ findings: [DiagnoseResponse], _ call: NodeCall) {
     if call.isEnded { return call.release() }
-    for message in messages { call.send(message) }
+    for finding in findings { call.send(finding.encoded()) }
     call.finish()
   }
 
@@ -72,8 +126,8 @@ struct Diagnosis {
     facts.knownVersion = node.options.machineVersion
     facts.zones = node.zones?.release
     facts.keys = node.readMachine { $0.keyUsage }
-    facts.notices = node.readMachine { $0.noticeStatistics } ?? NoticeStatistics()
-    facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
+    // Do not wait for the key file to be reread, because its disk may hang.
+    facts.keyWarning = node.keyWarning
     if node.machineVersion.follows(.backupTime) {
       facts.lastBackup = node.readMachine { $0.lastBackup ?? .epoch }
     }
@@ -93,7 +147,7 @@ struct Diagnosis {
 
   /// Queries the members with `GetStatus`, which every release supports.
   private func askMembers(
-    _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leader: ClusterStatus?) -> Void
+    _ call: NodeCall?, _ completion: @escaping ([Facts.Member], _ leader: ClusterStatus?) -> Void
   ) {
     let own = node.status()
     var members = own.members.map { member in

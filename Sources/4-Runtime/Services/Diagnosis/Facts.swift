@@ -56,6 +56,15 @@ struct Facts {
     var isolation: [String]
   }
 
+  /// Who would learn of a problem.
+  struct Alerting {
+    var settings = NoticeSettings()
+    var operators: [String] = []
+    /// A missing setting that keeps an operator from being notified.
+    var obstacle: String?
+    var jobsWithoutRecipients: [String] = []
+  }
+
   var name: String
   var now = Instant.epoch
   /// When the last backup was taken: the epoch if never, and nil if the cluster does not record it.
@@ -77,6 +86,8 @@ struct Facts {
   var notices = NoticeStatistics()
   /// The cluster's alerts, or nil until the node has joined a cluster.
   var alerts: AlertReport?
+  /// Nil until the cluster supports operators.
+  var alerting: Alerting?
   var trial = WorkerTrial()
   /// Set while the cluster's time and this node's system clock disagree.
   var time: Finding?

@@ -15,6 +15,7 @@ extension Findings {
       let remedy = one.remedy(for: facts.name, at: now)
       if isDue, !remedies.contains(remedy) { remedies.append(remedy) }
     }
+    let hasProblem = !remedies.isEmpty || own.problem != nil
     if !own.inUse.contains(where: { $0.use == .node }) {
       let index =
         own.isLoopback
@@ -43,6 +44,6 @@ extension Findings {
     return Finding(
       verdict: isBad ? .bad : remedies.isEmpty ? .good : .warning,
       text: texts.joined(separator: "; "), remedy: remedies.joined(separator: "; "),
-      measured: own.inUse.first.map { $0.end - now })
+      measured: own.inUse.first.map { $0.end - now }, isAdvisory: !hasProblem && !remedies.isEmpty)
   }
 }

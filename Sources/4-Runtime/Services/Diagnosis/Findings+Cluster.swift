@@ -180,7 +180,7 @@ extension Findings {
       let who = workers.count == 1 ? "the only worker" : "all \(workers.count) workers"
       return .good("control groups limit memory and processes on \(who)")
     }
-    return .warning(
+    return .advice(
       """
       no control groups on \(Findings.list(without.sorted())): memory and process limits are \
       enforced only by sampling, and jobs with strict resource limits wait for another worker

@@ -29,7 +29,7 @@ extension Findings {
         every write waits for a sync: put the data directory on a local SSD that is not busy \
         with other work
         """,
-      measured: median)
+      measured: median, isAdvisory: median <= NodeStatus.slowSync)
   }
 
   /// Returns nil until the node has measured its free disk space.
@@ -66,7 +66,7 @@ extension Findings {
       return .bad(text, remedy)
     }
     guard host.fileLimit < Findings.fewFiles else { return .good(text) }
-    return .warning(
+    return .advice(
       "\(text); this limit leaves only \(max(16, host.fileLimit - 384)) for connections", remedy)
   }
 
@@ -76,10 +76,10 @@ extension Findings {
     guard let host = facts.host, !facts.members.isEmpty else { return nil }
     let update = "install the latest tzdata on every node, then run 'clusterctl zones update'"
     guard let cluster = facts.zones else {
-      return .warning("the cluster has no time zone data: schedules work in UTC only", update)
+      return .advice("the cluster has no time zone data: schedules work in UTC only", update)
     }
     guard let own = host.zones else {
-      return .warning("the host has no time zone data", "install tzdata on the host")
+      return .advice("the host has no time zone data", "install tzdata on the host")
     }
     if own == cluster {
       return .good(

@@ -18,7 +18,7 @@ extension Findings {
       ? "start the nodes with --worker-isolation sandbox"
       : "start the nodes with --workers 0, and run 'clusterd worker' as another user"
     if let exposed = lacking("the node's files hidden") {
-      return .warning(
+      return .advice(
         "handlers on \(exposed) run without a sandbox and can access their node's files", remedy)
     }
     // This is the default, and is appropriate for trusted modules.

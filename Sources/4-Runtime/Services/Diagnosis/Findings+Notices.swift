@@ -1,6 +1,39 @@
+internal import Messages
 internal import StateMachine
 
 extension Findings {
+  var operators: Finding? {
+    guard let alerting = facts.alerting else { return nil }
+    guard !alerting.operators.isEmpty else {
+      let jobs = Findings.list(alerting.jobsWithoutRecipients)
+      return .advice(
+        "nobody is notified of the cluster's own problems"
+          + (jobs.isEmpty ? "" : ", or of these jobs, which have no recipients: \(jobs)"),
+        "run 'clusterctl notification setup --operators ADDRESS'")
+    }
+    if let obstacle = alerting.obstacle {
+      return .advice("an operator cannot be notified", obstacle)
+    }
+    return .good("the cluster's own problems are sent to \(Findings.list(alerting.operators))")
+  }
+
+  /// Returns nil while the requests fail, which `notices` reports.
+  var heartbeat: Finding? {
+    guard let settings = facts.alerting?.settings else { return nil }
+    guard settings.hasHeartbeat else {
+      return .advice(
+        "no heartbeat is configured, so nobody is notified if the whole cluster stops",
+        "run 'clusterctl notification setup --heartbeat-url URL' with the URL of an external monitor"
+      )
+    }
+    guard settings.heartbeatWithheldReason.isEmpty else {
+      return .warning(
+        "the heartbeat is withheld because \(settings.heartbeatWithheldReason)",
+        "fix the cause, and the heartbeat resumes by itself")
+    }
+    return settings.heartbeatError.isEmpty ? .good("a heartbeat is configured") : nil
+  }
+
   /// Returns nil while all recipients accept their notifications and the heartbeat is delivered.
   var notices: Finding? {
     var (problems, fixes) = ([String](), [String]())

@@ -7,7 +7,10 @@ internal import Units
 struct Findings {
   let facts: Facts
 
-  var all: [DiagnoseResponse] {
+  var all: [DiagnoseResponse] { ofCluster + ofNode }
+
+  /// The checks that any member can make.
+  var ofCluster: [DiagnoseResponse] {
     // A node that has not joined a cluster reports only on itself.
     let cluster = facts.members.isEmpty ? facts.name : ""
     var found = [
@@ -18,7 +21,7 @@ struct Findings {
       starts?.of("", "starts"),
       isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
       notices?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
-      backup?.of("", "backup"),
+      backup?.of("", "backup"), operators?.of("", "operators"), heartbeat?.of("", "heartbeat"),
     ]
     for member in facts.members {
       found += [
@@ -26,8 +29,13 @@ struct Findings {
         lag(of: member)?.of(member.name, "lag"), progress(of: member)?.of(member.name, "progress"),
       ]
     }
+    return found.compactMap { $0 }
+  }
+
+  /// The checks that only the node itself can make.
+  var ofNode: [DiagnoseResponse] {
     let name = facts.name
-    found += [
+    let found = [
       sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
       certificate.of(name, "certificate"), zones?.of(name, "zones"), keyFile?.of(name, "keyfile"),
       trial?.of(name, "trial"), facts.time?.of(name, "time"),
@@ -56,6 +64,7 @@ struct Finding {
   var text: String
   var remedy = ""
   var measured: TimeSpan?
+  var isAdvisory = false
 
   static func good(_ text: String, measured: TimeSpan? = nil) -> Finding {
     Finding(verdict: .good, text: text, measured: measured)
@@ -65,6 +74,11 @@ struct Finding {
     Finding(verdict: .warning, text: text, remedy: remedy)
   }
 
+  /// A warning about how the cluster is set up. The operators are not notified of it.
+  static func advice(_ text: String, _ remedy: String) -> Finding {
+    Finding(verdict: .warning, text: text, remedy: remedy, isAdvisory: true)
+  }
+
   static func bad(_ text: String, _ remedy: String) -> Finding {
     Finding(verdict: .bad, text: text, remedy: remedy)
   }
@@ -72,6 +86,6 @@ struct Finding {
   func of(_ node: String, _ check: String) -> DiagnoseResponse {
     DiagnoseResponse(
       node: node.withoutNUL, check: check, verdict: verdict, finding: text.withoutNUL,
-      remedy: remedy.withoutNUL, measured: measured)
+      remedy: remedy.withoutNUL, measured: measured, advisory: isAdvisory)
   }
 }

@@ -8,9 +8,8 @@ internal import Units
 
 /// Requests the heartbeat URL while this node is the leader. Each request follows an entry that was
 /// committed just before it, so the requests stop when the cluster loses its quorum or can no
-/// longer write.
+/// longer write. They also stop while there is a `HeartbeatObstacle`.
 final class Heartbeat {
-  private static let defaultInterval = TimeSpan.minutes(1)
   /// Retry soon, so that one lost request does not look like a dead cluster to a monitor with a
   /// long interval.
   private static let retryDelay = TimeSpan.seconds(15)
@@ -18,6 +17,7 @@ final class Heartbeat {
   private let node: Node
   private let transfers: NoticeTransfers
   private var isBusy = false
+  private var loggedReason: String?
   /// When the next request is due, and for which version of the settings.
   private var next: (time: Monotonic, version: UInt64)?
 
@@ -26,20 +26,19 @@ final class Heartbeat {
     self.transfers = transfers
   }
 
-  /// The heartbeat's settings, or nil if none should be sent. A cluster that is on hold after a
-  /// restore sends none, because it runs no jobs and may be a copy of a cluster that has died.
-  /// Neither does a leader whose clock disagrees with the cluster's time.
+  /// The heartbeat's settings, or nil if this node has no heartbeat to send.
   private var settings: NoticeSettings? {
-    guard node.isLeading, node.heldSince == nil, node.clockWarning == nil else { return nil }
+    guard node.isLeading else { return nil }
     return node.readMachine { $0.noticeSettings.hasHeartbeat ? $0.noticeSettings : nil }
   }
 
   func startIfDue() {
-    guard !isBusy, let version = settings?.version else { return }
-    if let next, next.version == version, node.turn.now < next.time { return }
+    guard !isBusy, let current = settings else { return }
+    if let next, next.version == current.version, node.turn.now < next.time { return }
+    if withhold(current) { return }
     isBusy = true
     node.submit(Command(CommandHeader(.tick)), for: nil) { [self] answer in
-      guard case .success = answer.result, let settings else {
+      guard case .success = answer.result, let settings, !withhold(settings) else {
         isBusy = false
         return
       }
@@ -48,17 +47,41 @@ final class Heartbeat {
     }
   }
 
+  /// Returns whether the request must be withheld, and records the reason if it is new.
+  private func withhold(_ settings: NoticeSettings) -> Bool {
+    let (now, isDiskLow, isClockWrong) = (node.wallClock, node.isShortOfSpace, node.isClockWrong)
+    let reason: String? = node.readMachine {
+      $0.heartbeatObstacle(at: now, isDiskLow: isDiskLow, isClockWrong: isClockWrong)?.reason
+    }
+    defer { loggedReason = reason }
+    guard let reason else { return false }
+    next = (node.turn.now + min(settings.heartbeatPeriod, Heartbeat.retryDelay), settings.version)
+    if reason != loggedReason {
+      node.logger.warning("the heartbeat is withheld", metadata: ["reason": "\(reason)"])
+    }
+    if reason != settings.heartbeatWithheldReason, node.machineVersion.follows(.operators) {
+      var command = RecordHeartbeatCommand(settingsVersion: settings.version, error: "")
+      command.withheldReason = reason
+      submit(command)
+    }
+    return true
+  }
+
   private func record(_ failure: SendFailure?, _ settings: NoticeSettings, started: Monotonic) {
-    let interval = settings.heartbeatInterval ?? Heartbeat.defaultInterval
+    let interval = settings.heartbeatPeriod
     let delay = failure == nil ? interval : min(interval, Heartbeat.retryDelay)
     (isBusy, next) = (false, (started + delay, settings.version))
     let error = failure?.message.withoutNUL ?? ""
-    guard node.isLeading, error.isEmpty || error != settings.heartbeatError else { return }
+    let isKnown = error == settings.heartbeatError && settings.heartbeatWithheldReason.isEmpty
+    guard node.isLeading, error.isEmpty || !isKnown else { return }
     if !error.isEmpty {
       node.logger.warning("the heartbeat was not delivered", metadata: ["error": "\(error)"])
     }
-    // If this entry is lost, the next request records its own result.
-    let command = RecordHeartbeatCommand(settingsVersion: settings.version, error: error)
+    submit(RecordHeartbeatCommand(settingsVersion: settings.version, error: error))
+  }
+
+  /// If this entry is lost, the next request records its own result.
+  private func submit(_ command: RecordHeartbeatCommand) {
     node.submit(Command(CommandHeader(.recordHeartbeat), body: command.encoded()), for: nil) { _ in
     }
   }

@@ -22,6 +22,8 @@ final class NoticeCourier {
   private let node: Node
   private let transfers: NoticeTransfers
   private let heartbeat: Heartbeat
+  private let selfCheck: SelfCheck
+  private var nextForcedRound = Monotonic.zero
   private var timer: Scheduled<Void>?
   /// The recipients for which a step is in progress.
   private var busy: Set<String> = []
@@ -29,9 +31,10 @@ final class NoticeCourier {
   /// sent twice.
   private var unrecorded: [String: SettleNoticesCommand] = [:]
 
-  init(_ node: Node, _ transfers: NoticeTransfers) {
+  init(_ node: Node, _ transfers: NoticeTransfers, _ selfCheck: SelfCheck) {
     self.node = node
     self.transfers = transfers
+    self.selfCheck = selfCheck
     heartbeat = Heartbeat(node, transfers)
     node.onChange { [weak self] in self?.setTimer() }
     setTimer()
@@ -53,11 +56,16 @@ final class NoticeCourier {
 
   private func startRound() {
     heartbeat.startIfDue()
+    selfCheck.startIfDue()
     for (recipient, result) in unrecorded where !busy.contains(recipient) {
       busy.insert(recipient)
       record(result, for: recipient)
     }
-    let now = node.wallClock
+    var now = node.wallClock
+    // The cluster's time stands still while it is ahead of the clock, so no message would become due.
+    if node.turn.now >= nextForcedRound, node.clockWarning?.code == .clusterTimeAhead {
+      (now, nextForcedRound) = (.distantFuture, node.turn.now + .minutes(1))
+    }
     let due = node.readMachine { $0.dueRecipients(at: now) } ?? []
     for recipient in due.filter({ !busy.contains($0) }).prefix(NoticeCourier.maxStartsPerRound) {
       busy.insert(recipient)

@@ -17,10 +17,10 @@ final class NoticeService {
 
   private var node: Node { context.node }
 
-  init(context: ServiceContext) {
+  init(context: ServiceContext, diagnosis: Diagnosis) {
     self.context = context
     transfers = NoticeTransfers(context.node)
-    courier = NoticeCourier(context.node, transfers)
+    courier = NoticeCourier(context.node, transfers, SelfCheck(diagnosis))
   }
 
   func register(into router: inout Router) {

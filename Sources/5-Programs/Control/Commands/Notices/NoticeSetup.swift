@@ -8,6 +8,13 @@ enum NoticeSettingsOptions: FlagTable {
 
   static let rows: [FlagRow] = [
     FlagRow(
+      "operators", "operators",
+      """
+      An email address or channel to notify of the cluster's own problems, and of jobs that have no \
+      recipients (default: the channels with --all-jobs). Can be repeated.
+      """,
+      valueName: "recipient", clearFlag: "no-operators"),
+    FlagRow(
       "smtp_url", "smtp", "The mail server: smtp://HOST[:PORT] with STARTTLS, or smtps://HOST.",
       valueName: "url"),
     FlagRow("sender", "from", "The sender address of emails.", valueName: "address"),
@@ -74,13 +81,13 @@ struct NoticeSetup: ClusterCommand {
     commandName: "setup",
     abstract: "Show or change the notification settings.",
     discussion: """
-      Configures the mail server, the hosts that webhooks may reach, and the heartbeat. Without \
-      flags, it shows the current settings. Settings that you do not specify are unchanged, and \
+      Configures the operators, the mail server, the hosts that webhooks may reach, and the \
+      heartbeat. Without flags, it shows the current settings. Settings that you do not specify are unchanged, and \
       an empty value, as in --proxy '', clears a setting.
 
       Examples:
         clusterctl notification setup --smtp smtp://localhost \\
-          --from carillon@example.org
+          --from carillon@example.org --operators ops@example.org
         clusterctl notification setup --smtp-user carillon \\
           --smtp-password-file password.txt
         clusterctl notification setup --allow hooks.slack.com
@@ -189,6 +196,9 @@ extension NoticeSettings {
     let server = smtpUrl + (allowPlaintext ? ", without TLS" : "")
     return ["notification settings   version \(version)"]
       + FieldLine.all([
+        "operators": operators.isEmpty
+          ? "the channels with --all-jobs, if any (set with --operators)"
+          : operators.joined(separator: ", "),
         "mail server": smtpUrl.isEmpty ? "none (emails wait until one is set)" : server,
         "from": sender,
         "mail domain": mailDomain,
@@ -202,7 +212,7 @@ extension NoticeSettings {
         "digest": digestWindow.map { DurationText.exact($0) } ?? "",
         "timeout": timeout.map { DurationText.exact($0) } ?? "",
         "heartbeat": heartbeatTarget.isEmpty
-          ? ""
+          ? "none (set with --heartbeat-url)"
           : "\(heartbeatTarget), every \(DurationText.exact(heartbeatInterval ?? .minutes(1)))",
         "last sent": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
       ])
@@ -210,7 +220,10 @@ extension NoticeSettings {
 
   private var heartbeatStatus: String {
     let success = heartbeatSuccessTime.map { "delivered at \(TimeText.utc($0))" }
-    guard !heartbeatError.isEmpty else { return success ?? "not sent yet" }
-    return "failed: \(heartbeatError)" + (success.map { "; last \($0)" } ?? "")
+    let last = success.map { "; last \($0)" } ?? ""
+    if !heartbeatWithheldReason.isEmpty {
+      return "withheld because \(heartbeatWithheldReason)\(last)"
+    }
+    return heartbeatError.isEmpty ? success ?? "not sent yet" : "failed: \(heartbeatError)\(last)"
   }
 }

@@ -1,0 +1,60 @@
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Runs the checks of `clusterctl doctor` on the leader, and proposes what `ClusterMonitor` decides.
+final class SelfCheck {
+  private let diagnosis: Diagnosis
+  private var monitor = ClusterMonitor()
+  private var term = Term(0)
+  /// A change of the notification settings starts a round at once.
+  private var settingsVersion: UInt64 = 0
+  private var isBusy = false
+
+  private var node: Node { diagnosis.node }
+
+  init(_ diagnosis: Diagnosis) { self.diagnosis = diagnosis }
+
+  func startIfDue() {
+    guard !isBusy else { return }
+    let version: UInt64? = node.readMachine {
+      $0.needsClusterChecks ? $0.noticeSettings.version : nil
+    }
+    if version == nil || term != node.term { (monitor, term) = (ClusterMonitor(), node.term) }
+    guard let version, version != settingsVersion || monitor.isDue(at: node.wallClock) else {
+      return
+    }
+    (isBusy, settingsVersion) = (true, version)
+    diagnosis.survey { [self] responses, unreachable in
+      guard node.isLeading, node.term == term, let command = review(responses, unreachable) else {
+        isBusy = false
+        return
+      }
+      // If this entry is lost, the next round finds the same differences.
+      node.submit(command, for: nil) { [self] _ in isBusy = false }
+    }
+  }
+
+  private func review(_ responses: [DiagnoseResponse], _ unreachable: Set<String>) -> Command? {
+    let (now, isClockWrong) = (node.wallClock, node.isClockWrong)
+    return node.readMachine {
+      monitor.review(
+        observed: SelfCheck.problems(in: responses), unreachable: unreachable,
+        isClockWrong: isClockWrong, of: $0, at: now)
+    }
+  }
+
+  /// Selects the findings that the operators are notified of. A weak quorum is reported through its
+  /// members, and a silent worker through its host and its jobs.
+  static func problems(in responses: [DiagnoseResponse]) -> [ClusterFinding] {
+    var keys: Set<String> = []
+    return responses.filter {
+      $0.verdict != .good && !$0.advisory && !["quorum", "workers"].contains($0.check)
+    }.map {
+      ClusterFinding(
+        check: $0.check, subject: $0.node, isSevere: $0.verdict == .bad, message: $0.finding,
+        nextStep: $0.remedy)
+    }.filter { keys.insert($0.key).inserted }
+  }
+}

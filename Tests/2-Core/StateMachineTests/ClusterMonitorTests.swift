@@ -1,0 +1,157 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+@Suite struct ClusterMonitorTests {
+  private struct Site {
+    var node = SingleNode.notifying()
+    var monitor = ClusterMonitor()
+
+    init(operators: [String] = ["root@b"]) { name(operators) }
+
+    var open: [String] { node.machine.openFindings.map(\.key) }
+    var obstacle: HeartbeatObstacle? { node.machine.heartbeatObstacle(at: node.clock) }
+
+    mutating func name(_ operators: [String]) {
+      let request = UpdateNoticeSettingsRequest(
+        settings: NoticeSettings(operators: operators), updateMask: ["operators"])
+      node.send(.updateNoticeSettings, request)
+    }
+
+    /// Runs a round each minute, and returns the number of commands that were proposed.
+    @discardableResult
+    mutating func see(
+      _ observed: [ClusterFinding], rounds: Int, unreachable: Set<String> = [],
+      isClockWrong: Bool = false
+    ) -> Int {
+      var count = 0
+      for _ in 0..<rounds {
+        node.tick(after: .minutes(1))
+        let command = monitor.review(
+          observed: observed, unreachable: unreachable, isClockWrong: isClockWrong,
+          of: node.machine, at: node.clock)
+        guard let command else { continue }
+        node.propose(.recordFindings, command.body)
+        node.tick(after: .seconds(1))
+        count += 1
+      }
+      return count
+    }
+
+    mutating func send(to recipient: String, error: String? = nil) throws {
+      let message = node.sealMessage(for: recipient)
+      node.settleMessage(try #require(message), error: error)
+    }
+  }
+
+  private let down = ClusterFinding(check: "member", subject: "n2", isSevere: true)
+  private let expiring = ClusterFinding(check: "certificate", subject: "n2")
+
+  @Test func restartsAndNoiseAreNotReported() {
+    var site = Site()
+    let clock = ClusterFinding(check: "clock", subject: "n3")
+    for _ in 0..<3 {
+      #expect(site.see([down, clock], rounds: 4) == 0)
+      #expect(site.see([], rounds: 1) == 0)
+    }
+    #expect(site.see([down], rounds: 12) == 1)
+    #expect(site.see([], rounds: 1) == 0)
+    #expect(site.see([], rounds: 3) == 1)
+    #expect(site.node.listedNotices().map(\.kind) == [.cluster, .recovered])
+  }
+
+  @Test func aNewLeaderReportsOnlyWhatHasWorsened() {
+    var (site, urgent) = (Site(), expiring)
+    urgent.isSevere = true
+    #expect(site.see([expiring], rounds: 3) == 1)
+    site.monitor = ClusterMonitor()
+    #expect(site.see([expiring], rounds: 3) == 0)
+    #expect(site.see([urgent], rounds: 3) == 1)
+    for finding in [expiring, urgent] { #expect(site.see([finding], rounds: 3) == 0) }
+  }
+
+  @Test func aFindingDoesNotEndWhileItCannotBeMeasured() {
+    var site = Site()
+    #expect(site.see([expiring], rounds: 3, isClockWrong: true) == 0)
+    site.see([expiring], rounds: 2)
+    site.see([], rounds: 5, unreachable: ["n2"])
+    site.see([], rounds: 5, isClockWrong: true)
+    #expect(site.open == ["certificate/n2"])
+    site.see([], rounds: 1, unreachable: ["n3"])
+    #expect(site.open.isEmpty)
+  }
+
+  @Test func oneCheckCannotCrowdOutAnother() {
+    var site = Site()
+    let tokens = (0..<60).map { ClusterFinding(check: "tokens", subject: "\($0)") }
+    site.see(tokens + [expiring], rounds: 3)
+    #expect(site.open.count == ClusterMonitor.maxPerCheck + 1 && site.open.contains(expiring.key))
+  }
+
+  @Test func channelsForAllJobsAreTheDefaultOperators() {
+    var site = Site(operators: [])
+    #expect(site.see([expiring], rounds: 3) == 0)
+    site.node.createChannel(NoticeChannel(name: "all", addresses: ["all@b"], allJobs: true))
+    site.see([expiring], rounds: 3)
+    site.name(["root@b"])
+    site.see([expiring], rounds: 1)
+    #expect(site.node.listedNotices().map(\.recipient) == ["all@b", "root@b"])
+  }
+
+  @Test func operatorsGetTheAlertsOfJobsWithoutRecipients() throws {
+    var site = Site(operators: [])
+    site.node.job("orphan", notify: nil)
+    site.node.runOnce("orphan", succeeds: false)
+    #expect(site.node.machine.jobsWithoutRecipients == ["orphan"])
+    site.name(["root@b"])
+    site.node.idle(for: .minutes(1))
+    site.node.runOnce(succeeds: false)
+    let sent = site.node.listedNotices().map { "\($0.job) \($0.recipient)" }
+    #expect(sent == ["orphan root@b", "a \(SingleNode.ops)"])
+    #expect(try site.node.reloaded().jobsWithoutRecipients.isEmpty)
+  }
+
+  @Test func aBrokenChannelIsReportedThroughTheOthersAndThenByTheHeartbeat() throws {
+    var site = Site(operators: [SingleNode.ops])
+    site.node.createChannel(NoticeChannel(name: "chat", url: "https://h"))
+    site.node.runOnce(succeeds: false)
+    try site.send(to: SingleNode.ops, error: "refused")
+    site.see([], rounds: 6)
+    #expect(site.open == ["notices/"] && site.obstacle == nil)
+    try site.send(to: "chat", error: "refused")
+    #expect(site.obstacle == nil)
+    site.see([], rounds: 6)
+    #expect(site.obstacle == .alertsUndeliverable)
+    try site.send(to: "chat")
+    #expect(site.obstacle == nil)
+  }
+
+  @Test func aMistypedAddressStopsTheHeartbeatOnlyUntilOtherEmailArrives() throws {
+    var site = Site(operators: [])
+    site.node.job("b", notify: NotifyPolicy(to: ["typo@b"]))
+    site.node.runOnce("b", succeeds: false)
+    try site.send(to: "typo@b", error: "refused")
+    site.see([], rounds: 6)
+    #expect(site.obstacle == .alertsUndeliverable)
+    site.node.runOnce(succeeds: false)
+    try site.send(to: SingleNode.ops)
+    #expect(site.obstacle == nil)
+  }
+
+  @Test func theHeartbeatStopsWhenAScheduleDoesNotFireForAnyReason() throws {
+    var site = Site()
+    site.node.job("b", notify: nil, schedule: "* * * * *")
+    let schedule = try #require(site.node.machine.allSchedules.first)
+    let due = NextDue(
+      schedule: schedule.id, number: schedule.number, decided: schedule.decided,
+      next: site.node.clock + .minutes(1), problem: schedule.problem)
+    let command = NextDueCommand(zones: site.node.machine.zones.hash, items: [due])
+    site.node.propose(.setNextDue, command.encoded())
+    site.see([], rounds: 2)
+    #expect(site.obstacle == nil)
+    site.see([], rounds: 8)
+    #expect(site.obstacle == .schedulesStalled && site.open == ["schedules/"])
+  }
+}
