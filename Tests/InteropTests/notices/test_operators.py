@@ -1,16 +1,22 @@
 """The cluster reports its own problems to the operators, and through the heartbeat."""
 
 import json
+import shutil
+import tempfile
 import unittest
 
-from nodes import Cluster, eventually
+from nodes import LOCAL_CONFIG, Cluster, eventually
 from receivers import HookServer, MailServer
-from rest_api import API, LOCAL_CONFIG
+from rest_api import API
+
+MAX_DISK_LOW = 1 << 40
 
 
 class Operators(unittest.TestCase):
     def test_a_full_disk_is_reported(self):
         """Of two nodes, the one with free space leads, and must ask the other for its findings."""
+        if shutil.disk_usage(tempfile.gettempdir()).free >= MAX_DISK_LOW:
+            self.skipTest("the disk has more free space than disk.low can be set to")
         mail, monitor = MailServer(), HookServer()
         self.addCleanup(mail.stop)
         self.addCleanup(monitor.stop)
@@ -35,7 +41,7 @@ class Operators(unittest.TestCase):
 
         full = cluster.nodes["n2"]
         full.kill()
-        full.environment["CARILLON_DISK_LOW"] = str(10**15)
+        full.environment["CARILLON_DISK_LOW"] = str(MAX_DISK_LOW)
         cluster.start()
         findings = eventually("the full disk", with_full_disk, 60)
         self.assertIn("orphan", findings["/operators"]["finding"])
