@@ -91,6 +91,20 @@ import Units
     #expect(try node.reloaded().memoryLines == node.machine.memoryLines)
   }
 
+  @Test(arguments: [false, true])
+  func absenceIsReportedAfterASilenceUnlessTheHostIsForgotten(isForgotten: Bool) {
+    var node = SingleNode()
+    node.createChannel(NoticeChannel(name: "all", addresses: [SingleNode.ops], allJobs: true))
+    node.disconnect(node.join("db1"))
+    node.addSilence(host: "db1")
+    let finding = ClusterFinding(
+      check: "hosts", subject: "db1", isSevere: false, message: "away", nextStep: "")
+    node.machine.raise(finding, &node.output)
+    if isForgotten { node.forget("db1") }
+    node.idle(for: .hours(2))
+    #expect(node.listedNotices().count == (isForgotten ? 0 : 1))
+  }
+
   @Test func clockErrorDoesNotLengthenASilence() throws {
     var node = SingleNode()
     for name in ["before", "during"] { _ = node.job(name) }

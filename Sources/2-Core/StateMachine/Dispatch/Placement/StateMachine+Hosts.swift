@@ -88,7 +88,11 @@ extension StateMachine {
     guard knows(host: name) else { throw .notFound(.host, name: name) }
     guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
-    if let silence = noticeState.silences.find(host: name) { lift(silence, &output) }
+    if let silence = noticeState.silences.find(host: name) {
+      // The finding would otherwise outlast the silence by minutes, and be announced.
+      endFinding(key: IncidentID(.hosts, name).text, &output)
+      lift(silence, &output)
+    }
     hosts.unlist(name, &output)
     flows.departed.remove(host: name, &output)
     forgetLeftOut(host: name, &output)

@@ -5,7 +5,8 @@ import Units
 extension StateMachine {
   /// The maximum length of the note of a silence or an acknowledgement, in bytes.
   static let maxAlertNote = 1_024
-  private static let maxSilenceEndsPerEntry = 50
+  /// The limit is low because the end of a host's silence visits every job that has an alert.
+  private static let maxSilenceEndsPerEntry = 8
 
   /// Returns when neither the job nor the host is silenced any longer, or nil if neither is now.
   func silenceEnd(job: RecordID = .none, host: String = "") -> Instant? {
