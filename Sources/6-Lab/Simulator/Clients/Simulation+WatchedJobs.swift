@@ -32,6 +32,7 @@ enum WatchedJobs {
 
 extension Simulation {
   var hasWatchedJobs: Bool { seed % 8 == 7 }
+  private var handlesIncidents: Bool { seed / 16 % 2 == 1 }
 
   /// Creates the jobs, retrying until that succeeds. After that, each call checks their health and
   /// changes one of them.
@@ -52,6 +53,7 @@ extension Simulation {
       }
     } else if WatchedJobs.schedules.allSatisfy({ machine.schedule(named: $0) != nil }) {
       changeWatchedJob()
+      if handlesIncidents, machine.version.follows(.incidents) { handleIncident(in: machine) }
     } else {
       setUpWatchedJobs(hasJobs: !jobs.isEmpty)
     }
@@ -110,6 +112,39 @@ extension Simulation {
     }
   }
 
+  private func handleIncident(in machine: StateMachine) {
+    let name = random.clients.pick(WatchedJobs.scheduled) ?? ""
+    switch random.clients.below(8) {
+    case 0:
+      let silence = Silence(job: name, untilTime: latestTimestamp + .seconds(2))
+      operate(.createSilence, CreateSilenceRequest(silence: silence))
+    case 1:
+      guard let silence = machine.silences(ofJob: "").first else { return }
+      operate(.deleteSilence, DeleteSilenceRequest(silence: silence.id))
+    case 2, 3:
+      let list = machine.answer(
+        .listIncidents, ListIncidentsRequest(), as: ListIncidentsResponse.self)
+      guard let id = random.clients.pick(list?.incidents ?? [])?.id else { return }
+      operate(
+        .acknowledgeIncident,
+        AcknowledgeIncidentRequest(incident: id, undo: random.clients.happens(300)))
+    case 4:
+      let settings = NoticeSettings(operators: machine.hasOperators ? [] : ["ops@example.org"])
+      operate(
+        .updateNoticeSettings,
+        UpdateNoticeSettingsRequest(settings: settings, updateMask: ["operators"]))
+    case 5, 6:
+      // The finding opens while there are operators, and ends once they have been removed.
+      var monitor = ClusterMonitor()
+      let disk = ClusterFinding(
+        check: "disk", subject: "n1", isSevere: true, message: "low", nextStep: "")
+      if let command = monitor.review(observed: [disk], of: machine, at: machine.time) {
+        ask(command, .freeze)
+      }
+    default: break
+    }
+  }
+
   private func move(_ name: String, to host: String?) {
     var job = Job(name: name)
     job.placement = host.map { Placement(required: "host = \($0)") }
@@ -131,6 +166,12 @@ extension Simulation {
     guard job.health?.state != .healthy else { return fail("\(missed), but it is healthy") }
     // The entry after an edit notifies a new recipient.
     guard job.updateTime != machine.time else { return }
+    // A silence withholds notifications until the entry after its deletion.
+    if handlesIncidents,
+      !machine.silences(ofJob: job.name).isEmpty || machine.needsTick(at: machine.time)
+    {
+      return
+    }
     for recipient in job.notify?.to ?? [] {
       let request = ListNoticesRequest(job: job.name, recipient: recipient, undelivered: true)
       let newest = machine.answer(.listNotices, request, as: ListNoticesResponse.self)?.notices
@@ -143,6 +184,11 @@ extension Simulation {
 }
 
 extension StateMachine {
+  fileprivate func silences(ofJob job: String) -> [Silence] {
+    answer(.listSilences, ListSilencesRequest(job: job), as: ListSilencesResponse.self)?.silences
+      ?? []
+  }
+
   /// Returns nil if the query is rejected or needs the store.
   fileprivate func answer<Answer: WireMessage>(
     _ kind: QueryKind, _ request: some WireMessage, as: Answer.Type

@@ -38,8 +38,10 @@ struct LogFollower {
     self.machine.knownVersion = SimulatedNode.newestBuild
   }
 
-  mutating func apply(_ entry: Entry) -> (accepted: [Accepted], output: ApplyOutput) {
-    var output = ApplyOutput(wantsAnswers: false)
+  mutating func apply(_ entry: Entry, wantsAnswers: Bool = false) -> (
+    accepted: [Accepted], output: ApplyOutput
+  ) {
+    var output = ApplyOutput(wantsAnswers: wantsAnswers)
     guard let batch = entry.batch else {
       machine.advance(index: entry.index, term: entry.term)
       return ([], output)
@@ -56,11 +58,22 @@ struct LogFollower {
     return (accepted, output)
   }
 
+  /// Rebuilds the machine from its records. The follower must have applied the whole log.
+  mutating func reload(with mutations: StateMutations) throws {
+    store.write([Change(key: Keys.meta, value: machine.metaRecord(), isFresh: false)], [])
+    machine = try store.load(knows: machine.knownVersion)
+    machine.mutations = mutations
+  }
+
   // MARK: Reading
 
   /// Returns nil if the query fails.
   func answer(_ kind: QueryKind, _ request: some WireMessage) -> Bytes? {
-    var step = machine.begin(Query(kind, request.encoded()))
+    answer(Query(kind, request.encoded()))
+  }
+
+  func answer(_ query: Query) -> Bytes? {
+    var step = machine.begin(query)
     while case .read(let reads, let run) = step {
       step = run.resume(reads.map { store.read($0).records })
     }

@@ -1,0 +1,142 @@
+public import Units
+
+/// What the operators of an unattended cluster can observe, and the rules that must hold for it. The
+/// history contains neither the faults nor the cluster's state.
+public struct AlertHistory: Sendable {
+  /// A job that must succeed on each of its hosts at `first`, and then once in every period.
+  public typealias Schedule = (
+    job: String, hosts: [String], first: Instant, period: TimeSpan, successWithin: TimeSpan?
+  )
+  /// One statement of a message. The subject is the name of a job or a host.
+  public typealias Item = (subject: String, incident: String, isEnd: Bool)
+  public typealias Message = (time: Instant, recipient: String, items: [Item])
+
+  public var schedules: [Schedule] = []
+  /// Windows, pauses and freezes. A stop is open if it has no end time and is not declared permanent.
+  public var stops: [(jobs: [String], times: ClosedRange<Instant>, isOpen: Bool)] = []
+  public var silences: [(subject: String, times: ClosedRange<Instant>)] = []
+  /// When each incident was first acknowledged.
+  public var acknowledgements: [String: Instant] = [:]
+  /// When operators cancelled runs.
+  public var cancellations: [Instant] = []
+  public var successes: [(time: Instant, job: String, host: String)] = []
+  public var messages: [Message] = []
+  public var heartbeats: [Instant] = []
+
+  /// The subject of a statement that messages cannot be delivered.
+  public static let brokenChannel = "(channel)"
+  /// How long a success may be missing before somebody must know.
+  private static let grace = TimeSpan.hours(3)
+  /// The monitor of the heartbeat notices a longer gap.
+  private static let maxHeartbeatGap = TimeSpan.hours(1)
+  private static let day = TimeSpan.hours(24)
+
+  public init() {}
+
+  /// Returns the first missing success of each job and host that was neither excused nor reported,
+  /// although the heartbeat continued.
+  public func unreportedMisses(until end: Instant) -> [String] {
+    let gaps = zip([.epoch] + heartbeats, heartbeats + [end])
+      .filter { $1 - $0 > Self.maxHeartbeatGap }.map { $0...$1 }
+    var found: [String] = []
+    for schedule in schedules {
+      for host in schedule.hosts {
+        let subjects = [schedule.job, host]
+        var later = successes.filter { $0.job == schedule.job && $0.host == host }.map(\.time)
+          .sorted()[...]
+        for due in sequence(first: schedule.first, next: { $0 + schedule.period }) {
+          guard due < end else { break }
+          later = later.drop { $0 < due }
+          guard let time = alertTime(for: due, of: schedule, subjects) else { continue }
+          let deadline = time + Self.grace
+          guard deadline < later.first ?? end, !isReported(subjects, during: due...deadline),
+            !gaps.contains(where: { $0.overlaps(time...deadline) })
+          else { continue }
+          found.append("unreported: \(schedule.job) on \(host) missed its run of \(due)")
+          break
+        }
+      }
+    }
+    return found
+  }
+
+  /// Returns when an alert about a scheduled run becomes due, or nil if the run is excused.
+  private func alertTime(for due: Instant, of schedule: Schedule, _ subjects: [String]) -> Instant?
+  {
+    var time = due
+    for stop in stops where stop.times.contains(due) && stop.jobs.contains(schedule.job) {
+      let limit = stop.times.lowerBound + (schedule.successWithin ?? Self.day * 7)
+      guard stop.isOpen, limit + Self.grace < stop.times.upperBound else { return nil }
+      time = max(time, limit)
+    }
+    for silence in silences
+    where subjects.contains(silence.subject) && silence.times.overlaps(time...time + Self.grace) {
+      time = silence.times.upperBound
+    }
+    return time
+  }
+
+  /// An earlier alert counts until its end is announced, but only for a day unless somebody has
+  /// acknowledged it.
+  private func isReported(_ subjects: [String], during times: ClosedRange<Instant>) -> Bool {
+    var standing: [[String]: Bool] = [:]
+    for message in messages where message.time <= times.upperBound {
+      for item in message.items where subjects.contains(item.subject) {
+        if message.time < times.lowerBound {
+          let isKnown = acknowledgements[item.incident] ?? .distantFuture <= times.upperBound
+          standing[[message.recipient, item.subject]] =
+            !item.isEnd && (isKnown || times.lowerBound - message.time <= Self.day)
+        } else if !item.isEnd {
+          return true
+        }
+      }
+    }
+    return standing.values.contains(true)
+  }
+
+  /// The rule for a history without faults.
+  public var falseAlarms: [String] {
+    messages.prefix(1).map { "false alarm: \($0.recipient) got a message at \($0.time)" }
+  }
+
+  /// The rule for a history whose faults are several days apart. All messages then have the same
+  /// cause until two days pass without one, however the cluster has grouped them into incidents.
+  /// A broken channel is counted separately, because it shows only together with another fault.
+  public var excessMessages: [String] {
+    [true, false].flatMap { isChannel in
+      excess(
+        among: messages.filter {
+          $0.items.contains { ($0.subject == Self.brokenChannel) == isChannel }
+        })
+    }
+  }
+
+  /// A cancellation or the end of a silence starts a new count. After the first day, one all-clear is
+  /// not counted.
+  private func excess(among messages: [Message]) -> [String] {
+    let restarts = cancellations + silences.map(\.times.upperBound)
+    return Set(messages.map(\.recipient)).sorted().compactMap { recipient in
+      var (first, previous, hasEnded) = (Instant.epoch, Instant.epoch, false)
+      var counts: [Int64: Int] = [:]
+      for message in messages where message.recipient == recipient {
+        if message.time - previous > Self.day * 2
+          || restarts.contains(where: { previous < $0 && $0 <= message.time })
+        {
+          (first, hasEnded, counts) = (message.time, false, [:])
+        }
+        previous = message.time
+        // The first message may have waited longer for its digest than a reminder does.
+        let day = (message.time - first + .minutes(5)).microseconds / Self.day.microseconds
+        if day > 0, !hasEnded, message.items.allSatisfy(\.isEnd) {
+          hasEnded = true
+          continue
+        }
+        counts[day, default: 0] += 1
+        if counts[day, default: 0] > (day == 0 ? 3 : 1) {
+          return "too many: \(recipient) got another message at \(previous), the first at \(first)"
+        }
+      }
+      return nil
+    }
+  }
+}

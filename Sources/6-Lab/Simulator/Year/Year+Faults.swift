@@ -1,0 +1,133 @@
+import Checkers
+import Messages
+import StateMachine
+import Units
+
+/// The faults, and what the operators do.
+extension Year {
+  struct ActiveFault {
+    var kind: YearOptions.Fault
+    var job: YearJob
+    var start: Instant
+    var end: Instant
+    var freeze = ""
+
+    var host: String { kind == .absentHost ? "db" : "web2" }
+  }
+
+  func has(_ kind: YearOptions.Fault) -> Bool { faults.contains { $0.kind == kind } }
+
+  /// Nobody works with a cluster that is down or has the wrong time.
+  private var isUnusable: Bool { has(.outage) || has(.clockAhead) }
+
+  func changeFaults() {
+    for fault in faults where fault.end <= now {
+      guard !isUnusable || fault.kind == .outage || fault.kind == .clockAhead else { continue }
+      log("\(fault.kind) ends")
+      faults.removeAll { $0.kind == fault.kind }
+      calmSince = now
+      recordStop(fault)
+      repair(fault)
+    }
+    guard !isUnusable else { return }
+    if random.happens(3) {
+      log("new leader")
+      electLeader()
+    }
+    guard now >= nextFault else { return }
+    if deck.isEmpty { deck = kinds }
+    let kind = deck.remove(at: Int(random.below(UInt64(deck.count))))
+    let own: [YearOptions.Fault: YearJob] = [
+      .imposedPause: .ledger, .forgottenQueue: .purge, .flapping: .sync,
+    ]
+    let job = own[kind] ?? random.pick(jobs.filter { $0.name != YearJob.ledger.name }) ?? .sync
+    guard !faults.contains(where: { $0.kind == kind || $0.job.name == job.name }) else { return }
+    let isLong = kind.isForgotten || YearOptions.Fault.harmless.contains(kind)
+    // The first fault lasts long enough to matter, even in a short run.
+    let isBrief = calmSince > Year.start && random.happens(300)
+    let duration = hours(isBrief ? 2...48 : isLong ? 200...260 : 56...96)
+    var fault = ActiveFault(kind: kind, job: job, start: now, end: now + duration)
+    nextFault = hasOverlappingFaults ? now + hours(1...120) : fault.end + hours(120...144)
+    log("\(kind) begins (job \(job.name), until \(fault.end))")
+    inject(&fault)
+    faults.append(fault)
+  }
+
+  /// Draws a duration that is not a whole number of minutes, and so does not end at a scheduled time.
+  private func hours(_ range: ClosedRange<UInt64>) -> TimeSpan {
+    .minutes(Int64(random.draw(range.lowerBound * 60...range.upperBound * 60))) + .seconds(7)
+  }
+
+  private func inject(_ fault: inout ActiveFault) {
+    let until = fault.kind == .timedPause || fault.kind == .timedFreeze ? fault.end : nil
+    switch fault.kind {
+    case .newLeader: electLeader()
+    case .timedPause, .permanentPause, .forgottenPause:
+      var pause = PauseScheduleRequest(schedule: fault.job.scheduleName, untilTime: until)
+      pause.permanent = fault.kind == .permanentPause
+      request(.pauseSchedule, pause)
+    case .timedFreeze, .forgottenFreeze:
+      let answer = request(.freeze, FreezeRequest(scope: .everything, untilTime: until))
+      fault.freeze = (try? FreezeRecord(decoding: answer))?.id ?? ""
+    case .forgottenDisable: request(.disableJob, DisableJobRequest(job: fault.job.name))
+    case .forgottenQueue: request(.pauseQueue, PauseQueueRequest(queue: fault.job.queue))
+    case .absentHost, .absentFleetHost:
+      guard let index = sessions.firstIndex(where: { $0.host == fault.host }) else { return }
+      let loss = SessionLostCommand(
+        session: sessions.remove(at: index).id, term: term, overdue: .zero)
+      apply(.sessionLost, loss.encoded())
+    case .clockAhead: apply(Command(CommandHeader(.tick)), at: now + .hours(30 * 24))
+    default: break
+    }
+  }
+
+  private func repair(_ fault: ActiveFault) {
+    switch fault.kind {
+    case .outage: electLeader()
+    case .permanentPause, .forgottenPause, .imposedPause:
+      request(.resumeSchedule, ResumeScheduleRequest(schedule: fault.job.scheduleName))
+    case .forgottenFreeze: request(.unfreeze, UnfreezeRequest(freeze: fault.freeze))
+    case .forgottenDisable: request(.enableJob, EnableJobRequest(job: fault.job.name))
+    case .forgottenQueue: request(.resumeQueue, ResumeQueueRequest(queue: fault.job.queue))
+    case .absentHost, .absentFleetHost: connect(fault.host)
+    case .hanging:
+      history.cancellations.append(now)
+      for grant in running where machine.holder(of: grant.execution) == grant.session {
+        request(.cancelExecution, CancelExecutionRequest(execution: grant.execution.text))
+      }
+    case .clockAhead:
+      let query = Query(.earlyRuns, ConfirmTimeCommand(rewindingTo: now).encoded())
+      apply(.confirmTime, node.answer(query) ?? [])
+    default: break
+    }
+  }
+
+  func recordStop(_ fault: ActiveFault) {
+    let isPlanned = fault.kind != .newLeader && YearOptions.Fault.harmless.contains(fault.kind)
+    guard isPlanned || fault.kind.isForgotten else { return }
+    let stopped = fault.freeze.isEmpty ? [fault.job] : jobs
+    // A stop precedes the round, so it also affects a run that has just become due.
+    history.stops.append((stopped.map(\.name), fault.start - .seconds(1)...now, !isPlanned))
+  }
+
+  /// An operator sometimes acknowledges or silences an alert, and then forgets about it.
+  func react(to notice: JobNotice) {
+    guard !isUnusable, calmSince > Year.start, random.happens(100) else { return }
+    let subject = notice.absentHost ?? notice.job
+    if subject.isEmpty || random.happens(500) {
+      let answer = node.answer(.listIncidents, ListIncidentsRequest()) ?? []
+      let open = (try? ListIncidentsResponse(decoding: answer))?.incidents ?? []
+      guard let id = notice.incident?.id, open.contains(where: { $0.id == id }) else { return }
+      log("an operator acknowledges \(id)")
+      request(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: id))
+      history.acknowledgements.merge([notice.incidentKey: now], uniquingKeysWith: min)
+    } else {
+      let end = now + hours(1...48)
+      var silence = Silence(host: notice.absentHost ?? "", untilTime: end)
+      if notice.absentHost == nil { silence.job = subject }
+      log("an operator silences \(subject) until \(end)")
+      request(.createSilence, CreateSilenceRequest(silence: silence))
+      history.silences.append((subject, now...end))
+    }
+  }
+}

@@ -1,0 +1,62 @@
+import Checkers
+import Testing
+import Units
+
+@Suite struct AlertHistoryTests {
+  private var history = AlertHistory()
+
+  /// A daily job that never succeeds, while the heartbeat continues.
+  init() {
+    history.schedules = [("backup", ["db"], at(2), .hours(24), nil)]
+    history.heartbeats = (0...300).map { at($0) }
+  }
+
+  private func at(_ hour: Int64) -> Instant { Instant(seconds: (1_000 + hour) * 3_600) }
+
+  private func holds(until hour: Int64) -> Bool {
+    history.unreportedMisses(until: at(hour)).isEmpty
+  }
+
+  private mutating func send(at hour: Int64, isEnd: Bool = false) {
+    history.messages.append((at(hour), "ops", [("backup", "incident", isEnd)]))
+  }
+
+  @Test mutating func alertCountsForADayUnlessItIsAcknowledged() {
+    #expect(!holds(until: 6))
+    send(at: 3)
+    #expect(holds(until: 48) && !holds(until: 72))
+    history.acknowledgements["incident"] = at(4)
+    #expect(holds(until: 300))
+    send(at: 100, isEnd: true)
+    #expect(!holds(until: 300))
+  }
+
+  @Test mutating func openStopExcusesOnlyAWeek() {
+    history.stops = [(["backup"], at(0)...at(300), false)]
+    #expect(holds(until: 300))
+    history.stops[0].isOpen = true
+    #expect(holds(until: 168) && !holds(until: 175))
+    history.schedules[0].successWithin = .hours(26)
+    #expect(!holds(until: 30))
+  }
+
+  @Test mutating func silenceOnlyPostponesTheAlert() {
+    history.silences = [("db", at(0)...at(10))]
+    #expect(holds(until: 12) && !holds(until: 14))
+  }
+
+  @Test mutating func stoppedHeartbeatCoversOnlyItsGap() {
+    history.heartbeats.removeSubrange(3...5)
+    #expect(holds(until: 24) && !holds(until: 48))
+  }
+
+  @Test(arguments: [
+    ([Int64(0), 1, 2, 24, 48], true), ([0, 1, 2, 3], false), ([0, 24, 30], false),
+    ([0, 1, 2, 60, 61, 62], true),
+  ])
+  mutating func messagesAreLimitedForEachCause(hours: [Int64], isAllowed: Bool) {
+    for hour in hours { send(at: hour) }
+    #expect(history.excessMessages.isEmpty == isAllowed)
+    #expect(!history.falseAlarms.isEmpty)
+  }
+}
