@@ -21,6 +21,10 @@ extension StateMachine {
         addEvent(
           for: alert.notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
       }
+      // Whoever has resumed a schedule needs to know that the same failure has paused it again.
+      if problem.kind == .failed, !problem.subject.isEmpty, let ended, ended.schedule != .none {
+        alert.isNew = true
+      }
       let isCovered = alerts.contains {
         $0.notice.kind == problem.kind && $0.incident == alert.incident
           && ($0.topic == alert.topic || problem.isSymptom)
