@@ -161,6 +161,21 @@ private struct Inbox {
     #expect(inbox.received.last?.notices.map(\.kind) == Array(repeating: .recovered, count: 6))
   }
 
+  @Test func fleetRunThatGivesUpOnAHostJoinsItsIncident() {
+    var node = SingleNode.notifying()
+    let session = node.session("web2")
+    _ = node.job("fleet") {
+      ($0.target, $0.notify) = (Target(mode: .all), NotifyPolicy(to: [SingleNode.ops]))
+    }
+    _ = node.enqueue("fleet")
+    node.tick(after: .seconds(1))
+    node.send(.closeSession, CloseSessionRequest(), session: session)
+    for grant in node.startAll() { node.complete(grant) }
+    for _ in 0..<10 { node.tick(after: .minutes(1)) }
+    #expect(node.listedNotices().map(\.kind) == [.failed])
+    #expect(node.machine.openIncidents.map(\.id) == ["hosts/web2"])
+  }
+
   @Test func pagerGetsAndResolvesEachJobOfASharedIncident() {
     var inbox = Inbox()
     inbox.node.createChannel(

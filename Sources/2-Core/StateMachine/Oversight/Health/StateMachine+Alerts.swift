@@ -141,6 +141,11 @@ extension StateMachine {
     }
     var failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
     failure.isExcused = ended.state == .expired && isStopped(execution.job, in: execution.queue)
+    if version.follows(.incidents), failure.attempt == 0, let flow = ended.flow?.value,
+      flow.kind == .hosts, flow.failed.isEmpty, let host = flow.away.first
+    {
+      failure.host = host
+    }
     return failure
   }
 

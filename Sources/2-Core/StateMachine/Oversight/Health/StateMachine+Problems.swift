@@ -44,6 +44,7 @@ extension StateMachine {
       let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
       let part = watch.failure?.part ?? .none
       let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
+      let isHostAbsent = version.follows(.incidents) && watch.failure?.absentHost != nil
       let isTolerated = max(statistics.history.failures, 1) < threshold
       found.append(
         JobProblem(
@@ -52,7 +53,7 @@ extension StateMachine {
           execution: part == .none ? statistics.lastFailure.execution : part,
           count: max(statistics.history.failures, 1),
           detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",
-          host: watch.failure?.host ?? ""))
+          host: isHostAbsent ? "" : watch.failure?.host ?? ""))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
       guard let index = schedules.index(of: misses.schedule), schedules[index].isActive else {

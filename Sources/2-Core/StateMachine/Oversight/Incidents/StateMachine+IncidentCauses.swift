@@ -57,6 +57,7 @@ extension StateMachine {
       return isUnavailable(host: problem.host) || earlier.contains(host) ? host : own
     case .lastRunFailed where noticeState.watches[id].failure?.attempt == 0:
       // No attempt has failed, so the run has given up waiting for a host.
+      if let name = noticeState.watches[id].failure?.absentHost { return IncidentID(.hosts, name) }
       return earlier.first { $0.kind == .hosts } ?? own
     default: return own
     }
