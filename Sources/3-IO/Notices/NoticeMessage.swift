@@ -11,6 +11,8 @@ public struct NoticeContent: Hashable, Sendable {
     case workerLost = "worker_lost"
     case noSuccess = "no_success"
     case approvalWanted = "approval_wanted"
+    /// A finding about the cluster. Its end has the kind `recovered`.
+    case cluster
     case recovered
     case output
     case test
@@ -37,14 +39,17 @@ public struct NoticeContent: Hashable, Sendable {
   }
 
   public var kind: Kind
+  /// The name of the job, or empty for a finding about the cluster.
   public var job: String
   public var time: Instant
   /// The job's time zone, or nil for UTC.
   public var zone: LocalZone?
   public var isReminder = false
-  /// For `didNotStart`, whether the notification is about missed scheduled runs. An earlier run may
-  /// still be in progress.
-  public var hasMissedRuns = false
+  /// The job's problem, which may say more than the kind does.
+  public var reason = JobHealth.Reason.unspecified
+  /// Whether the failure has paused one of the job's schedules.
+  public var hasPausedSchedule = false
+  public var incident: NoticeIncident?
   public var execution = ""
   /// The execution's error, or the reason for the notification in words.
   public var error = ""

@@ -23,6 +23,9 @@ extension NoticeChannel {
 }
 
 extension JobNotice {
+  /// The incident of a notification that is about the cluster itself, and nil for any other.
+  public var finding: NoticeIncident? { job.isEmpty ? incident : nil }
+
   /// Whether the notification is undelivered because of the error in `lastError`.
   public var isHeldUp: Bool {
     [.waiting, .sending, .rejected].contains(state) && !lastError.isEmpty

@@ -51,6 +51,24 @@ class Content(NoticeCase):
         self.assertRegex(first.text, r"Next step: .*clusterctl execution cancel")
         self.assertIn("Reminder: hung missed scheduled runs", second.subject)
 
+    def test_an_absent_host_is_one_mail_whose_command_acknowledges_it(self):
+        to = "rack@example.org"
+        # Without a mail server, all of them wait together.
+        self.ctl("notice setup --smtp ''")
+        for number in range(4):
+            self.run_job(
+                f"far-{number}", "true", f"--notify {to} --notify-start-within 1s --on db7"
+            )
+            self.addCleanup(self.ctl, f"job delete far-{number} --yes --live cancel")
+        eventually("four wait", lambda: len(self.notices(f"recipient={to}")) == 4, 60)
+        self.ctl(f"notice setup --smtp smtp://127.0.0.1:{self.mail.port}")
+        self.delivered(f"recipient={to}", 4)
+        (mail,) = self.mail.mails
+        self.assertEqual(mail.subject, "[carillon] Outage of host db7 (4 jobs affected)")
+        self.ctl(re.search(r"Acknowledge: clusterctl (.*)", mail.text)[1])
+        (incident,) = self.api.ok("GET", "/incidents?host=db7")["incidents"]
+        self.assertEqual((incident["note"], incident["jobCount"]), ("TEXT", 4))
+
     def test_root_gets_a_domain_and_no_secret(self):
         self.ctl("secret set dump/key", given="opensesame")
         self.ctl(
@@ -99,7 +117,9 @@ class Content(NoticeCase):
         runs = [self.run_job("chatty", "seq 5000", flags), self.execute("chatty")]
         self.run_job("flood", "seq 100000", flags)
         self.run_job("broken", "seq 300; exit 2", flags)
-        self.execute("broken")
+        # A repeated failure belongs to the incident, but one below the threshold has none.
+        self.api.ok("GET", f"/executions/{self.execute('broken')}:await")
+        self.run_job("shaky", "seq 300; exit 2", f"{flags} --notify-after-failures 2")
         eventually("five wait", lambda: len(self.notices("recipient=out@example.org")) == 5, 60)
         self.ctl(f"notice setup --smtp smtp://127.0.0.1:{self.mail.port}")
         self.delivered("recipient=out@example.org", 5)
@@ -110,7 +130,7 @@ class Content(NoticeCase):
 
         for run in runs:
             self.assertEqual(output(run), [str(number) for number in range(1, 5001)])
-        for headline in ["broken failed on", "broken failed and wrote output on"]:
+        for headline in ["broken failed on", "shaky failed and wrote output on"]:
             self.assertEqual(len(output(headline)), 300)
         lines = output("flood wrote output on db1")
         (gap,) = [line for line in lines if not line.isdigit()]

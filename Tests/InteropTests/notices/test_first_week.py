@@ -93,7 +93,7 @@ class FirstWeekTest(unittest.TestCase):
         self.wait_until_healthy("db1-backup")
         self.mail.mails.clear()
         self.worker.kill()
-        self.is_mailed("db1-backup", "scheduled runs in a row")
+        self.is_mailed("outage of host db1", "clusterctl silence create --host db1")
         self.is_shown(r"db1-report .*worker stopped responding")
         self.is_shown("db1 The host has been away")
 

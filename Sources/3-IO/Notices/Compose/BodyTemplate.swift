@@ -10,7 +10,7 @@ public struct BodyTemplate: Hashable, Sendable {
     case nextStep = "next_step"
     case command, changes, user, description, time
     case localTime = "local_time"
-    case id
+    case id, incident
   }
 
   private enum Piece {
@@ -128,6 +128,7 @@ public struct BodyTemplate: Hashable, Sendable {
     case .kind: notice.kind.rawValue
     case .action: notice.kind == .recovered ? "resolve" : "trigger"
     case .key: key(of: notice, in: message)
+    case .incident: notice.incidentID
     case .job: notice.job
     case .host: notice.host
     case .execution: notice.execution
@@ -146,7 +147,7 @@ public struct BodyTemplate: Hashable, Sendable {
     switch field {
     case .summary: message.headline
     case .id: message.headerID
-    case .details: message.notices.map(\.listLine).joined(separator: "\n")
+    case .details: (message.commandLines + message.notices.map(\.listLine)).joined(separator: "\n")
     case .link: message.notices.first?.shownLink ?? ""
     case .kind: "digest"
     case .action: "trigger"
@@ -159,11 +160,11 @@ public struct BodyTemplate: Hashable, Sendable {
 
   /// Returns the deduplication key. A job's alerts and its recovery share one key, so that the
   /// recovery resolves the incident. Other notifications must neither join that incident nor be
-  /// resolved with it.
+  /// resolved with it. A finding and its end share a key that no job's name can produce.
   private static func key(of notice: NoticeContent, in message: NoticeMessage) -> String {
     switch notice.kind {
     case .output, .approvalWanted, .test: "carillon/\(notice.job)/\(message.headerID)"
-    default: "carillon/\(notice.job)"
+    default: notice.isFinding ? "carillon-cluster/\(notice.incidentID)" : "carillon/\(notice.job)"
     }
   }
 }

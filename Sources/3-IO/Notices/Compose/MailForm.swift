@@ -25,11 +25,12 @@ enum MailForm {
 
   static func body(of message: NoticeMessage) -> String {
     if let single = message.single { return details(of: single) }
-    var lines = [message.headline, ""] + message.notices.map(\.listLine)
-    if message.notices.count > NoticeMessage.maxDetailed {
-      lines += ["", "The details of the first \(NoticeMessage.maxDetailed) notifications follow."]
+    var lines = [message.headline] + message.commandLines + [""] + message.notices.map(\.listLine)
+    let detailed = message.selection(jobsPerIncident: 5).prefix(NoticeMessage.maxDetailed)
+    if message.notices.count > detailed.count {
+      lines += ["", "The details of \(detailed.count) of these notifications follow."]
     }
-    for notice in message.notices.prefix(NoticeMessage.maxDetailed) {
+    for notice in detailed {
       lines += ["", String(repeating: "-", count: 60), details(of: notice)]
     }
     return lines.joined(separator: "\n")

@@ -6,13 +6,16 @@ extension NoticeContent {
   private static let labelWidth = 13
 
   /// The notification's line in a digest.
-  var listLine: String { "\(shownTime)  \(headline)\(error.isEmpty ? "" : ": \(shortError)")" }
+  var listLine: String {
+    "\(shownTime)  \(headline)\(error.isEmpty || isFinding ? "" : ": \(shortError)")"
+  }
 
   /// A labelled row for each non-empty field, the most important first.
   var rows: [String] {
     func name(_ text: String) -> String { PlainText.line(text, maxBytes: Self.maxNameBytes) }
+    let label = isFinding && kind == .recovered ? "Resolved" : isFailure ? "Error" : "Detail"
     let facts = [
-      ("Job", name(job)), (isFailure ? "Error" : "Detail", shownError),
+      ("Job", name(job)), (label, shownError),
       ("Status", PlainText.lines(status)), ("Next step", PlainText.lines(nextStep)),
       ("Time", shownTime), ("Host", name(host)), ("Last worked", lastSuccess),
       ("Since then", shownChanges),
@@ -20,7 +23,7 @@ extension NoticeContent {
       ("Description", shownDescription), ("Command", shownCommand), ("Handler", name(handler)),
       ("Execution", name(execution)),
     ]
-    return facts.filter { !$1.isEmpty }.map { Self.row($0, $1) }
+    return facts.filter { !$1.isEmpty }.map { Self.row($0, $1) } + commands.map { Self.row($0, $1) }
   }
 
   private var lastSuccess: String {

@@ -1,3 +1,4 @@
+internal import Messages
 internal import Units
 
 /// The wording and size limits that all formats share.
@@ -6,6 +7,8 @@ extension NoticeMessage {
   static let maxDetailed = 20
   /// The maximum number of job names in a digest's headline.
   static let maxNamedJobs = 3
+  /// The maximum number of shared causes in a digest's headline.
+  static let maxNamedCauses = 3
 
   /// The message's only notification, or nil for a digest.
   var single: NoticeContent? { notices.count == 1 ? notices.first : nil }
@@ -30,12 +33,37 @@ extension NoticeMessage {
 
   var headline: String {
     if let single { return single.headline }
-    return "\(notices.count) notifications: \(eventsByJob ?? eventCounts)"
+    let (shared, own) = (sharedIncidents, notices.filter(\.cause.isEmpty))
+    let prefix = notices.allSatisfy(\.isReminder) ? "Reminder: " : ""
+    var parts = shared.prefix(Self.maxNamedCauses).map(Self.summary(ofIncident:))
+    if parts.count == 1, own.isEmpty {
+      return "\(prefix)\(parts[0].prefix(1).uppercased())\(parts[0].dropFirst())"
+    }
+    let more = shared.count - parts.count
+    if more > 0 { parts.append("\(more) more incident\(more == 1 ? "" : "s")") }
+    if !own.isEmpty { parts.append(Self.eventsByJob(own) ?? Self.eventCounts(own)) }
+    return "\(prefix)\(notices.count) notifications: \(parts.joined(separator: "; "))"
+  }
+
+  /// Names a shared cause and its effect, as in `outage of host db1 (200 jobs affected)`.
+  private static func summary(ofIncident notices: [NoticeContent]) -> String {
+    let (cause, ofJobs) = (notices[0].cause, notices.filter { !$0.isFinding })
+    guard !ofJobs.isEmpty else {
+      return cause + (notices.last?.kind == .recovered ? " (resolved)" : "")
+    }
+    let latest = Dictionary(ofJobs.map { ($0.job, $0.kind) }) { $1 }
+    let recovered = latest.values.count { $0 == .recovered }
+    // An update lists only the jobs that are new, but the incident counts them all.
+    let total = Int(ofJobs.last?.incident?.jobCount ?? 0)
+    if total <= latest.count, let events = eventsByJob(ofJobs) { return "\(cause) (\(events))" }
+    let counts = [(max(total, latest.count - recovered), "affected"), (recovered, "recovered")]
+    let parts = counts.filter { $0.0 > 0 }.map { "\($0) job\($0 == 1 ? "" : "s") \($1)" }
+    return "\(cause) (\(parts.joined(separator: ", ")))"
   }
 
   /// Says what happened to each job, as in `backup and sync failed; report recovered`. Returns nil
   /// if that takes more than `maxNamedJobs` names.
-  private var eventsByJob: String? {
+  private static func eventsByJob(_ notices: [NoticeContent]) -> String? {
     var groups: [(event: String, jobs: [String])] = []
     for notice in notices {
       if let index = groups.firstIndex(where: { $0.event == notice.event }) {
@@ -54,7 +82,7 @@ extension NoticeMessage {
   }
 
   /// Counts the notifications of each kind, as in `20 failed, 5 recovered`.
-  private var eventCounts: String {
+  private static func eventCounts(_ notices: [NoticeContent]) -> String {
     let parts: [String] = NoticeContent.Kind.allCases.compactMap { kind in
       let count = notices.count { $0.kind == kind }
       return count == 0 ? nil : "\(count) \(kind.words)"
@@ -71,14 +99,30 @@ extension NoticeContent {
 
   var headline: String {
     if kind == .test { return "Test notification" }
+    let prefix = isReminder ? "Reminder: " : ""
+    if isFinding { return prefix + findingHeadline }
     let onHost = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
     let inStep = step.isEmpty ? "" : " in step \(PlainText.line(step, maxBytes: Self.maxNameBytes))"
-    return "\(isReminder ? "Reminder: " : "")\(shownJob) \(event)\(inStep)\(onHost)"
+    var remarks = cause.isEmpty ? [] : [cause]
+    if incident?.flapping == true, kind != .recovered { remarks.append("flapping") }
+    if hasPausedSchedule { remarks.append("schedule paused") }
+    let suffix = remarks.isEmpty ? "" : " (\(remarks.joined(separator: ", ")))"
+    return "\(prefix)\(shownJob) \(event)\(inStep)\(onHost)\(suffix)"
   }
 
   /// The words that follow the job's name in a headline. They also fit a list of several jobs.
   fileprivate var event: String {
-    let words = hasMissedRuns ? "missed scheduled runs" : kind.words
+    let words =
+      switch reason {
+      case .runsSkipped: "missed scheduled runs"
+      case .successMissing:
+        kind == .didNotStart ? "did not run as scheduled" : "did not succeed as scheduled"
+      case .stopped: "remained stopped"
+      case .pauseImposed: "remained paused"
+      case .hostLeftOut: "did not run"
+      case .workSkipped: "kept skipping work"
+      default: kind.words
+      }
     return kind == .output && isFailure ? "failed and \(words)" : words
   }
 
@@ -125,6 +169,7 @@ extension NoticeContent.Kind {
     case .output: "wrote output"
     case .noSuccess: "had no recent successful run"
     case .approvalWanted: "requested approval"
+    case .cluster: "about the cluster"
     case .test: "test"
     }
   }

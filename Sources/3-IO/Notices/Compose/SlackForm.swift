@@ -22,12 +22,16 @@ enum SlackForm {
     text += link(of: notice)
     let (error, log) = (notice.shownError, notice.shownLog)
     if !error.isEmpty { text += block(start(of: error, maxBytes: 800)) }
-    if !notice.nextStep.isEmpty { text += "\n" + start(of: notice.nextStep, maxBytes: 400) }
+    var parts = notice.nextStep.isEmpty ? [] : ["\n" + start(of: notice.nextStep, maxBytes: 600)]
     if notice.changes?.changes.isEmpty == false {
-      text +=
-        "\nChanged since the last success:" + block(start(of: notice.shownChanges, maxBytes: 600))
+      parts.append(
+        "\nChanged since the last success:" + block(start(of: notice.shownChanges, maxBytes: 600)))
     }
-    for note in notice.notes { text += "\n" + start(of: note, maxBytes: 200) }
+    parts += notice.notes.map { "\n" + start(of: $0, maxBytes: 200) }
+    for part in parts + [commands(of: message)]
+    where text.utf8.count + part.utf8.count <= maxTextBytes {
+      text += part
+    }
     let room = maxTextBytes - text.utf8.count - block("").utf8.count
     if !log.isEmpty, room > 0 {
       text += block(escaped(log.unicodeScalars.reversed(), maxBytes: room).reversed().joined())
@@ -36,18 +40,24 @@ enum SlackForm {
   }
 
   private static func digest(of message: NoticeMessage, title: String) -> String {
-    var text = title
+    var text = title + commands(of: message)
     var unlisted = message.notices.count
     let room = maxTextBytes - "\nand \(unlisted) more".utf8.count
-    for notice in message.notices {
+    for notice in message.selection(jobsPerIncident: 10) {
       var line = "\n• \(start(of: notice.headline, maxBytes: 400))"
-      if !notice.shortError.isEmpty { line += ": `\(start(of: notice.shortError, maxBytes: 120))`" }
+      if !notice.shortError.isEmpty, !notice.isFinding {
+        line += ": `\(start(of: notice.shortError, maxBytes: 120))`"
+      }
       line += link(of: notice)
       guard text.utf8.count + line.utf8.count <= room else { break }
       text += line
       unlisted -= 1
     }
     return unlisted == 0 ? text : text + "\nand \(unlisted) more"
+  }
+
+  private static func commands(of message: NoticeMessage) -> String {
+    message.commandLines.map { "\n" + start(of: $0, maxBytes: 400) }.joined()
   }
 
   private static func block(_ text: String) -> String { "\n```\n\(text)\n```" }

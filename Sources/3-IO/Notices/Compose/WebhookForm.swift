@@ -37,7 +37,19 @@ enum WebhookForm {
     let changes = notice.changes.flatMap { try? JSON(parsing: $0.json) }
     return .object(
       texts + [JSON.Member("reminder", .bool(notice.isReminder))]
-        + (changes.map { [JSON.Member("changes", $0)] } ?? []))
+        + (changes.map { [JSON.Member("changes", $0)] } ?? []) + incident(of: notice))
+  }
+
+  private static func incident(of notice: NoticeContent) -> [JSON.Member] {
+    guard let incident = notice.incident else { return [] }
+    let facts: [JSON.Member] = [
+      .init("id", .string(incident.id)), .init("cause", .string(notice.cause)),
+      .init("startTime", .string(incident.startTime?.description ?? "")),
+      .init("jobCount", .number(String(incident.jobCount))),
+      .init("flapping", .bool(incident.flapping)), .init("severe", .bool(incident.severe)),
+    ]
+    let commands = notice.commands.map { JSON.Member($0.label.lowercased(), .string($0.command)) }
+    return [JSON.Member("incident", .object(facts + commands))]
   }
 
   static func headers(id: String, body: Bytes, keys: [Bytes], now: Instant) -> [String] {

@@ -10,7 +10,12 @@ extension NoticeMessage {
   init(_ outgoing: OutgoingNotices, zones: ZoneBundle?) {
     var console = outgoing.seal.consoleURL
     while console.hasSuffix("/") { console.removeLast() }
-    let contents = outgoing.notices.map { notice in
+    // Each notification counted the jobs when it was queued, so only an incident's last one is current.
+    let incidents = outgoing.notices.compactMap(\.incident)
+    let jobCounts = Dictionary(incidents.map { ($0.id, $0.jobCount) }) { $1 }
+    let contents = outgoing.notices.map { stored in
+      var notice = stored
+      notice.incident?.jobCount = jobCounts[stored.incident?.id ?? ""] ?? 0
       let detail = outgoing.seal.details.first {
         $0.execution == notice.execution && $0.attempt == notice.attempt
       }
@@ -58,17 +63,27 @@ extension NoticeContent {
     let name = notice.job
     notice.health?.cause = waitReason
     notice.health?.addWording(job: name)
+    let others = notice.kind == .cluster ? "(other findings)" : "(other jobs)"
     self.init(
-      kind: notice.contentKind, job: notice.job.isEmpty ? "(other jobs)" : notice.job,
+      kind: notice.contentKind, job: name.isEmpty && notice.incident == nil ? others : name,
       time: notice.time ?? .epoch)
     (execution, host, isReminder) = (notice.execution, notice.host, notice.reminder)
     if notice.kind == .failed { step = notice.health?.step ?? "" }
-    hasMissedRuns = notice.health?.reason == .runsSkipped
-    if notice.reminder, let since = notice.health?.sinceTime {
-      notes.append("The problem began at \(Instant(seconds: since.seconds)).")
+    (reason, incident) = (notice.health?.reason ?? .unspecified, notice.incident)
+    hasPausedSchedule = reason == .lastRunFailed && notice.health?.subject.isEmpty == false
+    notes = notice.incidentNotes
+    if name.isEmpty, let finding = notice.incident {
+      if !isShortened {
+        (error, nextStep) = (finding.finding, kind == .recovered ? "" : finding.nextStep)
+      }
+      if isShortened {
+        notes.append(
+          "The full message was rejected. For the details, run: clusterctl incident list")
+      }
+      return
     }
     let health = notice.health?.message ?? ""
-    if notice.kind == .failed || health.isEmpty {
+    if notice.kind == .failed && reason != .pauseImposed || health.isEmpty {
       error = [notice.sentence, waitReason].filter { !$0.isEmpty }.joined(separator: "; ")
       status = health
     } else {
@@ -114,13 +129,34 @@ extension JobNotice {
     case .noSuccess: .noSuccess
     case .approvalWanted: .approvalWanted
     case .output: .output
+    case .cluster: .cluster
     default: .failed
     }
   }
 
   fileprivate var consolePath: String {
     if !execution.isEmpty { return "/executions/\(execution)" }
-    return job.isEmpty ? "/jobs" : "/jobs/\(job)"
+    if !job.isEmpty { return "/jobs/\(job)" }
+    return incident == nil ? "/jobs" : "/incidents"
+  }
+
+  /// Sentences that explain why the notification is sent now, and which ones will not follow.
+  fileprivate var incidentNotes: [String] {
+    var notes: [String] = []
+    if reminder, let since = incident?.startTime ?? health?.sinceTime {
+      notes.append("The problem began at \(Instant(seconds: since.seconds)).")
+    }
+    guard let incident, kind != .recovered else { return notes }
+    if incident.afterSilence { notes.append("A silence has ended, and the problem remains.") }
+    if incident.jobCount > 1 { notes.append("This incident affects \(incident.jobCount) jobs.") }
+    if incident.flapping {
+      notes.append(
+        """
+        The problem returned soon after a recovery. The next recovery is announced only after a \
+        day without the problem.
+        """)
+    }
+    return notes
   }
 
   fileprivate var foldingNote: String {

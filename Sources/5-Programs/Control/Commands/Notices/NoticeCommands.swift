@@ -65,12 +65,12 @@ struct NoticeList: WatchableCommand {
       if notice.reminder { kind += " (reminder)" }
       table.add([
         notice.time.map { TimeText.moment($0, now: now) } ?? "",
-        notice.job.isEmpty ? "(various)" : notice.job,
+        notice.finding?.id ?? (notice.job.isEmpty ? "(various)" : notice.job),
         notice.count > 1 ? "\(kind) ×\(notice.count)" : kind, notice.recipient,
         ChoiceText.name(notice.state)
           + (notice.shortened && notice.state != .rejected ? " (shortened)" : ""),
         "\(notice.tries)", notice.host,
-        notice.error.isEmpty ? notice.reason : notice.error,
+        notice.finding?.finding ?? (notice.error.isEmpty ? notice.reason : notice.error),
       ])
     }
     return table

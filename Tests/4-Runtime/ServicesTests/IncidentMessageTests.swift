@@ -1,0 +1,157 @@
+import Messages
+import Testing
+import Units
+
+@testable import Notices
+@testable import Services
+@testable import StateMachine
+
+/// Follows stored notifications to the text that their recipients read.
+struct IncidentMessageTests {
+  private func message(_ notices: [JobNotice], isShortened: Bool = false) -> NoticeMessage {
+    var seal = SealNoticesCommand(recipient: "ops@example.org")
+    seal.consoleURL = "https://console.example.org"
+    return NoticeMessage(
+      OutgoingNotices(id: "1", tries: 0, isShortened: isShortened, seal: seal, notices: notices),
+      zones: nil)
+  }
+
+  private func notice(_ kind: NotifyPolicy.Kind, _ job: String, in id: String, jobCount: UInt32 = 1)
+    -> JobNotice
+  {
+    JobNotice(kind: kind, job: job, incident: NoticeIncident(id: id, jobCount: jobCount))
+  }
+
+  private func outage(_ kind: NotifyPolicy.Kind, jobs: Int, affected: UInt32) -> [JobNotice] {
+    (1...jobs).map { notice(kind, "j\($0)", in: "hosts/db1", jobCount: affected) }
+  }
+
+  private func finding(_ kind: NotifyPolicy.Kind, _ id: String = "certificate/n1") -> JobNotice {
+    JobNotice(
+      kind: kind,
+      incident: NoticeIncident(id: id, finding: "expires in 12 days", nextStep: "renew it"))
+  }
+
+  private func fill(_ text: String, _ message: NoticeMessage) throws -> String {
+    try JSON(parsing: BodyTemplate("\"\(text)\"").body(of: message, secrets: [:])).text ?? ""
+  }
+
+  private func allForms(_ message: NoticeMessage) throws -> [String] {
+    [
+      MailForm.body(of: message), SlackForm.text(of: message), try fill("{{details}}", message),
+      String(decoding: WebhookForm.body(of: message, now: .epoch), as: UTF8.self),
+    ]
+  }
+
+  @Test func theSubjectNamesTheSharedCauseAndCountsItsJobs() {
+    let many = outage(.didNotStart, jobs: 8, affected: 8)
+    var reminders = many
+    for index in reminders.indices { reminders[index].reminder = true }
+    let cases: [([JobNotice], String)] = [
+      (outage(.didNotStart, jobs: 1, affected: 1), "j1 did not start (outage of host db1)"),
+      (outage(.didNotStart, jobs: 2, affected: 2), "Outage of host db1 (j1 and j2 did not start)"),
+      (outage(.didNotStart, jobs: 2, affected: 200), "Outage of host db1 (200 jobs affected)"),
+      (many + [finding(.cluster, "hosts/db1")], "Outage of host db1 (8 jobs affected)"),
+      (reminders, "Reminder: Outage of host db1 (8 jobs affected)"),
+      (many + outage(.recovered, jobs: 8, affected: 0), "Outage of host db1 (8 jobs recovered)"),
+      (
+        outage(.recovered, jobs: 7, affected: 1),
+        "Outage of host db1 (1 job affected, 7 jobs recovered)"
+      ),
+      (
+        [notice(.failed, "sync", in: "job/sync")] + many,
+        "9 notifications: outage of host db1 (8 jobs affected); sync failed"
+      ),
+      ([finding(.cluster)], "Cluster warning: certificate problem on n1: expires in 12 days"),
+      ([finding(.recovered)], "Resolved: certificate problem on n1"),
+      (
+        [finding(.recovered, "disk/n2"), finding(.cluster, "backup/")],
+        "2 notifications: backup problem; disk problem on n2 (resolved)"
+      ),
+    ]
+    for (notices, headline) in cases { #expect(message(notices).headline == headline) }
+  }
+
+  @Test func everyFormSaysHowToAcknowledgeAndSilenceUntilTheRecovery() throws {
+    let cases: [([JobNotice], String, String)] = [
+      ([notice(.failed, "sync", in: "job/sync")], "job/sync", "--job sync"),
+      (outage(.didNotStart, jobs: 8, affected: 8), "hosts/db1", "--host db1"),
+      ([finding(.cluster, "hosts/db1")], "hosts/db1", "--host db1"),
+      ([notice(.didNotStart, "a", in: "placement/rack = a1")], "'placement/rack = a1'", "--job a"),
+      ([notice(.didNotStart, "a", in: "hosts/o'hare")], "ID", "--host HOST"),
+    ]
+    for (notices, id, target) in cases {
+      for text in try allForms(message(notices)) {
+        #expect(text.contains("clusterctl incident acknowledge \(id) --note"))
+        #expect(text.contains("clusterctl silence create \(target) --for"))
+      }
+    }
+    for text in try allForms(message(outage(.recovered, jobs: 2, affected: 0))) {
+      #expect(!text.contains("clusterctl"))
+    }
+  }
+
+  @Test func aPagerResolvesExactlyWhatItTriggered() throws {
+    let notices = [
+      finding(.cluster), finding(.recovered), finding(.cluster, "disk/n1"),
+      notice(.failed, "a", in: "job/a"), notice(.recovered, "a", in: "hosts/db1"),
+    ]
+    let events = try notices.map { try fill("{{action}} {{key}}", message([$0])) }
+    #expect(
+      events == [
+        "trigger carillon-cluster/certificate/n1", "resolve carillon-cluster/certificate/n1",
+        "trigger carillon-cluster/disk/n1", "trigger carillon/a", "resolve carillon/a",
+      ])
+  }
+
+  @Test func aFindingGivesAdviceOnlyWhileItIsOpen() throws {
+    let fields = "{{kind}}|{{job}}|{{incident}}|{{error}}|{{next_step}}"
+    let open = message([finding(.cluster)])
+    #expect(try fill(fields, open) == "cluster||certificate/n1|expires in 12 days|renew it")
+    #expect(try fill("{{link}}", open) == "https://console.example.org/incidents")
+    #expect(
+      try fill(fields, message([finding(.recovered)]))
+        == "recovered||certificate/n1|expires in 12 days|")
+    #expect(
+      try fill(fields, message([finding(.cluster)], isShortened: true))
+        == "cluster||certificate/n1||")
+  }
+
+  @Test func aDigestGivesOneCountOfJobs() {
+    let growing = (1...4).map { notice(.didNotStart, "j\($0)", in: "hosts/db1", jobCount: $0) }
+    #expect(message(growing).notices.allSatisfy { $0.notes == ["This incident affects 4 jobs."] })
+  }
+
+  @Test func aLargeIncidentHidesNoOtherProblem() {
+    let digest = message(
+      outage(.didNotStart, jobs: 100, affected: 100) + [notice(.failed, "sync", in: "job/sync")])
+    #expect(MailForm.body(of: digest).contains("acknowledge job/sync"))
+    #expect(SlackForm.text(of: digest).hasSuffix("/jobs/sync|Open>\nand 90 more"))
+  }
+
+  @Test func aFailureSaysThatItIsFlappingAndHasPausedItsSchedule() {
+    var failure = notice(.failed, "sync", in: "job/sync")
+    failure.incident?.flapping = true
+    failure.health = JobHealth(state: .failing, reason: .lastRunFailed, subject: "nightly")
+    #expect(message([failure]).headline == "sync failed (flapping, schedule paused)")
+    let body = MailForm.body(of: message([failure]))
+    #expect(
+      body.contains("clusterctl schedule resume") && body.contains("a day without the problem"))
+  }
+
+  @Test func aProblemWithoutAFailedRunHasItsOwnSubjectAndExplanation() {
+    let cases: [(NotifyPolicy.Kind, JobHealth.Reason, String, String)] = [
+      (.didNotStart, .successMissing, "NO_RUN", "a did not run as scheduled"),
+      (.noSuccess, .successMissing, "CANCELLED", "a did not succeed as scheduled"),
+      (.noSuccess, .stopped, "JOB_DISABLED", "a remained stopped"),
+      (.failed, .pauseImposed, "FAILURE", "a remained paused"),
+      (.noSuccess, .workSkipped, "", "a kept skipping work"),
+    ]
+    for (kind, reason, detail, headline) in cases {
+      var stored = notice(kind, "a", in: "job/a")
+      stored.health = JobHealth(state: .stale, reason: reason, detail: detail)
+      let content = message([stored]).notices[0]
+      #expect(content.headline == headline && !content.error.isEmpty && !content.nextStep.isEmpty)
+    }
+  }
+}
