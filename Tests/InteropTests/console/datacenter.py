@@ -261,4 +261,6 @@ class Datacenter(RestCluster, Site):
             made[kind] = found[f"{kind}s"][0]["id"]
         made["freeze"] = self.post("/freezes", scope="SCHEDULES", note="a power test")["id"]
         self.post(f"/freezes/{made['freeze']}:unfreeze")
+        silence = {"job": "rotate-keys", "untilTime": next_week(), "note": "the HSM is on its way"}
+        made["silence"] = self.post("/silences", **silence)["id"]
         return made

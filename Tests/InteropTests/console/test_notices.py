@@ -1,9 +1,10 @@
-"""The settings, channels and backlog of notices."""
+"""The settings, channels and backlog of notifications, and incidents and silences."""
 
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from browser import ConsoleTest
+from datacenter import next_week
 from playwright.sync_api import expect
 
 
@@ -47,3 +48,21 @@ class Notices(ConsoleTest):
         self.is_told("Retrying undelivered")
         self.press("Discard…", "Discard")
         self.is_told("1 notification discarded")
+
+    def test_an_incident_is_acknowledged_and_its_job_silenced(self):
+        self.site.job("leaky", "complain.sh", notify={"to": ["plumber@example.org"]})
+        self.addCleanup(self.site.post, "/notices:discard", recipient="plumber@example.org")
+        self.addCleanup(self.site.ctl, "job", "delete", "leaky", "--yes")
+        self.site.enqueue("leaky", "FAILED", payload="dripping")
+        self.open("/incidents")
+        self.press("Acknowledge…", within=self.row("leaky"))
+        self.fill({"Note": "a seal is ordered"})
+        self.press("Acknowledge")
+        self.sees("Acknowledged", "a seal is ordered", within=self.row("leaky"))
+        self.press("Silence…", within=self.row("leaky"))
+        self.fill({"Until": next_week()[:16], "Note": "until it arrives"})
+        self.press("Silence")
+        self.open("/jobs/leaky")
+        self.sees("Silenced until", "until it arrives")
+        self.press("End silence…", "End silence")
+        self.assertFalse(self.site.get("/silences").get("silences"))

@@ -75,8 +75,10 @@ extension FormRow {
   }
 
   static func choices<Value: WireEnum>(for info: FieldInfo, _ value: any Path<[Value]>) -> FormRow {
-    lines(
-      for: info, value, syntax: "one of " + info.choices.map(\.word).joined(separator: ", "),
+    // Only a channel can subscribe to the cluster's own problems.
+    let words = info.choices.map(\.word).filter { info.path != "notify.on" || $0 != "cluster" }
+    return lines(
+      for: info, value, syntax: "one of " + words.joined(separator: ", "),
       text: { $0.typedWord },
       parse: { Value(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) })
   }

@@ -47,6 +47,7 @@ extension Page {
   func document(for visit: RequestContext, strip: HTML, modules: HTML, notice: String) -> HTML {
     var top = Link(segments: Array(visit.here.segments.prefix(1)))
     if [.pools, .holds].contains(top) { top = .queues }
+    if [.incidents, .silences].contains(top) { top = .notices }
     if top == .hosts { top = .workers }
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top

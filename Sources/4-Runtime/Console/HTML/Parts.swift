@@ -80,7 +80,8 @@ extension HTML {
   static func author(of pause: Pause?, bytes maximum: Int = 1_024) -> HTML {
     guard let pause else { return "" }
     let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(excerpt(pause.author))"
-    let when = HTML([who, time(pause.startTime)], separator: ", ")
+    let when = HTML(
+      [pause.permanent ? "permanently" : "", who, time(pause.startTime)], separator: ", ")
     return HTML([when, excerpt(pause.note, bytes: maximum)], separator: ": ")
   }
 }

@@ -145,6 +145,7 @@ struct FailingJobsTable {
         rights.button("Run failed parts again…", Link.execution(shown.id) / "requeue")
         + (job.deadLetters > 0 ? rights.button("Dismiss…", dismiss) : "")
     }
+    if let failing, !failing.subject.isEmpty { actions += failing.resumeButton(job, visit) }
     let resolved =
       job.lastSuccess == nil ? Badge.html("Unacknowledged", .quiet) : Badge.html("Recovered", .done)
     // The failed part of a flow says more than the message of its health.

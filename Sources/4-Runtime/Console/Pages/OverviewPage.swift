@@ -35,6 +35,8 @@ enum OverviewPage {
     var parts = Parts()
     let attention = try await parts.load("Job health") { try await FailingJobsTable(visit) }
     let alerts = try await parts.load("Alerts") { try await ClusterAlerts(visit) }
+    let findings =
+      try await parts.load("Incidents") { try await IncidentPages.findings(visit) } ?? ""
     let withAlerts =
       try await parts.load("Consumers") { try await ConsumerPages.withAlerts(visit) } ?? []
     let approvals =
@@ -62,7 +64,7 @@ enum OverviewPage {
     let verdict: String
     if let needy, !status.leader.isEmpty, !status.codedWarnings.contains(where: StatusStrip.shows) {
       verdict = needy
-    } else if !isClusterWell || visit.node.isStale {
+    } else if !isClusterWell || !findings.isEmpty || visit.node.isStale {
       verdict = clusterVerdict
     } else if approvals?.executions.isEmpty == false {
       verdict = "Executions are waiting for approval"
@@ -83,10 +85,13 @@ enum OverviewPage {
     return Page(
       verdict, refresh: summary.note == nil ? refresh : Page.slowRefresh,
       [
-        .heading(.text(verdict), actions: [FreezePages.button(visit)]),
+        .heading(
+          .text(verdict),
+          actions: [visit.button("Incidents", .incidents, for: .viewer), FreezePages.button(visit)]),
         HTML(down), .warnings(warnings.map(\.message)), parts.failures, summary.cutWarning,
         attention == nil ? "" : tiles(summary, isWhole ? status : nil),
-        ApprovalPages.section(approvals, visit), alerts?.html ?? "", attention?.html ?? "",
+        ApprovalPages.section(approvals, visit), findings, alerts?.html ?? "",
+        attention?.html ?? "",
         ConsumerPages.attention(withAlerts, visit), welcome(status, visit), recent ?? "",
       ])
   }

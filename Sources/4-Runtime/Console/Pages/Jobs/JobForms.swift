@@ -73,16 +73,17 @@ enum JobForms {
   }
 
   static func disable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Disable \(visit.name)", [.note], visit, back: .job(visit.name))
+    var form = Form("Disable \(visit.name)", [.note, .permanent], visit, back: .job(visit.name))
     form.about =
       """
       No executions start until the job is enabled again. Waiting executions stay queued, and \
       running executions continue.
       """
-    form.command = CLICommand("job disable", visit.name).option("note", form["note"])
+    form.command = CLICommand("job disable", visit.name).stopOptions(form.values)
     return form.submits("Disable", done: "Disabled \(visit.name).") { values in
       try await visit.perform(
-        Methods.JobService.disableJob, DisableJobRequest(job: visit.name, note: values.text("note"))
+        Methods.JobService.disableJob,
+        DisableJobRequest(job: visit.name, note: values.text("note"), permanent: values.isPermanent)
       )
     }
   }

@@ -4,6 +4,9 @@ import Messages
 extension JobHealth {
   var isUnhealthy: Bool { state != .healthy && state != .unspecified }
 
+  /// Whether the problem is a forgotten or imposed stop, which running the job would not fix.
+  var isStop: Bool { reason == .stopped || reason == .pauseImposed }
+
   var look: Badge.Look { state == .failing ? .failed : state == .healthy ? .done : .warning }
 
   var badge: HTML { state == .unspecified ? "" : Badge.html(state.word, look) }
@@ -31,6 +34,7 @@ extension JobHealth {
   ///
   /// - Parameter execution: the execution that the health refers to, if it is still stored.
   func actions(_ job: JobSummary, _ execution: Execution?, _ visit: RequestContext) -> HTML {
+    if isStop { return resumeButton(job, visit) }
     let rights = job.rights(visit)
     guard let execution, !execution.state.hasEnded else {
       return job.disabled ? "" : rights.button("Run…", job.link / "run")
@@ -42,6 +46,20 @@ extension JobHealth {
     guard execution.state == .running else { return WaitRemedy.button(execution, visit) }
     let cancel = (Link.execution(execution.id) / "cancel").with(Form.backName, visit.here.text)
     return execution.cancelling ? "" : rights.button("Cancel…", cancel)
+  }
+
+  func resumeButton(_ job: JobSummary, _ visit: RequestContext) -> HTML {
+    let (rights, schedule) = (job.rights(visit), Link.schedule(job.name, subject))
+    return switch detail {
+    case "JOB_DISABLED", "IMPORT": rights.post("Enable", job.link / "enable")
+    case "SCHEDULE_DISABLED": rights.button("Edit schedule…", schedule / "edit")
+    case "MODULE_DISABLED":
+      visit.over(module: subject).post("Enable module", Link.module(subject) / "enable")
+    case "QUEUE_PAUSED":
+      visit.over(queue: subject).post("Resume queue", Link.queue(subject) / "resume")
+    case "FROZEN": visit.overCluster.button("Unfreeze…", Link.freezes / subject / "unfreeze")
+    default: rights.post("Resume schedule", schedule / "resume")
+    }
   }
 }
 

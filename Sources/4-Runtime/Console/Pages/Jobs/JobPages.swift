@@ -34,6 +34,7 @@ enum JobPages {
       rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
       rights.button("Versions", job.link / "versions", for: .viewer),
       rights.button("Export", job.link / "export", for: .viewer),
+      IncidentPages.silenceButton(job: job.name, rights),
       job.isEnabled ? rights.button("Disable…", job.link / "disable") : "",
       rights.button("Delete…", job.link / "delete", for: .admin),
     ]
@@ -44,7 +45,9 @@ enum JobPages {
       job.name,
       [
         .heading(.text(job.name), about: about, actions: actions),
-        try await alerts(job, summary, visit), .warnings(job.warnings), statistics(job, summary),
+        try await alerts(job, summary, visit),
+        try await IncidentPages.callouts(job: job.name, visit),
+        .warnings(job.warnings), statistics(job, summary),
         .section("Command", job.commandBlock), StepsSection.html(job),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: scope)),
@@ -72,12 +75,13 @@ enum JobPages {
     if !job.isEnabled {
       callouts += .callout(
         .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
-        actions: visit.over(job).post("Enable", job.link / "enable"))
+        actions: visit.over(job).post("Enable", job.link / "enable")
+          + visit.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
     }
     guard let health = job.health, health.isUnhealthy else { return callouts }
     let execution = try await visit.executionIfStored(health.execution)
     // The heading already has Run, and the callout above has Enable.
-    let hasActions = job.isEnabled && execution?.state.hasEnded == false
+    let hasActions = job.isEnabled && (execution?.state.hasEnded == false || health.isStop)
     callouts += .callout(
       health.look,
       .line(

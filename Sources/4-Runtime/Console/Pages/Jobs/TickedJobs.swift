@@ -52,11 +52,12 @@ enum TickedJobs: String, CaseIterable {
     }
     let count = (fit.count == names.count ? "" : "\(fit.count) of ") + names.count.of("job")
     var form = Form(
-      "\(title) \(count)", self == .disable ? [promised, .note] : [promised], visit, back: .jobs)
+      "\(title) \(count)", self == .disable ? [promised, .note, .permanent] : [promised], visit,
+      back: .jobs)
     (form.about, form.preview) = (about, table.html)
     guard !fit.isEmpty else { return form }
     return form.submits("\(title) \(fit.count.of("job"))") { [fit] values in
-      try await perform(on: fit, note: values.text("note"), visit)
+      try await perform(on: fit, values, visit)
     }
   }
 
@@ -80,7 +81,8 @@ enum TickedJobs: String, CaseIterable {
 
   /// Applies the action to each job. A rejection for one job does not stop the others. A lost
   /// response does, and the user can then submit the same form again.
-  private func perform(on names: [String], note: String, _ visit: RequestContext) async throws
+  private func perform(on names: [String], _ values: FormValues, _ visit: RequestContext)
+    async throws
     -> Form.Outcome
   {
     var (refused, done) = (Table("refused", ["Job", .init("Reason", .wide)]), 0)
@@ -93,7 +95,8 @@ enum TickedJobs: String, CaseIterable {
           try await visit.perform(Methods.JobService.enableJob, EnableJobRequest(job: name))
         case .disable:
           try await visit.perform(
-            Methods.JobService.disableJob, DisableJobRequest(job: name, note: note))
+            Methods.JobService.disableJob,
+            DisableJobRequest(job: name, note: values.text("note"), permanent: values.isPermanent))
         }
         done += 1
       } catch let problem as HTTPProblem where TickedJobs.isRefusal(problem) {

@@ -17,17 +17,19 @@ enum ModuleForms {
   }
 
   static func disable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Disable module \(visit.name)", [.note], visit, back: .module(visit.name))
+    var form = Form(
+      "Disable module \(visit.name)", [.note, .permanent], visit, back: .module(visit.name))
     form.about =
       """
       The module's jobs stop starting. Running executions continue, and waiting executions stay \
       queued until the module is enabled again.
       """
-    form.command = CLICommand("module disable", visit.name).option("note", form["note"])
+    form.command = CLICommand("module disable", visit.name).stopOptions(form.values)
     return form.submits("Disable", done: "Disabled \(visit.name).") { values in
       try await visit.perform(
         Methods.ModuleService.disableModule,
-        DisableModuleRequest(module: visit.name, note: values.text("note")))
+        DisableModuleRequest(
+          module: visit.name, note: values.text("note"), permanent: values.isPermanent))
     }
   }
 

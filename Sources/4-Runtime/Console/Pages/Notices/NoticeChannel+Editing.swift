@@ -69,7 +69,7 @@ extension NoticeChannel: EditableResource {
         "on", \.on, "on", "Notification types",
         hint: """
           Enter one per line: failed, recovered, ran-too-long, did-not-start, worker-lost, \
-          no-success, approval-wanted or output.
+          no-success, approval-wanted, cluster or output. Leave empty for all except output.
           """,
         text: { $0.typedWord },
         parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }

@@ -6,6 +6,13 @@ import Units
 enum NoticeForms {
   static var settingsRows: [FormRow<NoticeSettings>] {
     let usual: [FormRow<NoticeSettings>] = [
+      FormRow<NoticeSettings>.lines(
+        "operators", \.operators, "operators", "Operators",
+        hint: """
+          Enter one email address or channel per line. They are notified of the cluster's own \
+          problems, and of jobs without recipients. Default: the channels for all jobs.
+          """, text: { $0 }, parse: { $0.trimmed }
+      ).repeated(clearedBy: "no-operators"),
       .text(
         "smtp_url", \.smtpUrl, "smtp", "SMTP server",
         hint: """
@@ -47,8 +54,8 @@ enum NoticeForms {
         "heartbeat_url", \.heartbeatUrl, "heartbeat-url", "Heartbeat URL",
         hint:
           """
-          The cluster requests this URL regularly while it is healthy, so that an external \
-          monitor can detect an outage.
+          The cluster requests this URL regularly while schedules can fire and alerts can be sent, \
+          so that an external monitor can detect an outage.
           """
       ),
       .text(
@@ -67,7 +74,7 @@ enum NoticeForms {
     form.about =
       """
       After you save, undelivered notifications are retried \
-      immediately.\(heartbeatStatus(stored))
+      immediately. \(stored.heartbeatStatus)
       """
     form.version = stored.version
     form.command = command(changing: stored, form.values)
@@ -81,14 +88,6 @@ enum NoticeForms {
           expectedVersion: values.version))
       return .done("Saved.", at: .notices)
     }
-  }
-
-  private static func heartbeatStatus(_ settings: NoticeSettings) -> HTML {
-    let failure: HTML = " The last heartbeat failed: \(settings.heartbeatError)."
-    let success: HTML = " Last successful heartbeat: \(HTML.time(settings.heartbeatSuccessTime))."
-    return """
-      \(if: !settings.heartbeatError.isEmpty, failure)\(if: settings.heartbeatSuccessTime != nil, success)
-      """
   }
 
   /// Returns the equivalent command, which adds and removes hosts individually and reads
@@ -149,7 +148,7 @@ enum NoticeForms {
     "recipient", "Recipient", hint: "An email address or the name of a channel."
   ).required
 
-  private static func storedSettings(_ visit: RequestContext) async throws -> NoticeSettings {
+  static func storedSettings(_ visit: RequestContext) async throws -> NoticeSettings {
     try await visit.read(Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
   }
 }

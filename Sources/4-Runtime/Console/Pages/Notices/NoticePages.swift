@@ -93,6 +93,21 @@ enum NoticePages {
       ])
   }
 
+  /// Returns who is notified of the cluster's own problems, and the state of the heartbeat. Only admins
+  /// may read these settings.
+  static func oversight(_ visit: RequestContext) async throws -> HTML {
+    guard visit.overCluster.may(.admin) else { return "" }
+    let settings = try await NoticeForms.storedSettings(visit)
+    let list: ListNoticeChannelsResponse = try await visit.read(
+      Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: 1_000))
+    return .section(
+      "Cluster monitoring", aside: button("Settings…", .notices / "-" / "settings", visit),
+      .facts([
+        ("Operators", .text(settings.operatorsText(channels: list.channels))),
+        ("Heartbeat", settings.heartbeatStatus),
+      ]))
+  }
+
   private static func table(_ notices: [JobNotice]) -> Table {
     var table = Table(
       "notices",
@@ -110,16 +125,19 @@ enum NoticePages {
         case .discarded, .superseded: .quiet
         default: notice.isHeldUp ? .warning : .waiting
         }
+      let subject: HTML =
+        notice.finding.map { .link($0.id, .incidents) }
+        ?? (notice.job.isEmpty ? .muted("multiple") : .link(notice.job, .job(notice.job)))
+      let error = notice.finding?.finding ?? notice.error
       table.add(
         notice.id,
         [
           .time(notice.time),
-          notice.job.isEmpty ? .muted("multiple") : .link(notice.job, .job(notice.job)),
+          subject,
           .text(notice.count > 1 ? "\(kind) ×\(notice.count)" : kind), .execution(notice.execution),
           .excerpt(notice.host, bytes: 60),
           .excerpt(
-            notice.error.isEmpty
-              ? DisplayName.reason(notice.reason) : DisplayName.error(notice.error)),
+            error.isEmpty ? DisplayName.of(notice.reason) : DisplayName.error(error)),
           recipient(notice.recipient),
           Badge.html(DisplayName.of(notice.state.word) + (isShort ? " (shortened)" : ""), look),
         ])
@@ -152,9 +170,10 @@ enum NoticePages {
     .link(name, Link.notices.with("to", name))
   }
 
-  private static func tabs(_ current: Link) -> HTML {
+  static func tabs(_ current: Link) -> HTML {
     let all: [(HTML, Link)] = [
-      ("All", .notices), ("Undelivered", undelivered), ("Channels", .noticeChannels),
+      ("All", .notices), ("Undelivered", undelivered), ("Incidents", .incidents),
+      ("Silences", .silences), ("Channels", .noticeChannels),
     ]
     return .tabs("Notifications", all.map { ($0, $1, $1 == current) })
   }
@@ -168,5 +187,31 @@ enum NoticePages {
 
   private static func button(_ label: String, _ target: Link, _ visit: RequestContext) -> HTML {
     visit.overCluster.button(label, target, for: .admin)
+  }
+}
+
+extension NoticeSettings {
+  func operatorsText(channels: [NoticeChannel]) -> String {
+    guard operators.isEmpty else {
+      let subscribed = channels.filter { $0.allJobs && $0.on.contains(.cluster) }.map(\.name)
+      return Set(operators + subscribed).sorted().joined(separator: ", ")
+    }
+    let defaults = channels.filter(\.allJobs).map(\.name).joined(separator: ", ")
+    return defaults.isEmpty
+      ? "None, so nobody is notified of the cluster's own problems."
+      : "\(defaults) (subscribed to all jobs)"
+  }
+
+  var heartbeatStatus: HTML {
+    guard !heartbeatTarget.isEmpty else {
+      return "No heartbeat is set up, so an outage of the whole cluster would go unreported."
+    }
+    let last: HTML =
+      heartbeatSuccessTime.map { "Last successful heartbeat: \(HTML.time($0))." }
+      ?? "No heartbeat has been delivered yet."
+    if !heartbeatWithheldReason.isEmpty {
+      return "<b>The heartbeat is withheld because \(heartbeatWithheldReason).</b> \(last)"
+    }
+    return heartbeatError.isEmpty ? last : "The last heartbeat failed: \(heartbeatError). \(last)"
   }
 }

@@ -69,7 +69,7 @@ enum FreezePages {
         "until_time", "Until", .moment, hint: "Leave empty to freeze until someone ends the freeze."
       )
       .suggesting("morning"),
-      .note, Field("scope", "Scope", .choice(scopes), "EVERYTHING"),
+      .permanent, .note, Field("scope", "Scope", .choice(scopes), "EVERYTHING"),
       Field(
         "filter", "Filter",
         hint: """
@@ -82,7 +82,7 @@ enum FreezePages {
       No executions start during a freeze, and scheduled runs are skipped and recorded. Running \
       executions continue, and new ones wait. \(HTML.link("View freeze history", .freezes))
       """
-    let end = (try? form.values.moment("until_time")) ?? nil
+    let end = try? form.values.stopEnd()
     let wait = end.map { $0 - visit.now }
     form.preview =
       wait.map {
@@ -92,6 +92,7 @@ enum FreezePages {
     form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option(
       "note", form["note"]
     )
+    .flag("permanent", if: form.values.isPermanent)
     .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
     .option("filter", form["filter"])
     return form.submits("Freeze", done: "") { values in
@@ -99,7 +100,7 @@ enum FreezePages {
         Methods.QueueService.freeze,
         FreezeRequest(
           scope: values.choice("scope"), filter: values.text("filter"), note: values.text("note"),
-          untilTime: try values.moment("until_time")))
+          untilTime: try values.stopEnd(), permanent: values.isPermanent))
     }
   }
 

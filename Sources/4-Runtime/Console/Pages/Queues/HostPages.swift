@@ -83,8 +83,12 @@ enum HostPages {
       [
         .heading(
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
-          actions: [forgetButton(host, visit)]),
-        "<p>\(HTML.line(state(of: host), reason(of: host)))</p>", facts,
+          actions: [
+            IncidentPages.silenceButton(host: host.name, visit.overCluster),
+            forgetButton(host, visit),
+          ]),
+        "<p>\(HTML.line(state(of: host), reason(of: host)))</p>",
+        try await IncidentPages.callouts(host: host.name, visit), facts,
         .section("Workers", workers.workers.isEmpty ? "" : workerTable.html(ifEmpty: "")),
         .section(
           "Running executions", aside: more(running, .executions(where: term, "state = RUNNING")),

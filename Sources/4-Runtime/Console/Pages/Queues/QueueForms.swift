@@ -37,19 +37,19 @@ enum QueueForms {
     )
     .suggesting("morning")
     var form = Form(
-      "Pause queue \(visit.name)", [.note, until], visit, back: .queue(visit.name))
+      "Pause queue \(visit.name)", [.note, until, .permanent], visit, back: .queue(visit.name))
     form.about =
       """
       No executions start until the queue is resumed. The queue still accepts new executions, \
       and running executions continue.
       """
-    form.command = CLICommand("queue pause", visit.name).option("note", form["note"]).option(
-      "until", form.values.stamp("until_time"))
+    form.command = CLICommand("queue pause", visit.name).stopOptions(form.values)
     return form.submits("Pause", done: "Paused queue \(visit.name).") { values in
       try await visit.perform(
         Methods.QueueService.pauseQueue,
         PauseQueueRequest(
-          queue: visit.name, note: values.text("note"), untilTime: try values.moment("until_time")))
+          queue: visit.name, note: values.text("note"), untilTime: try values.stopEnd(),
+          permanent: values.isPermanent))
     }
   }
 

@@ -148,6 +148,8 @@ enum QueuePages {
   private static func pauseButton(_ queue: Queue, _ visit: RequestContext) -> HTML {
     let (link, visit) = (Link.queue(queue.name), visit.over(queue: queue.name))
     return queue.pause == nil
-      ? visit.button("Pause…", link / "pause") : visit.post("Resume", link / "resume")
+      ? visit.button("Pause…", link / "pause")
+      : visit.post("Resume", link / "resume")
+        + visit.permanenceButton(queue.pause, form: link / "pause")
   }
 }

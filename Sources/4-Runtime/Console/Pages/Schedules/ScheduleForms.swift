@@ -14,16 +14,15 @@ enum ScheduleForms {
       hint: "Leave empty to pause until someone resumes the schedule."
     )
     .suggesting("morning")
-    var form = form("Pause", [.note, until], visit)
+    var form = form("Pause", [.note, until, .permanent], visit)
     form.about = "The schedule starts no runs until it is resumed. Its active executions continue."
-    form.command = CLICommand("schedule pause", visit.schedulePath).option("note", form["note"])
-      .option("until", form.values.stamp("until_time"))
+    form.command = CLICommand("schedule pause", visit.schedulePath).stopOptions(form.values)
     return form.submits("Pause", done: "Paused \(visit.schedulePath).") { values in
       try await visit.perform(
         Methods.ScheduleService.pauseSchedule,
         PauseScheduleRequest(
           schedule: visit.schedulePath, note: values.text("note"),
-          untilTime: try values.moment("until_time")))
+          untilTime: try values.stopEnd(), permanent: values.isPermanent))
     }
   }
 

@@ -66,7 +66,10 @@ enum SchedulePage {
           actions: actions),
         .callout(
           .paused, schedule.standstill,
-          actions: schedule.pause == nil ? "" : SchedulesPage.pauseButton(schedule, visit)),
+          actions: schedule.pause == nil
+            ? ""
+            : SchedulesPage.pauseButton(schedule, visit)
+              + visit.permanenceButton(schedule.pause, form: schedule.link / "pause")),
         .warnings(schedule.warnings), strip(past, coming),
         .section(
           "History", aside: .link("View all executions", runs),

@@ -36,7 +36,8 @@ enum TickedSchedules {
     }
     let verb = pauses ? "Pause" : "Resume"
     var form = Form(
-      "\(verb) \(affected.count.of("schedule"))", pauses ? [.note] : [], visit, back: .schedules)
+      "\(verb) \(affected.count.of("schedule"))", pauses ? [.note, .permanent] : [], visit,
+      back: .schedules)
     form.about =
       pauses
       ? "These schedules start no runs until they are resumed. Their active executions continue."
@@ -50,7 +51,8 @@ enum TickedSchedules {
         if pauses {
           try await visit.perform(
             Methods.ScheduleService.pauseSchedule,
-            PauseScheduleRequest(schedule: path, note: values.text("note")))
+            PauseScheduleRequest(
+              schedule: path, note: values.text("note"), permanent: values.isPermanent))
         } else {
           try await visit.perform(
             Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: path))

@@ -1,0 +1,59 @@
+import Messages
+import Units
+
+/// Acknowledges incidents, and creates and ends silences.
+enum IncidentForms {
+  private static let note = Field("note", "Note", hint: "Tell others what is being done.")
+
+  static func acknowledge(_ visit: RequestContext) async throws -> Form {
+    let (id, isUndo) = (visit.input["incident"], visit.input["undo"] == "true")
+    let verb = isUndo ? "Resume reminders" : "Acknowledge"
+    var form = Form(
+      "\(verb)\(isUndo ? " of" : "") incident \(id)", isUndo ? [] : [note], visit, back: .incidents)
+    form.about =
+      isUndo
+      ? "The acknowledgement is withdrawn, and all recipients are reminded of the incident again."
+      : "Reminders stop for all recipients. A new cause and the incident's end are still announced."
+    form.command = CLICommand("incident acknowledge", id).option("note", form["note"])
+      .flag("undo", if: isUndo)
+    return form.submits(verb, done: isUndo ? "Reminders resumed." : "Incident acknowledged.") {
+      values in
+      try await visit.perform(
+        Methods.NoticeService.acknowledgeIncident,
+        AcknowledgeIncidentRequest(incident: id, note: values.text("note"), undo: isUndo))
+    }
+  }
+
+  static func silence(_ visit: RequestContext) async throws -> Form {
+    let fields = [
+      Field("job", "Job", hint: "Enter either a job or a host."),
+      Field("host", "Host", hint: "Also silences the problems that jobs have on this host."),
+      Field("until_time", "Until", .moment).suggesting("morning").required, note,
+    ]
+    var form = Form("Silence a job or host", fields, visit, back: .silences)
+    form.about = """
+      Jobs keep running, but no alerts are sent. Problems that remain when the silence ends are \
+      reported then. This replaces any earlier silence of the job or host.
+      """
+    form.command = CLICommand("silence create").option("job", form.values.text("job"))
+      .option("host", form.values.text("host")).option("until", form.values.stamp("until_time"))
+      .option("note", form["note"])
+    return form.submits("Silence", done: "Alerts are silenced.") { values in
+      let silence = Silence(
+        job: values.text("job"), host: values.text("host"),
+        untilTime: try values.moment("until_time"), note: values.text("note"))
+      try await visit.perform(
+        Methods.NoticeService.createSilence, CreateSilenceRequest(silence: silence))
+    }
+  }
+
+  static func endSilence(_ visit: RequestContext) async throws -> Form {
+    var form = Form("End silence", [], visit, back: .silences)
+    form.about = "Alerts are sent again, including those about the problems that remain."
+    form.command = CLICommand("silence end", visit.name)
+    return form.submits("End silence", done: "The silence has ended.") { _ in
+      try await visit.perform(
+        Methods.NoticeService.deleteSilence, DeleteSilenceRequest(silence: visit.name))
+    }
+  }
+}
