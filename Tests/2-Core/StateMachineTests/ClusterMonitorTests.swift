@@ -83,6 +83,23 @@ import Units
     #expect(site.open.isEmpty)
   }
 
+  @Test func anExpiredTokenIsReportedUntilItIsRevoked() throws {
+    var site = Site()
+    let enable = EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann"))
+    site.node.send(.enableAccess, enable, principal: "anonymous")
+    let request = CreateTokenRequest(
+      token: Token(principal: "ci"), lifetime: .hours(48), secretHash: SingleNode.hash("ci"))
+    let created = site.node.send(.createToken, request).message(CreateTokenResponse.self)
+    let id = try #require(created?.token?.id)
+    site.see([], rounds: 1)
+    site.node.tick(after: .hours(20 * 24))
+    site.see([], rounds: 2)
+    #expect(site.open.contains("tokens/\(id)"))
+    site.node.send(.revokeToken, RevokeTokenRequest(token: id))
+    site.see([], rounds: 1)
+    #expect(!site.open.contains("tokens/\(id)"))
+  }
+
   @Test func oneCheckCannotCrowdOutAnother() {
     var site = Site()
     let tokens = (0..<60).map { ClusterFinding(check: "tokens", subject: "\($0)") }

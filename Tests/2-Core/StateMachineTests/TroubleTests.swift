@@ -155,7 +155,7 @@ import Units
 
   @Test(arguments: [
     NotifyPolicy(to: ["a@b\r\nBcc: c"]), NotifyPolicy(to: ["A <a@b>"]), NotifyPolicy(to: [""]),
-    NotifyPolicy(to: ["a@b,c@d"]), NotifyPolicy(on: [.noSuccess]), NotifyPolicy(startWithin: .zero),
+    NotifyPolicy(to: ["a@b,c@d"]), NotifyPolicy(startWithin: .zero),
     NotifyPolicy(on: [.cluster]), NotifyPolicy(afterFailures: 10_001),
     NotifyPolicy(remindEvery: .hours(1), once: true),
   ])

@@ -12,13 +12,16 @@ private struct WatchedNode {
   var scheduler = Scheduler()
   var watchdog = Watchdog()
   var verdicts = 0
+  /// A schedule whose commands are lost, as if the scheduler had a bug.
+  var broken = RecordID.none
   let midnight: Instant
 
   init(
+    version: UInt32 = StateMachine.newestVersion,
     notify: (inout NotifyPolicy) -> Void = { _ in },
     schedule change: (inout Schedule, Instant) -> Void = { _, _ in }
   ) {
-    var node = SingleNode.notifying()
+    var node = SingleNode.notifying(version: version)
     let midnight = Instant(seconds: (node.clock.seconds / 86_400 + 1) * 86_400)
     node.clock = midnight + .minutes(10)
     var policy = NotifyPolicy(to: [SingleNode.ops])
@@ -48,9 +51,10 @@ private struct WatchedNode {
     }
   }
 
-  private mutating func schedule(fires: Bool) {
+  mutating func schedule(fires: Bool) {
     for _ in 0..<10 {
       let commands = scheduler.decide(about: node.machine, now: node.clock, fires: fires).commands
+        .filter { $0.header.kind != .fire || FireCommand($0.body[...])?.schedule != broken }
       if commands.isEmpty { return }
       _ = node.apply(commands)
     }
@@ -60,6 +64,14 @@ private struct WatchedNode {
     guard let command = watchdog.examine(node.machine, at: node.clock) else { return }
     _ = node.apply([command])
     verdicts += 1
+  }
+
+  /// Adds the schedule `a/other`.
+  mutating func addSchedule(_ expression: String) {
+    var other = Schedule(name: "other", job: "a")
+    other.timing = .cron(expression)
+    let created = node.send(.createSchedule, CreateScheduleRequest(schedule: other))
+    #expect(created.isSuccess)
   }
 
   mutating func changeLeader() throws {
@@ -87,6 +99,10 @@ private struct WatchedNode {
     var reader = HealthReader(at: node.clock)
     return reader.problems(of: node.machine.jobs.order[0], in: node.machine)
       .filter { $0.reason != .paused }
+  }
+
+  var verdict: WatchdogVerdict {
+    node.machine.noticeState.watchdog[node.machine.allSchedules[0].job].verdict
   }
 
   var reasons: [JobHealth.Reason] { problems.map(\.reason) }
@@ -154,18 +170,122 @@ private struct WatchedNode {
     #expect(leader.problems.map(\.since) == [leader.midnight + .hours(4)])
   }
 
-  @Test(arguments: [false, true]) func editDoesNotHideAnOwedRun(wasSeen: Bool) throws {
-    var leader = WatchedNode()
-    leader.examine()
+  /// No leader sees the job between the scheduled time and the edit.
+  @Test(arguments: ["timing", "job", "pause"], [false, true])
+  func editDoesNotHideAnOwedRun(edit: String, wasCancelled: Bool) throws {
+    var leader = WatchedNode(schedule: { schedule, _ in schedule.timing = .cron("0 1 * * *") })
+    leader.schedule(fires: true)
     leader.node.clock = leader.midnight + .minutes(65)
-    if wasSeen { leader.examine() }
-    leader.node.send(
-      .updateJob,
-      UpdateJobRequest(job: Job(name: "a", schedule: "0 23 * * *"), updateMask: ["schedule"]))
-    leader.examine()
+    if wasCancelled {
+      leader.schedule(fires: true)
+      leader.node.cancel(leader.node.machine.allSchedules[0].lastExecution)
+    }
+    switch edit {
+    case "timing": leader.node.edit("a", "schedule") { $0.schedule = "0 23 * * *" }
+    case "job": leader.node.edit("a", "timeouts") { $0.timeouts = Timeouts(attempt: .hours(9)) }
+    default:
+      _ = leader.stop(.schedulePaused)
+      leader.node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
+    }
     try leader.changeLeader()
-    leader.run(hours: 1)
-    #expect(leader.reasons == [.successMissing] && !leader.node.machine.hasUnexplainedMisses)
+    leader.run(hours: 1, fires: false)
+    #expect(leader.problems.map(\.detail) == [wasCancelled ? "CANCELLED" : "NO_RUN"])
+  }
+
+  @Test func workingScheduleDoesNotHideASilentOne() throws {
+    var leader = WatchedNode()
+    leader.addSchedule("15 2 * * *")
+    leader.broken = leader.node.machine.allSchedules[1].id
+    leader.run(hours: 4)
+    #expect(
+      leader.problems.map(\.subject) == ["other"] && !leader.node.machine.hasUnexplainedMisses)
+    leader.node.send(.triggerSchedule, TriggerScheduleRequest(schedule: "a/other"))
+    try leader.changeLeader()
+    leader.run(hours: 2)
+    #expect(leader.verdict == WatchdogVerdict())
+  }
+
+  @Test func pauseDoesNotInheritTheAgeOfAnotherPause() {
+    var leader = WatchedNode()
+    leader.addSchedule("0 0 29 2 *")
+    _ = leader.stop(.schedulePaused)
+    leader.run(hours: 200, step: .hours(200))
+    leader.node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a/other"))
+    leader.node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
+    leader.examine()
+    #expect(leader.reasons == [])
+  }
+
+  /// The job's only run is scheduled for 01:00. `quiet` is the number of hours without a verdict.
+  @Test(
+    arguments: [
+      ("approval", 168, "UNFINISHED"), ("retries", 24, "UNFINISHED"), ("window", 36, "UNFINISHED"),
+      ("cancelled", 0, "CANCELLED"),
+    ] as [(String, Int64, String)])
+  func runIsOverdueAfterItsOwnDeadline(fate: String, quiet: Int64, status: String) {
+    var leader = WatchedNode(schedule: { $0.timing = .atTime($1 + .hours(1)) })
+    leader.node.edit("a", "retry", "approval") {
+      $0.retry = RetryPolicy(retries: 50)
+      if fate == "approval" { $0.approval = Approval(expiresAfter: .hours(500)) }
+    }
+    if fate == "window" {
+      let queue = Queue(
+        name: "default", windows: [ExclusionWindow(cron: "30 0 * * *", span: .hours(7))])
+      leader.node.send(.updateQueue, UpdateQueueRequest(queue: queue, updateMask: ["windows"]))
+    }
+    leader.node.clock = leader.midnight + .hours(1)
+    leader.schedule(fires: true)
+    if fate == "cancelled" { leader.node.cancel(leader.node.machine.allSchedules[0].lastExecution) }
+    leader.run(hours: quiet, step: .hours(4), succeeds: false)
+    #expect(leader.verdicts == 0)
+    leader.run(hours: 4, step: .hours(1), succeeds: false)
+    #expect(leader.verdict.owed?.status.rawValue == status && leader.verdicts == 1)
+  }
+
+  @Test(arguments: ["schedules", "disabled", "rewind", "upgrade"])
+  func changeIsNoAlarmAndLaterRunsAreWatched(change: String) throws {
+    var leader = WatchedNode(version: change == "upgrade" ? 10 : StateMachine.newestVersion)
+    if change == "schedules" { leader.addSchedule("25 */2 * * *") }
+    if change == "disabled" { _ = leader.stop(.jobDisabled) }
+    leader.run(hours: 6, fires: change != "upgrade")
+    switch change {
+    case "disabled": leader.node.send(.enableJob, EnableJobRequest(job: "a"))
+    case "upgrade": leader.node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    case "rewind":
+      leader.node.clock = leader.node.clock + .hours(720)
+      leader.run(hours: 1)
+      try leader.node.rewind(by: .hours(721))
+    default: break
+    }
+    for minutes: Int64 in [1, 2] {
+      leader.node.tick(after: .minutes(minutes))
+      leader.examine()
+    }
+    #expect(leader.verdict == WatchdogVerdict())
+    leader.run(hours: 2, fires: false)
+    #expect(leader.verdict.owed?.status == .noRun)
+  }
+
+  @Test(arguments: [("IMPORT", 1), ("MODULE_DISABLED", 169)] as [(String, Int64)])
+  func jobThatIsOutOfServiceIsReported(detail: String, hours: Int64) {
+    var leader = WatchedNode(schedule: { $0.timing = .atTime($1 + .hours(1_000)) })
+    leader.node.deploy(files: "v1")
+    _ = leader.node.job("b") {
+      ($0.notify, $0.schedule) = (NotifyPolicy(to: [SingleNode.ops]), "0 1 * * *")
+      if detail == "IMPORT" {
+        ($0.enabled, $0.importRecord) = (false, "@job=1 @replaces=old")
+      } else {
+        $0.module = "m"
+      }
+    }
+    leader.node.send(.disableModule, DisableModuleRequest(module: "m"))
+    leader.run(hours: hours, step: .hours(hours))
+    #expect(leader.node.listedNotices().map(\.reason) == [detail])
+  }
+
+  @Test(arguments: [10, 11] as [UInt32]) func noSuccessNeedsNoLimitFromVersion11(version: UInt32) {
+    var node = SingleNode(version: version)
+    #expect(node.job("a", notify: NotifyPolicy(on: [.noSuccess])).isSuccess == (version == 11))
   }
 
   @Test func longRunAfterAnOutageIsNoAlarmAndAHungRunIsOneProblem() {

@@ -8,7 +8,7 @@ public struct Watchdog: Sendable {
   /// How far the search for a schedule's first unexcused time has come.
   private struct Position: Sendable {
     var schedule: RecordID
-    var revisions: [WatchedJob.Revision]
+    var revision: (number: UInt64, time: Instant)
     var time = Instant.epoch
     var isExcused = true
   }
@@ -33,8 +33,8 @@ public struct Watchdog: Sendable {
   private var memos: [RecordID: Memo] = [:]
   private var earlier: [RecordID: Memo] = [:]
   private var work = 0
-  /// When any schedule last created a run, according to this pass and the previous one.
-  private var lastFired: (current: Instant, previous: Instant?) = (.epoch, nil)
+  /// When any schedule last created or skipped a run, according to this pass and the previous one.
+  private var lastActivity: (current: Instant, previous: Instant?) = (.epoch, nil)
   private var zoneData = ZoneState()
   private var bundle: ZoneBundle?
   private var zones: [String: Zone] = [:]
@@ -58,7 +58,7 @@ public struct Watchdog: Sendable {
     while work < Self.maxWork {
       guard let id = machine.jobID(after: cursor) else {
         (cursor, earlier, memos) = (.none, memos, [:])
-        lastFired = (.epoch, lastFired.current)
+        lastActivity = (.epoch, lastActivity.current)
         break
       }
       (cursor, work) = (id, work + 1)
@@ -83,7 +83,9 @@ public struct Watchdog: Sendable {
     memo.examined = now
 
     var stop = oldestStop(of: job)
-    if let known = job.verdict.stop, let found = stop, known.kind == found.kind {
+    if let known = job.verdict.stop, let found = stop, known.kind == found.kind,
+      known.subject == found.subject
+    {
       stop?.since = min(known.since, found.since)
     }
     if let period = job.successPeriod, !job.duties.isEmpty {
@@ -111,27 +113,34 @@ public struct Watchdog: Sendable {
     of job: WatchedJob, _ memo: inout Memo, at now: Instant, _ verdict: inout WatchdogVerdict
   ) {
     var (kept, derived) = (job.verdict.owed.map { [$0] } ?? [], [WatchdogVerdict.OwedRun]())
-    var known = memo.positions[...]
+    var (known, settled) = (memo.positions[...], [String: Instant]())
     memo.positions = []
     for duty in job.duties {
       guard let schedule = duty.schedule else { continue }
-      lastFired.current = max(lastFired.current, schedule.lastFired)
-      var position = Position(schedule: schedule.id, revisions: duty.revisions)
+      lastActivity.current = max(lastActivity.current, duty.lastActivity)
+      var position = Position(schedule: schedule.id, revision: (schedule.number, duty.edited))
       known = known.drop { $0.schedule < schedule.id }
       if let old = known.first, old.schedule == schedule.id {
-        if old.revisions == duty.revisions {
+        if old.revision == position.revision {
           position = old
-        } else if wasOwed(old, beforeEditOf: duty, examined: memo.examined) {
+        } else if !old.isExcused, old.time <= memo.examined - schedule.lateness {
           kept.append(.init(time: old.time, schedule: schedule.name))
         }
       }
-      advance(&position, of: duty, past: job.settled, at: now)
+      advance(&position, of: duty, at: now)
       memo.positions.append(position)
       if !position.isExcused, position.time <= now {
         derived.append(.init(time: position.time, schedule: schedule.name))
       }
+      // A run that was created before an edit must still finish.
+      if let run = duty.unsettledRun, run <= min(duty.edited, now),
+        read(duty, { $0.excuse(for: run) }) == nil
+      {
+        derived.append(.init(time: run, schedule: schedule.name))
+      }
+      settled[schedule.name] = duty.settled
     }
-    kept.removeAll { $0.time <= job.settled || $0.time > now }
+    kept.removeAll { $0.time <= settled[$0.schedule] ?? job.settled || $0.time > now }
     guard var owed = (kept + derived).min(by: { $0.time < $1.time }),
       let duty = job.duties.first(where: { $0.schedule?.name == owed.schedule })
         ?? job.duties.first,
@@ -145,51 +154,36 @@ public struct Watchdog: Sendable {
       if now > seen, now - seen >= min(schedule.lateness, .minutes(1)) { owed.status = status }
     }
     if owed.status != .pending || !kept.isEmpty { verdict.owed = owed }
-    guard owed.status == .noRun, !derived.isEmpty, !job.hasReportedMisses, schedule.problem.isEmpty
+    guard owed.status == .noRun, !derived.isEmpty, schedule.problem.isEmpty
     else { return }
     verdict.blamesScheduler =
-      lastFired.previous.map { max($0, lastFired.current) < owed.time }
+      lastActivity.previous.map { max($0, lastActivity.current) < owed.time }
       ?? job.verdict.blamesScheduler
   }
 
-  /// Moves a position to the first unexcused time after `settled`. The search ends at the first time
+  /// Moves a position to the first unexcused, unsettled time. The search ends at the first time
   /// in the future, whose excuse may still be withdrawn. A long search continues in the next pass.
   private mutating func advance(
-    _ position: inout Position, of duty: WatchedJob.Duty, past settled: Instant, at now: Instant
+    _ position: inout Position, of duty: WatchedJob.Duty, at now: Instant
   ) {
-    guard position.time <= max(now, settled) else { return }
-    let start = duty.revisions.reduce(max(settled, horizon)) { max($0, $1.time) }
+    let start = max(duty.settled, duty.validSince, horizon)
+    guard position.time <= max(now, start) else { return }
+    // All the schedules of a job are examined in one slice, so they share its budget.
+    let budget = Self.maxWork - work
     read(duty) { table in
       if position.time <= start {
         let skipped = position.time == .epoch ? table.lastSkipped() : .epoch
         position.time = table.first(after: max(start, skipped))
       }
+      // The first step is always taken, so that every search makes progress.
+      var limit = Int.max
       while position.time != .distantFuture {
         let excuse = table.excuse(for: position.time)
         position.isExcused = excuse != nil
-        guard let excuse, position.time <= now, table.work < Self.maxWork else { break }
+        guard let excuse, position.time <= now, table.work < limit else { break }
+        limit = budget
         position.time = table.first(after: min(excuse, now))
       }
-    }
-  }
-
-  /// Returns whether the time that was expected before an edit had already come at the edit.
-  private mutating func wasOwed(
-    _ old: Position, beforeEditOf duty: WatchedJob.Duty, examined: Instant
-  ) -> Bool {
-    guard !old.isExcused, old.time != .distantFuture else { return false }
-    let late = old.time + (duty.schedule?.lateness ?? .zero)
-    if late <= examined { return true }
-    // Two edits since the last pass may have been a pause and its end.
-    let edits = zip(old.revisions, duty.revisions).filter { $0 != $1 }
-    guard edits.allSatisfy({ $1.number == $0.number + 1 }), let edit = edits.map(\.1.time).min(),
-      edit > old.time
-    else { return false }
-    return read(duty) { table in
-      guard table.excuse(for: old.time) == nil else { return false }
-      // A stop or a new timing may have overtaken a run that was about to be created.
-      return edit >= late
-        || duty.stops.isEmpty && duty.skips == nil && old.revisions.last == duty.revisions.last
     }
   }
 
@@ -198,6 +192,8 @@ public struct Watchdog: Sendable {
     of time: Instant, _ job: WatchedJob, _ duty: WatchedJob.Duty, at now: Instant
   ) -> WatchdogVerdict.Status {
     let grace = job.startLimit + (duty.schedule.map { $0.lateness + $0.jitter } ?? .zero)
+    // Only runs of other schedules have ended since, and they do not move the deadline.
+    if time <= job.settled { return now >= time + grace ? .noRun : .pending }
     let cancellations = job.cancellations.filter { $0 >= time }
     let isPatient = cancellations.count < Self.maxCancellations
     guard let run = job.liveRun else {

@@ -14,7 +14,10 @@ struct DefinitionField<Message: WireMessage>: Sendable {
   var check: @Sendable (Message, _ field: String) throws(Refusal) -> Void = { _, _ in }
   /// Replaces `check` under machine versions before the given rule, whose refusals must not change.
   var earlierCheck:
-    (before: VersionRule, check: @Sendable (Message, String) throws(Refusal) -> Void)?
+    (
+      before: VersionRule,
+      check: @Sendable (Message, String, _ version: UInt32) throws(Refusal) -> Void
+    )?
   var manifest: InManifest?
 
   /// The location of the field in a manifest.
@@ -33,7 +36,7 @@ struct DefinitionField<Message: WireMessage>: Sendable {
     guard let earlierCheck, !version.follows(earlierCheck.before) else {
       return try check(message, field)
     }
-    try earlierCheck.check(message, field)
+    try earlierCheck.check(message, field, version)
   }
 
   func contains(_ other: Self) -> Bool { other.path.utf8.starts(with: "\(path).".utf8) }

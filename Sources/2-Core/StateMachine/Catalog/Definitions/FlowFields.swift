@@ -55,7 +55,7 @@ extension FieldTable<Job> {
     }
     field.earlierCheck = (
       .stepsOnHosts,
-      { job, path throws(Refusal) in
+      { job, path, _ throws(Refusal) in
         try FlowCheck.steps(of: job, path, at: VersionRule.flows.since.rawValue)
       }
     )

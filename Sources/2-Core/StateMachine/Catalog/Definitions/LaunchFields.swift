@@ -89,8 +89,8 @@ extension FieldTable<Job> {
   private static var notify: JobField {
     var field = row("notify", \.notify, "notify", .object(.notify), check: NotifyCheck.check(_:_:))
     field.earlierCheck = (
-      .jobHealth,
-      { job, path throws(Refusal) in try NotifyCheck.checkUpToVersion9(job.notify, path) }
+      .watchdog,
+      { job, path, version throws(Refusal) in try NotifyCheck.check(job.notify, path, at: version) }
     )
     return field
   }

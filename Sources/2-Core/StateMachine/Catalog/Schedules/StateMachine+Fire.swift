@@ -412,6 +412,7 @@ extension StateMachine {
     let reason = startOrBuffer(index, waiting, overlap ?? schedules[index].overlap, &output)
     (schedules[index].payload, schedules[index].contentType) = own
     putSchedule(index, &output)
+    if reason == nil { noteTrigger(of: index, &output) }
     let newest = schedules[index].lastExecution
     return (reason == nil && newest != before ? newest : .none, reason)
   }

@@ -17,6 +17,7 @@ extension StateMachine {
       !schedules[index].isPaused || schedules[index].pausedUntil != until
         || isPermanent && !schedules[index].isPausePermanent
     else { return }
+    keepOverdueRun(of: index, &output)
     schedules[index].isPausePermanent = isPermanent
     if !schedules[index].isPaused { schedules[index].pausedSince = time }
     schedules[index].isPaused = true

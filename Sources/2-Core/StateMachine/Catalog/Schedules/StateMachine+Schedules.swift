@@ -98,6 +98,7 @@ extension StateMachine {
     new.number = old.number + 1
     new.updated = time
     if !new.hasSameDueTimes(as: old) || new.isActive && !old.isActive {
+      keepOverdueRun(of: index, &output)
       new.next = nil
       new.decided = max(old.decided, time)
     }

@@ -110,13 +110,19 @@ extension StateMachine {
   }
 
   private func expiringTokens(at now: Instant) -> [AlertReport.ExpiringToken] {
-    let due = access.tokens.filter { $0.expiresSoon(at: now, isBeingRenewed: false) }
+    // The alert about a reported token does not age, because its end would be announced as a fix.
+    let reported = Set(openFindings.filter { $0.check == "tokens" }.map(\.subject))
+    func needsAlert(_ token: TokenRecord, isBeingRenewed: Bool) -> Bool {
+      token.expiresSoon(at: now, isBeingRenewed: isBeingRenewed)
+        || token.end <= now && reported.contains(token.id.text)
+    }
+    let due = access.tokens.filter { needsAlert($0, isBeingRenewed: false) }
     guard !due.isEmpty else { return [] }
     let connected = Set(sessions.sessions.map(\.principal))
     return due.sorted { ($0.end, $0.id) < ($1.end, $1.id) }.compactMap { token in
       let isRenewable = version.follows(.tokenRenewal) && access.isRenewable(token, at: now)
       let isBeingRenewed = isRenewable && connected.contains(token.principal)
-      guard token.expiresSoon(at: now, isBeingRenewed: isBeingRenewed) else { return nil }
+      guard needsAlert(token, isBeingRenewed: isBeingRenewed) else { return nil }
       return AlertReport.ExpiringToken(
         id: token.id.text, principal: token.principal, end: token.end, isRenewable: isRenewable,
         isForWorkers: access.bindings(of: token.principal).contains { $0.grant.role == .worker })

@@ -150,7 +150,7 @@ extension JobHealth {
         what + "no run was created",
         """
         Look for the cause with 'clusterctl doctor' and 'clusterctl schedule get \(job)/\(subject)'. \
-        \(runNow)
+        Start the run now with 'clusterctl schedule trigger \(job)/\(subject)'.
         """
       )
     }

@@ -8,20 +8,12 @@ enum NotifyCheck {
   static let maxLimit = TimeSpan.hours(24 * 400)
 
   static func check(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
-    guard let policy else { return }
-    try check(policy, field, requiresRunLimit: false)
+    try check(policy, field, at: VersionRule.watchdog.since.rawValue)
   }
 
-  /// Like `check`, but RAN_TOO_LONG requires `longer_than`, because these machine versions do not
-  /// derive a limit from the job's recent runs.
-  static func checkUpToVersion9(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
+  /// In earlier machine versions, some kinds have no default limit, and thus require one.
+  static func check(_ policy: NotifyPolicy?, _ field: String, at version: UInt32) throws(Refusal) {
     guard let policy else { return }
-    try check(policy, field, requiresRunLimit: true)
-  }
-
-  private static func check(_ policy: NotifyPolicy, _ field: String, requiresRunLimit: Bool)
-    throws(Refusal)
-  {
     try check(recipients: policy.to, "\(field).to")
     try check(kinds: policy.on, "\(field).on")
     try LimitCheck.count(policy.afterFailures, "\(field).after_failures", max: maxFailures)
@@ -32,11 +24,11 @@ enum NotifyCheck {
     try check(duration: policy.startWithin, "\(field).start_within", max: maxLimit)
     try check(duration: policy.successWithin, "\(field).success_within", max: maxLimit)
     try check(duration: policy.stoppedFor, "\(field).stopped_for", max: maxLimit)
-    if policy.on.contains(.ranTooLong), policy.longerThan == nil, requiresRunLimit {
+    if policy.on.contains(.ranTooLong), policy.longerThan == nil, !version.follows(.jobHealth) {
       throw .required("\(field).longer_than")
     }
     try check(duration: policy.remindEvery, "\(field).remind_every", max: maxLimit)
-    if policy.on.contains(.noSuccess), policy.successWithin == nil, policy.stoppedFor == nil {
+    if policy.on.contains(.noSuccess), policy.successWithin == nil, !version.follows(.watchdog) {
       throw .required("\(field).success_within")
     }
   }

@@ -15,7 +15,7 @@ package struct JobStop: Hashable, Sendable {
 
   package var kind: Kind
   /// The name or id with which the stop is lifted.
-  var subject: String
+  package var subject: String
   package var since: Instant
   package var until = Instant.distantFuture
   package var isPermanent = false

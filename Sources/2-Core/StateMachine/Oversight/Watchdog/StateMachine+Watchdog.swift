@@ -3,8 +3,8 @@ import Units
 
 /// Stores the watchdog's verdicts, and turns them into problems (decision 0063).
 extension StateMachine {
-  /// Whether a scheduled time has created no run for no known reason, and no schedule has fired
-  /// since. Takes O(1).
+  /// Whether a scheduled time has created no run for no known reason, and no schedule has created
+  /// or skipped a run since. Takes O(1).
   public var hasUnexplainedMisses: Bool { noticeState.watchdog.blameCount > 0 }
 
   mutating func recordVerdicts(_ command: VerdictsCommand, _ output: inout ApplyOutput)
@@ -57,10 +57,47 @@ extension StateMachine {
     noticeState.watches.set(watch, of: id, &output)
   }
 
-  func lastSettlement(of job: Int32) -> Instant {
-    max(
+  /// Stores an overdue scheduled time as owed. Call it before a change that discards that time.
+  mutating func keepOverdueRun(of index: Int, _ output: inout ApplyOutput) {
+    guard version.follows(.watchdog), heldSince == nil else { return }
+    let schedule = schedules[index]
+    var record = noticeState.watchdog[schedule.job]
+    guard record.verdict.owed == nil, schedule.isActive, !schedule.skipsNextRun,
+      let due = schedule.nextRun, due > watchdogStart, due < time - schedule.lateness,
+      let job = jobs.slot(of: schedule.job)
+    else { return }
+    let queue = ownQueue(ofSchedule: index) ?? jobs[version: jobs[job: job].current].queue
+    guard stops(of: job, schedule: index, queue: queue, after: due).isEmpty else { return }
+    record.verdict.owed = WatchdogVerdict.OwedRun(time: due, schedule: schedule.name)
+    noticeState.watchdog.set(record, of: schedule.job, &output)
+  }
+
+  /// Lets a manual trigger replace the run that one of a job's several schedules owes.
+  mutating func noteTrigger(of index: Int, _ output: inout ApplyOutput) {
+    var record = noticeState.watchdog[schedules[index].job]
+    guard record.verdict.owed?.schedule == schedules[index].name else { return }
+    record.triggered = time
+    noticeState.watchdog.set(record, of: schedules[index].job, &output)
+  }
+
+  /// The scheduled times up to this one cannot be judged.
+  var watchdogStart: Instant { max(noticeState.watchdog.since, noticeState.watches.released) }
+
+  /// Returns the time up to which the job's runs have settled the scheduled times. The runs of one
+  /// schedule do not settle the times that another one has silently passed over.
+  func lastSettlement(of job: Int32, schedule index: Int? = nil) -> Instant {
+    let ended = max(
       jobs[job: job].counts.statistics.lastCompletion,
       jobs[job: job].counts.statistics.lastFailure.time)
+    guard let index, jobs[job: job].schedules.count > 1 else { return ended }
+    let triggered = noticeState.watchdog[jobs[job: job].id].triggered
+    return min(ended, max(lastActivity(ofSchedule: index), triggered))
+  }
+
+  func lastActivity(ofSchedule index: Int) -> Instant {
+    // Later times date from before the cluster's time was set back.
+    [schedules[index].skips?.newest.last, schedules[index].buffered.last?.due]
+      .compactMap { $0 }.filter { $0 <= time }.reduce(schedules[index].lastFired, max)
   }
 
   // MARK: Problems
@@ -88,7 +125,8 @@ extension StateMachine {
     {
       found.append(JobProblem(reason: .noRecentSuccess, since: since, limit: limit))
     }
-    guard let owed = verdict.owed, owed.status != .pending, owed.time > lastSettlement(of: job),
+    guard let owed = verdict.owed, owed.status != .pending,
+      owed.time > lastSettlement(of: job, schedule: scheduleIndex(of: job, owed.schedule)),
       !found.contains(where: { $0.notifyTime <= now && $0.explains(owed.status) })
     else { return }
     found.append(

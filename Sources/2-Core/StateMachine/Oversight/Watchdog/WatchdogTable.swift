@@ -14,6 +14,8 @@ struct WatchdogTable: Sendable {
   struct Record: Hashable, Sendable {
     var verdict = WatchdogVerdict()
     var skips: [SkipRequest] = []
+    /// When a schedule that owed a run was last triggered manually.
+    var triggered = Instant.epoch
   }
 
   private var records: [RecordID: Record] = [:]
@@ -31,6 +33,7 @@ struct WatchdogTable: Sendable {
     var writer = RecordWriter()
     writer.byte(1)
     record.verdict.write(to: &writer)
+    writer.time(record.triggered)
     writer.number(record.skips.count)
     for skip in record.skips {
       writer.id(skip.schedule)
@@ -63,6 +66,7 @@ struct WatchdogTable: Sendable {
       since = reader.time()
     } else {
       var record = Record(verdict: WatchdogVerdict(from: &reader))
+      record.triggered = reader.time()
       record.skips = (0..<reader.items()).map { _ in
         SkipRequest(
           schedule: reader.id(), since: reader.time(), count: reader.count(),
@@ -78,11 +82,11 @@ struct WatchdogTable: Sendable {
       + ["watchdog \(since) \(blameCount)"]
   }
 
-  /// Only clamps a stop's start. The leader's next pass withdraws the verdicts that no longer hold.
+  /// The leader's next pass withdraws the verdicts that no longer hold.
   mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
     for (job, var record) in records.sorted(by: { $0.key < $1.key }) {
-      guard let start = record.verdict.stop?.since, start > rewind.to else { continue }
-      record.verdict.stop?.since = rewind.to
+      if let stop = record.verdict.stop { record.verdict.stop?.since = min(stop.since, rewind.to) }
+      rewind.clamp(&record.triggered)
       set(record, of: job, &output)
     }
     if since > rewind.to { restart(at: rewind.to, &output) }

@@ -4,12 +4,6 @@ package import Units
 /// Everything that the watchdog knows about a job: its definitions, what operators have requested,
 /// and the outcomes of its runs.
 package struct WatchedJob: Sendable {
-  /// The version of a definition, and the time from which that version holds.
-  package struct Revision: Hashable, Sendable {
-    package var number: UInt64
-    package var time: Instant
-  }
-
   /// One schedule with everything that can excuse its runs.
   package struct Duty: Sendable {
     /// Nil in the single duty of a job without schedules.
@@ -19,7 +13,16 @@ package struct WatchedJob: Sendable {
     package var skips: SkipRequest?
     /// The scheduled times that ran before the cluster's time was set back.
     package var earlyRuns: [ClosedRange<Instant>] = []
-    package var revisions: [Revision]
+    /// The last change to the schedule, its calendars, its job or its queue.
+    package var edited = Instant.epoch
+    /// The current definitions say nothing about the scheduled times up to this one.
+    package var validSince = Instant.epoch
+    /// No run is owed for the scheduled times up to this one.
+    package var settled = Instant.epoch
+    /// When the schedule last created, buffered or skipped a run.
+    package var lastActivity = Instant.epoch
+    /// When the schedule last created a run, unless a run has completed or failed since.
+    package var unsettledRun: Instant?
   }
 
   package var verdict: WatchdogVerdict
@@ -36,8 +39,6 @@ package struct WatchedJob: Sendable {
   /// The period of `success_within`, before any extension.
   package var successPeriod: (start: Instant, limit: TimeSpan)?
   package var hasImposedPause: Bool
-  /// Whether the scheduler has reported missed runs itself, which shows that it is working.
-  package var hasReportedMisses: Bool
 }
 
 extension StateMachine {
@@ -72,7 +73,7 @@ extension StateMachine {
       startLimit: policy.startLimit + (requestRules(of: job)?.deduplication?.window ?? .zero),
       stopLimit: policy.stoppedFor ?? .hours(7 * 24),
       successPeriod: policy.successWithin.map { (max(success, watch.expectedSince, released), $0) },
-      hasImposedPause: hasImposedPause, hasReportedMisses: !watch.misses.isEmpty)
+      hasImposedPause: hasImposedPause)
     guard isExpected else { return watched }
     let indexes = scheduleIndexes(of: job)
     watched.liveRun = liveRun(of: job, indexes, approvalLimit: watched.stopLimit, at: now)
@@ -84,20 +85,21 @@ extension StateMachine {
   private func duty(of job: Int32, schedule index: Int?) -> WatchedJob.Duty {
     let queue = index.flatMap(ownQueue(ofSchedule:)) ?? jobs[version: jobs[job: job].current].queue
     let success = jobs[job: job].counts.statistics.lastSuccess.time
+    let settled = lastSettlement(of: job, schedule: index)
     var duty = WatchedJob.Duty(
-      stops: stops(of: job, schedule: index, queue: queue, after: success),
-      queueWindows: queues[queue].windows,
-      revisions: [
-        .init(number: 0, time: max(noticeState.watchdog.since, noticeState.watches.released)),
-        .init(number: jobs[job: job].number, time: jobs[job: job].updated),
-        .init(number: queues[queue].number, time: queues[queue].updated),
-      ])
+      stops: stops(of: job, schedule: index, queue: queue, after: min(success, settled)),
+      queueWindows: queues[queue].windows)
     guard let index else { return duty }
-    let schedule = schedules[index]
+    let (schedule, start) = (schedules[index], watchdogStart)
     // A calendar keeps its timestamp when the cluster's time is set back.
-    let edits = schedule.calendars.compactMap(\.definition.updateTime) + [schedule.updated]
-    duty.revisions.append(
-      .init(number: schedule.number, time: edits.filter { $0 <= time }.max() ?? .epoch))
+    let edits = schedule.calendars.compactMap(\.definition.updateTime).filter { $0 <= time }
+    duty.edited = max(
+      start, edits.max() ?? .epoch, schedule.updated, jobs[job: job].updated, queues[queue].updated)
+    // The scheduler applies a new definition to the overdue times too, so those are still owed.
+    duty.validSince =
+      schedule.isActive ? max(start, min(duty.edited, schedule.decided)) : duty.edited
+    (duty.settled, duty.lastActivity) = (settled, lastActivity(ofSchedule: index))
+    if schedule.lastFired > max(start, settled) { duty.unsettledRun = schedule.lastFired }
     duty.schedule = schedule
     duty.skips = noticeState.watchdog[schedule.job].skips.first { $0.schedule == schedule.id }
     duty.earlyRuns = clock.earlyRuns[schedule.id]
