@@ -255,8 +255,11 @@ extension SingleNode {
     #expect(node.sent() == [] && node.machine.soonestNoticeCheck == nil)
   }
 
-  @Test func outputIsSentInAdditionToAlertsButNotWithThem() throws {
-    var node = SingleNode.notifying { $0.on = [.output] }
+  @Test(arguments: [false, true])
+  func outputIsSentInAdditionToAlertsButNotWithThem(isSilenced: Bool) throws {
+    var node = SingleNode.notifying { $0.on = isSilenced ? [.output, .ranTooLong] : [.output] }
+    let silence = Silence(job: "a", untilTime: node.clock + .hours(1))
+    if isSilenced { node.send(.createSilence, CreateSilenceRequest(silence: silence)) }
     let runs: [(writes: Bool, succeeds: Bool, sent: [NotifyPolicy.Kind])] = [
       (false, true, []), (true, true, [.output]), (true, false, [.failed]),
       (true, false, []),
@@ -275,7 +278,7 @@ extension SingleNode {
           session: grant.session)
       }
       if run.succeeds { node.complete(grant) } else { node.fail(grant) }
-      #expect(node.sent() == run.sent)
+      #expect(node.sent() == run.sent.filter { !isSilenced || $0 == .output })
     }
   }
 }

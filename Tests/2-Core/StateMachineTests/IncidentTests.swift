@@ -5,74 +5,6 @@ import Units
 
 @testable import StateMachine
 
-/// A node whose messages are delivered as soon as they are due.
-private struct Inbox {
-  var node: SingleNode
-  var received: [(time: Instant, notices: [JobNotice])] = []
-
-  init(
-    version: UInt32 = StateMachine.newestVersion, _ change: (inout NotifyPolicy) -> Void = { _ in }
-  ) {
-    node = .notifying(version: version, change)
-  }
-
-  var last: JobNotice? { received.last?.notices.last }
-
-  /// Lets time pass, and returns the kind of the last notification in each message that arrives.
-  @discardableResult
-  mutating func wait(_ duration: TimeSpan = .minutes(2)) -> [NotifyPolicy.Kind] {
-    let (end, before) = (node.clock + duration, received.count)
-    while node.clock < end {
-      let due = node.machine.noticeState.outboxes.byRecipient.compactMap {
-        node.machine.due($1, of: $0)
-      }
-      let next = min(end, due.min() ?? end, node.machine.soonestNoticeCheck ?? end)
-      node.idle(for: max(next - node.clock, .milliseconds(1)))
-      for message in node.deliverMessages() { received.append((node.clock, message.notices)) }
-    }
-    return received[before...].compactMap { $0.notices.last?.kind }
-  }
-
-  @discardableResult
-  mutating func fail(_ error: String = "no", exitCode: Int32 = 1) -> [NotifyPolicy.Kind] {
-    _ = node.enqueue("a")
-    for grant in node.startAll() {
-      var report = Fail(
-        execution: grant.execution.text, token: grant.token.rawValue, error: error, outcome: .failed
-      )
-      report.exitCode = exitCode
-      node.send(.fail, FailExecutionRequest(fail: report), session: grant.session)
-    }
-    return wait()
-  }
-
-  @discardableResult
-  mutating func succeed() -> [NotifyPolicy.Kind] {
-    node.runOnce(succeeds: true)
-    return wait()
-  }
-
-  /// Creates a job whose run waits for a host.
-  mutating func strand(_ name: String, on host: String, notify: String = SingleNode.ops) {
-    _ = node.job(name) {
-      ($0.placement, $0.notify) = (
-        Placement(required: "host = \(host)"), NotifyPolicy(to: [notify])
-      )
-    }
-    _ = node.enqueue(name)
-  }
-
-  /// Changes the machine without a log entry, so the node cannot be reloaded afterwards.
-  mutating func change(_ body: (inout StateMachine, inout ApplyOutput) -> Void) -> [NotifyPolicy
-    .Kind]
-  {
-    var output = ApplyOutput()
-    node.tick(after: .seconds(1))
-    body(&node.machine, &output)
-    return wait()
-  }
-}
-
 @Suite struct IncidentTests {
   @Test func alternatingJobIsOneIncidentUntilItHasBeenStableForADay() throws {
     var inbox = Inbox()
@@ -246,11 +178,70 @@ private struct Inbox {
     #expect(inbox.wait(.hours(2)) + inbox.succeed() == [.failed, .recovered])
   }
 
-  @Test func deletedJobLeavesNoIncident() {
+  @Test func runThatSkipsItsWorkIsNoRecovery() throws {
     var inbox = Inbox()
-    inbox.fail()
+    inbox.fail("broken")
+    _ = inbox.node.enqueue("a")
+    for grant in inbox.node.startAll() { inbox.node.complete(grant, result: SkippedWork.result) }
+    try inbox.node.continueReloaded()
+    #expect(inbox.wait(.hours(25)) == [.failed])
+    #expect(inbox.last?.error == "broken")
+    #expect(inbox.succeed() == [.recovered])
+  }
+
+  @Test func frequentRemindersOfOneJobDoNotHideAnother() {
+    var inbox = Inbox()
+    inbox.strand("loud", on: "db1")
+    inbox.node.edit("loud", "notify") {
+      $0.notify = NotifyPolicy(to: [SingleNode.ops], remindEvery: .hours(1))
+    }
+    inbox.wait(.minutes(150))
+    inbox.strand("quiet", on: "db1")
+    inbox.wait(.hours(1))
+    #expect(inbox.received.last?.notices.map(\.job) == ["loud", "quiet"])
+  }
+
+  @Test func jobsOfAFlappingHostRecoverInOneMessage() throws {
+    var inbox = Inbox()
+    for round in 0..<2 {
+      for number in 0..<3 { inbox.strand("j\(round)\(number)", on: "db1") }
+      #expect(inbox.wait(.minutes(16)) == [.didNotStart])
+      let session = inbox.node.session("db1")
+      for _ in 0..<3 {
+        for grant in inbox.node.dispatch([session], credits: 1) { inbox.node.complete(grant) }
+        inbox.wait(.minutes(5))
+      }
+      inbox.node.disconnect(session)
+    }
+    try inbox.node.continueReloaded()
+    #expect(inbox.wait(.hours(50)) == [.recovered])
+    #expect(inbox.received.map(\.notices.count) == [3, 3, 3, 3])
+    #expect(inbox.node.records(.incident).isEmpty && inbox.node.machine.soonestNoticeCheck == nil)
+  }
+
+  @Test func hugeIncidentFitsInOneMessage() {
+    var (table, output) = (OutboxTable(), ApplyOutput())
+    for count in UInt32(1)...1_100 {
+      var notice = JobNotice(kind: .didNotStart, jobId: "\(count)")
+      (notice.count, notice.incident) = (1, NoticeIncident(id: "hosts/db1", jobCount: count))
+      table.add(notice, for: SingleNode.ops, at: .epoch, &output)
+    }
+    #expect(table.undeliveredCount <= OutboxTable.maxPerMessage)
+    #expect(table.notices.values.map(\.count).reduce(0, +) == 1_100)
+  }
+
+  @Test(arguments: [false, true], [false, true])
+  func deletionResolvesAPagerAndReleasesAHeldRecovery(isPager: Bool, hasRecovered: Bool) throws {
+    var inbox = Inbox { $0.to = ["hook"] }
+    var channel = NoticeChannel(name: "hook", url: "https://h")
+    channel.separate = isPager
+    inbox.node.createChannel(channel)
+    _ = inbox.fail() + inbox.succeed() + inbox.fail()
+    if hasRecovered { #expect(inbox.succeed() == []) }
     inbox.node.send(.deleteJob, DeleteJobRequest(job: "a"))
-    #expect(inbox.wait(.hours(50)) == [])
+    try inbox.node.continueReloaded()
+    #expect(inbox.wait(.hours(50)) == (isPager || hasRecovered ? [.recovered] : []))
+    #expect((inbox.last?.reason == "DELETED") == (isPager && !hasRecovered))
     #expect(inbox.node.records(.incident).isEmpty)
   }
 }

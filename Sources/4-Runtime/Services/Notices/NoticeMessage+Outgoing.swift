@@ -71,6 +71,7 @@ extension NoticeContent {
     if notice.kind == .failed { step = notice.health?.step ?? "" }
     (reason, incident) = (notice.health?.reason ?? .unspecified, notice.incident)
     hasPausedSchedule = reason == .lastRunFailed && notice.health?.subject.isEmpty == false
+    isDeletion = notice.kind == .recovered && notice.reason == "DELETED"
     notes = notice.incidentNotes
     if name.isEmpty, let finding = notice.incident {
       if !isShortened {

@@ -270,9 +270,10 @@ struct JobTable: Sendable {
     _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, at version: UInt32,
     _ output: inout ApplyOutput
   ) {
-    jobs[Int(job)].counts.statistics.add(id, ended, maySkip: version.follows(.omittedWork), &output)
+    let maySkip = version.follows(.omittedWork)
+    jobs[Int(job)].counts.statistics.add(id, ended, maySkip: maySkip, &output)
     if version.follows(.dailyJobHistory) {
-      jobs[Int(job)].counts.statistics.history.add(id, ended, &output)
+      jobs[Int(job)].counts.statistics.history.add(id, ended, maySkip: maySkip, &output)
     }
   }
 

@@ -252,6 +252,7 @@ extension StateMachine {
     output.delete(Keys.key(.jobCounts, id))
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     flows.leftOut.set([], of: id, &output)
+    closeAlerts(ofRemoved: slot, &output)
     removeWatch(of: id, &output)
     noticeState.watchdog.set(WatchdogTable.Record(), of: id, &output)
     retireVersions(ofRemoved: slot, &output)

@@ -100,7 +100,7 @@ extension StateMachine {
     failure?.incident = isOwnIncident ? nil : incident(of: execution)
     if watch.failedPart?.parent == execution.id { watch.failedPart = nil }
     if !execution.options.isOwnPart {
-      if ended.state != .cancelled { watch.failure = failure }
+      if ended.state != .cancelled, !hasSkippedWork(ended) { watch.failure = failure }
       if ended.state != .cancelled, ended.state != .expired {
         forgetMissedRuns(after: execution, in: &watch)
       }
@@ -118,8 +118,11 @@ extension StateMachine {
     guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
       return
     }
-    if version.follows(.incidents) {
-      let informed = ended.state.isFailure ? recipientsOfFailure(of: job, policy) : []
+    if ended.state.isFailure, version.follows(.incidents) {
+      guard silenceEnd(job: ended.job, host: host(of: ended.last)) == nil else { return }
+      // The output of a job that is known to fail is sent with the messages of its incident.
+      let isKnown = noticeState.watches[ended.job].alerts.contains(.failed)
+      let informed = isKnown ? recipients(of: job, policy) { $0.includes(.failed) } : []
       return sendOutput(of: execution, ended, policy, except: informed, &output)
     }
     // The notification of a new failure already includes the log.
@@ -127,6 +130,11 @@ extension StateMachine {
       $0.kind == .failed && !notified.contains($0)
     }
     sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
+  }
+
+  /// A run that has skipped its work does not show that the job works again.
+  private func hasSkippedWork(_ ended: FinishedExecution) -> Bool {
+    SkippedWork.isReported(by: ended) && version.follows(.omittedWork)
   }
 
   /// Describes a failed run. A parent has no log or error of its own, so it uses those of its first
@@ -144,7 +152,7 @@ extension StateMachine {
     if version.follows(.incidents), failure.attempt == 0, let flow = ended.flow?.value,
       flow.kind == .hosts, flow.failed.isEmpty, let host = flow.away.first
     {
-      failure.host = host
+      failure.host = flow.away.first { silenceEnd(host: $0) == nil } ?? host
     }
     return failure
   }
@@ -184,12 +192,12 @@ extension StateMachine {
       lasting.append(.ranTooLong)
     }
     for kind in watch.alerts where !lasting.contains(kind) { watch.lapse(kind) }
-    let over = ended.state == .completed ? watch.lapsed : []
+    let over = ended.state == .completed && !hasSkippedWork(ended) ? watch.lapsed : []
     if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
     if watch.alerts.isEmpty { watch.lastNotified = .epoch }
     noticeState.watches.set(watch, of: ended.job, &output)
     guard !over.isEmpty else {
-      if version.follows(.incidents), ended.state == .cancelled {
+      if version.follows(.incidents), ended.state == .cancelled || hasSkippedWork(ended) {
         checkSoon(execution.job, &output)
       }
       return

@@ -47,8 +47,10 @@ extension StateMachine {
       if member.kind == .steps { failure.step = member.name }
       let job = jobs[job: executions[slot].job].id
       var watch = noticeState.watches[job]
-      // A job remembers one cause, which the hosts of a run must not take from each other.
-      if !executions[slot].options.isOwnPart, watch.failedPart?.parent != id {
+      // A job remembers one cause, which the hosts of a run must not take from each other. A silenced
+      // host gives way, so that it does not hide the failures on other hosts.
+      let isSilenced = silenceEnd(host: watch.failedPart?.failure.host ?? "") != nil
+      if !executions[slot].options.isOwnPart, watch.failedPart?.parent != id || isSilenced {
         watch.failedPart = PartFailure(parent: id, failure: failure)
         noticeState.watches.set(watch, of: job, &output)
       }

@@ -14,7 +14,9 @@ extension StateMachine {
     else { return [] }
     var found: [JobProblem] = []
     let known = leftOut.filter { hosts[$0.text]?.listing != nil }
-    if let host = known.last, expectsAllHosts(job) {
+    // A silenced host must not hide the others.
+    let unsilenced = known.last { silenceEnd(host: $0.text) == nil }
+    if let host = unsilenced ?? known.last, expectsAllHosts(job) {
       found.append(
         JobProblem(
           reason: .hostLeftOut, since: host.since, count: UInt64(known.count), host: host.text))

@@ -7,14 +7,23 @@ struct AlertCause: Hashable, Sendable {
 }
 
 extension AlertCause {
+  private static let separators = Bytes(#""',;=()[]{}"#.utf8)
+  private static let statusLabels = ["http", "status", "code", "err", "signal"]
+
   /// Ignores the words of the error that contain a digit, because times, process IDs and temporary
-  /// names differ from run to run.
+  /// names differ from run to run. A status code, as in `HTTP 404`, is kept.
   init(_ code: String, error: String = "") {
-    let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
-    let words = Bytes(error.utf8).split { $0 <= UInt8(ascii: " ") }
-      .filter { word in !word.contains { digits.contains($0) } }
-    self.init(
-      code: Hash128(of: Bytes(code.utf8)).low, error: Hash128(of: Bytes(words.joined())).low)
+    func isDigit(_ byte: UInt8) -> Bool { byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9") }
+    var (kept, followsLabel) = (Bytes(), false)
+    let words = Bytes(error.utf8).split { $0 <= UInt8(ascii: " ") || Self.separators.contains($0) }
+    for word in words {
+      let digits = word.count(where: isDigit)
+      let isStatus = followsLabel && digits <= 3 && word.count <= digits + 1
+      if digits == 0 || isStatus { kept += word }
+      let lowercased = word.map { $0 | 0x20 }
+      followsLabel = Self.statusLabels.contains { lowercased.starts(with: $0.utf8) }
+    }
+    self.init(code: Hash128(of: Bytes(code.utf8)).low, error: Hash128(of: kept).low)
   }
 }
 
@@ -36,6 +45,8 @@ struct AlertThread: Hashable, Sendable {
   /// The number of messages since the last new cause, and when the last one was sealed.
   var messages = 0
   var lastMessage = Instant.epoch
+  /// When the last of the thread's unresolved problems ended.
+  var resolved = Instant.epoch
   /// Whether a notification is waiting in the outbox, so that more of them cost no further message.
   var isCollecting = false
   var hasSentRecovery = false
@@ -55,8 +66,9 @@ struct AlertThread: Hashable, Sendable {
   /// - Parameter isLast: whether the thread has no unresolved problem left.
   func recoveryTime(after end: Instant, isLast: Bool) -> Instant {
     if messages == 0 { return end }
-    let stable = isFlapping ? end + AlertThread.day : end
-    return isLast ? stable : max(stable, end + AlertThread.recoveryDelay, nextUpdate)
+    // Counting from `resolved` makes the recoveries of all jobs due together.
+    if isLast { return isFlapping ? max(end, resolved) + AlertThread.day : end }
+    return max(end + (isFlapping ? AlertThread.day : AlertThread.recoveryDelay), nextUpdate)
   }
 
   /// Remembers a cause, and returns whether it is new.
@@ -76,6 +88,7 @@ extension AlertThread {
   init(from record: inout RecordReader) {
     self.init(
       isShared: record.flag(), messages: record.count(), lastMessage: record.time(),
+      resolved: record.time(),
       isCollecting: record.flag(), hasSentRecovery: record.flag(), isFlapping: record.flag())
     causes = zip(record.numbers(), record.numbers()).map { AlertCause(code: $0, error: $1) }
   }
@@ -84,6 +97,7 @@ extension AlertThread {
     record.flag(isShared)
     record.number(messages)
     record.time(lastMessage)
+    record.time(resolved)
     for flag in [isCollecting, hasSentRecovery, isFlapping] { record.flag(flag) }
     record.numbers(causes.map(\.code))
     record.numbers(causes.map(\.error))

@@ -78,6 +78,8 @@ struct AlertDelivery: Hashable, Sendable {
   var ended = Instant.epoch
 
   var isUnresolved: Bool { phase != .recovering && phase != .closed }
+  /// Whether a notification is waiting for the thread to allow it.
+  var isHeld: Bool { phase == .recovering || phase == .open && need == .update }
 }
 
 /// The part that one job, or one finding about the cluster, has in incidents.

@@ -31,7 +31,8 @@ struct IncidentTable: Sendable {
 
   // The following fields are derived from the sources.
   private(set) var byIncident = Index()
-  private(set) var byThread = Index()
+  private var byThread = Index()
+  private(set) var heldByThread = Index()
   private(set) var unresolvedByThread = Index()
   private(set) var openFindings: [RecordID: ClusterFinding] = [:]
 
@@ -96,6 +97,9 @@ struct IncidentTable: Sendable {
   {
     let old = sources.updateValue(new, forKey: id) ?? AlertSource()
     openFindings[id] = new.open.isEmpty ? nil : new.finding
+    _ = heldByThread.move(
+      id, from: old.deliveries.filter(\.isHeld).map(\.thread),
+      to: new.deliveries.filter(\.isHeld).map(\.thread))
     return (
       byIncident.move(id, from: old.incidents.map(\.key), to: new.incidents.map(\.key)),
       byThread.move(id, from: old.deliveries.map(\.thread), to: new.deliveries.map(\.thread)),
@@ -133,8 +137,9 @@ struct IncidentTable: Sendable {
   var memoryLines: [String] {
     var lines = sources.map { "alert source \($0.rawValue) \(Hash128(of: Self.encode($1.write)))" }
     lines += states.map { "incident \($0) \($1) \(byIncident[$0].count)" }
-    lines += threads.map {
-      "alert thread \($0) \($1) \(byThread[$0].count) \(unresolvedByThread[$0].count)"
+    for (key, thread) in threads {
+      let counts = [byThread, heldByThread, unresolvedByThread].map { $0[key].count }
+      lines.append("alert thread \(key) \(thread) \(counts)")
     }
     return lines.sorted()
   }
@@ -161,7 +166,10 @@ struct IncidentTable: Sendable {
       set(state, &output)
     }
     for key in threads.keys.sorted() {
-      update(thread: key, &output) { rewind.clamp(&$0.lastMessage) }
+      update(thread: key, &output) {
+        rewind.clamp(&$0.lastMessage)
+        rewind.clamp(&$0.resolved)
+      }
     }
   }
 }

@@ -13,6 +13,8 @@ struct IncidentAlert {
   var isExplained = false
   /// Whether the problem has just begun, or begun again.
   var isNew = false
+  /// Whether the problem is announced like a new cause, even if its cause is known.
+  var isUrgent = false
   var isSilenced = false
 }
 
@@ -72,7 +74,10 @@ extension StateMachine {
   /// Stores a source, and releases the recoveries that have been waiting for it.
   mutating func store(_ source: AlertSource, of id: RecordID, _ output: inout ApplyOutput) {
     for thread in noticeState.incidents.set(source, of: id, at: time, &output) {
-      checkSoon(sources: noticeState.incidents.byThread[thread].filter { $0 != id }, &output)
+      noticeState.incidents.update(thread: thread, &output) { [time] in $0.resolved = time }
+      // The recoveries of a flapping thread wait for another day, and their timers fire before then.
+      if noticeState.incidents.threads[thread]?.isFlapping == true { continue }
+      checkSoon(sources: noticeState.incidents.heldByThread[thread], &output)
     }
   }
 
@@ -134,6 +139,10 @@ extension StateMachine {
       if delivery.phase == .closed || !thread.isCollecting {
         thread.isFlapping = !mutations.contains(.announcesEveryFlap)
       }
+    }
+    if alert.isUrgent {
+      delivery.need = .urgent
+      noticeState.incidents.set(nil, of: alert.incident, &output)
     }
     let isKnownToRecipient = noticeState.incidents.threads[key] != nil
     if let cause = alert.cause ?? (isShared ? nil : AlertCause(alert.incident.text)),
@@ -221,7 +230,10 @@ extension StateMachine {
     details.afterSilence = delivery.need == .afterSilence && delivery.phase == .open
     notice.incident = details
     noticeState.outboxes.add(notice, for: delivery.recipient, at: time, &output)
+    guard noticeState.incidents.threads[delivery.thread]?.isCollecting == false else { return }
     noticeState.incidents.update(thread: delivery.thread, &output) { $0.isCollecting = true }
+    // Otherwise the frequent reminders of one job would postpone the news of the others forever.
+    checkSoon(sources: noticeState.incidents.heldByThread[delivery.thread], &output)
   }
 
   // MARK: Recoveries
@@ -252,19 +264,43 @@ extension StateMachine {
     return .distantFuture
   }
 
+  /// Sends the held recoveries of a job that is being removed, and resolves its alerts in pagers,
+  /// because no run can do so any more. A one-off job is removed as soon as it has failed.
+  mutating func closeAlerts(ofRemoved job: Int32, _ output: inout ApplyOutput) {
+    guard let source = noticeState.incidents.sources[jobs[job: job].id], !isOneOff(job: job),
+      let policy = notifyPolicy(of: job)
+    else { return }
+    var deletion = JobNotice(kind: .recovered, reason: "DELETED")
+    address(&deletion, from: job, nil)
+    deletion.incident = NoticeIncident(id: IncidentID(.job, deletion.job).text)
+    for recipient in recipients(of: job, policy, wants: { $0.includes(.recovered) }) {
+      let own = source.deliveries.filter { $0.recipient == recipient && $0.phase != .closed }
+      guard let announced = own.last(where: { $0.sent != .epoch }) else { continue }
+      if let recovery = source.recovery, !own.contains(where: \.isUnresolved) {
+        queue(recovery, for: announced, &output)
+      } else if sendsSeparately(to: recipient) {
+        queue(deletion, for: announced, &output)
+      }
+    }
+  }
+
   /// Takes the problems that have been gone for a day out of their incidents. Returns when the next one
   /// expires.
   private func expireDeliveries(in source: inout AlertSource) -> Instant {
     var (kept, next) = ([AlertDelivery](), Instant.distantFuture)
+    let alerted = Set(source.deliveries.filter(\.isUnresolved).map(\.recipient))
     for var delivery in source.deliveries {
-      if delivery.phase != .open, delivery.ended + AlertThread.day <= time {
+      // A recovery that waits only for its thread stays in it, to be sent together with the others.
+      let expires =
+        delivery.phase == .recovering ? alerted.contains(delivery.recipient) : delivery.phase != .open
+      if expires, delivery.ended + AlertThread.day <= time {
         let isDuplicate = kept.contains {
           $0.incident == nil && $0.recipient == delivery.recipient && $0.kind == delivery.kind
             && $0.phase == delivery.phase
         }
         if delivery.phase == .closed || isDuplicate { continue }
         (delivery.incident, delivery.thread) = (nil, 0)
-      } else if delivery.phase != .open {
+      } else if expires {
         next = min(next, delivery.ended + AlertThread.day)
       }
       kept.append(delivery)

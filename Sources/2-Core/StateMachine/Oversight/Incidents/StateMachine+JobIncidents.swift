@@ -22,8 +22,8 @@ extension StateMachine {
           for: alert.notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
       }
       // Whoever has resumed a schedule needs to know that the same failure has paused it again.
-      if problem.kind == .failed, !problem.subject.isEmpty, let ended, ended.schedule != .none {
-        alert.isNew = true
+      if problem.kind == .failed, let ended, let index = schedules.index(of: ended.schedule) {
+        alert.isUrgent = schedules[index].isPaused && schedules[index].pausedSince == time
       }
       let isCovered = alerts.contains {
         $0.notice.kind == problem.kind && $0.incident == alert.incident
@@ -53,17 +53,20 @@ extension StateMachine {
       alert.notice.incident = NoticeIncident(pausedSchedule: problem.subject)
     }
     guard alert.incident.kind == .job else { return alert }
+    // A hung run delays the following runs, then runs too long, and finally times out.
+    let delay = AlertCause("delay")
     if problem.isSymptom || problem.reason == .noWorker {
       // One wait shows as several problems over time, so they share a topic.
       let hasWorker = !begun.contains { $0.reason == .noWorker }
-      alert.cause = AlertCause(hasWorker ? "kind \(problem.kind.rawValue)" : "no worker")
+      let symptom = problem.kind == .didNotStart ? delay : AlertCause("no success")
+      alert.cause = hasWorker ? symptom : AlertCause("no worker")
       alert.isExplained =
         problem.isSymptom && (begun.contains { $0.explains(problem) && $0.notifyTime <= time })
     } else {
       alert.topic = UInt64(problem.reason.rawValue)
-      let detail = problem.reason == .runningTooLong ? "" : problem.detail
-      alert.cause = AlertCause(
-        "\(alert.topic) \(detail) \(alert.notice.exitCode)", error: alert.notice.error)
+      let isHang = problem.reason == .runningTooLong || problem.detail == "TIMEOUT"
+      let code = "\(alert.topic) \(problem.detail) \(alert.notice.exitCode)"
+      alert.cause = isHang ? delay : AlertCause(code, error: alert.notice.error)
     }
     return alert
   }
@@ -80,13 +83,6 @@ extension StateMachine {
     source.recover(with: notice, lasting: noticeState.watches[id].alerts, at: time)
     store(source, of: id, &output)
     checkHealth(of: job, policy, &output)
-  }
-
-  /// Returns the recipients for whom a failed run is part of an incident. They get its output with the
-  /// incident's messages, and not in a message of its own.
-  func recipientsOfFailure(of job: Int32, _ policy: NotifyPolicy) -> [String] {
-    guard noticeState.watches[jobs[job: job].id].alerts.contains(.failed) else { return [] }
-    return recipients(of: job, policy) { $0.includes(.failed) }
   }
 
   /// Takes over the alerts that are open at the upgrade, so that they are not announced again, but are

@@ -16,11 +16,18 @@ struct Outbox: Sendable {
       (job, kind) = (notice.jobId, notice.kind.rawValue)
       incident = notice.incident.map { IncidentID($0.id).key } ?? 0
       run = notice.kind == .output ? "\(notice.execution) \(notice.host)" : ""
+      if notice.incident?.jobCount ?? 0 > Outbox.maxJobsPerIncident, !job.isEmpty {
+        job = "sample \(Hash128(of: Bytes(job.utf8)).low % Outbox.sampleSize)"
+      }
     }
 
     var isOutput: Bool { !run.isEmpty }
   }
 
+  /// The notifications of a larger incident are folded into a sample of its jobs, so that they fit in one
+  /// message and leave capacity for other causes.
+  static let maxJobsPerIncident: UInt32 = 500
+  static let sampleSize: UInt64 = 20
   /// A burst of notifications is considered over when none has arrived for this long.
   static let quietTime = TimeSpan.seconds(3)
   /// The number of messages that may be sent in succession within one digest window.

@@ -32,7 +32,7 @@ struct JobHistory: Sendable, Hashable {
   init() {}
 
   mutating func add(
-    _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
+    _ id: RecordID, _ ended: borrowing FinishedExecution, maySkip: Bool, _ output: inout ApplyOutput
   ) {
     let run = Run(
       execution: id, state: ended.state, ended: ended.ended,
@@ -50,6 +50,7 @@ struct JobHistory: Sendable, Hashable {
     if runs.count == JobHistory.maxRuns { runs.removeFirst() }
     runs.append(run)
     if run.state == .completed {
+      if failures > 0, maySkip, SkippedWork.isReported(by: ended) { return }
       (failures, firstFailure) = (0, .epoch)
     } else if run.state.isFailure {
       if failures == 0 { firstFailure = run.ended }

@@ -1,0 +1,98 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// Which problems count as one cause, and which as a new one.
+@Suite struct IncidentCauseTests {
+  @Test(arguments: [
+    ("HTTP 404", "HTTP 500", false), ("HTTP/1.1 502", "HTTP/1.1 503", false),
+    ("curl: (22) URL returned error: 404", "curl: (22) URL returned error: 500", false),
+    ("killed by signal 9", "killed by signal 11", false),
+    (#"{"at":1,"text":"busy"}"#, #"{"at":1,"text":"full"}"#, false),
+    ("exit code 1", "No space left on device", false),
+    ("ERROR 02:00:01 process 404 is busy", "ERROR 03:00:07 process 500 is busy", true),
+    ("error [4711] in /tmp/x1a", "error [4712] in /tmp/b2y", true),
+  ])
+  func onlyWordsAndStatusCodesDistinguishErrors(first: String, second: String, isSame: Bool) {
+    #expect((AlertCause("", error: first) == AlertCause("", error: second)) == isSame)
+  }
+
+  @Test func hangThatSkipsRunsAndTimesOutIsOneCause() {
+    var inbox = Inbox()
+    inbox.node = .notifying(schedule: "* * * * *") { $0.longerThan = .minutes(6) }
+    inbox.node.edit("a", "timeouts.attempt") { $0.timeouts = Timeouts(attempt: .minutes(10)) }
+    for _ in 0..<30 {
+      inbox.node.fireSchedule()
+      _ = inbox.node.startAll()
+      inbox.wait(.seconds(30))
+    }
+    #expect(inbox.node.alerts.starts(with: ["late", "slow", "failing"]))
+    #expect(inbox.received.compactMap(\.notices.last?.kind) == [.didNotStart, .ranTooLong])
+    #expect(inbox.fail() == [.failed])
+  }
+
+  @Test func everyFailureThatPausesAResumedScheduleIsAnnounced() {
+    var inbox = Inbox()
+    var schedule = Schedule(name: "default", job: "a", timing: .cron("0 * * * *"))
+    schedule.pauseOnFailure = true
+    inbox.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
+    for _ in 0..<4 {
+      inbox.node.fireSchedule(after: .hours(1))
+      for grant in inbox.node.startAll() { inbox.node.fail(grant) }
+      #expect(inbox.wait() + inbox.fail() == [.failed])
+      #expect(inbox.last?.health?.subject.isEmpty == false)
+      inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "job/a"))
+      inbox.node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
+    }
+  }
+
+  @Test(arguments: ["disk/n1", "queue/default", "freeze/", "outage/cluster"])
+  func jobsThatOneCauseStopsShareTheirMessages(id: String) throws {
+    var inbox = Inbox()
+    for name in ["b", "c", "d"] {
+      inbox.node.job(name, notify: NotifyPolicy(to: [SingleNode.ops]), schedule: "0 0 * * *")
+    }
+    switch id {
+    case "disk/n1":
+      var command = RecordFindingsCommand()
+      command.raised = [ClusterFinding(check: "disk", subject: "n1", isSevere: true)]
+      inbox.node.propose(.recordFindings, command.encoded())
+    case "queue/default": inbox.node.send(.pauseQueue, PauseQueueRequest(queue: "default"))
+    case "freeze/": inbox.node.send(.freeze, FreezeRequest())
+    default: break
+    }
+    #expect(inbox.examine(after: .hours(8 * 24)).count == 1)
+    try inbox.node.continueReloaded()
+    #expect(inbox.node.machine.openIncidents.map { $0.id.hasPrefix(id) } == [true])
+    #expect(inbox.wait(.hours(25)).count == 1)
+    #expect(inbox.received.allSatisfy { Set($0.notices.map(\.job)).isSuperset(of: ["b", "c", "d"]) })
+  }
+
+  @Test func newValueOfAURLSecretIsANewDestination() {
+    func secret(_ byte: UInt8) -> Secret {
+      let value = SealedValue(key: KeyID(1), box: Bytes(repeating: byte, count: 40))
+      return Secret(name: "url", value: value.encoded())
+    }
+    var inbox = Inbox { $0.to = ["hook", SingleNode.ops] }
+    inbox.node.send(.createSecret, CreateSecretRequest(secret: secret(1)))
+    inbox.node.createChannel(NoticeChannel(name: "hook", urlSecret: "url"))
+    #expect(inbox.fail() == [.failed, .failed])
+    inbox.node.send(.updateSecret, UpdateSecretRequest(secret: secret(2)))
+    #expect(inbox.wait() == [.failed])
+    #expect(inbox.last?.recipient == "hook")
+  }
+
+  @Test(arguments: [false, true]) func silencedHostDoesNotHideAnotherHost(otherFails: Bool) throws {
+    for silenced in ["h1", "h2"] {
+      var inbox = Inbox()
+      for host in ["h1", "h2"] { inbox.node.join(host) }
+      inbox.node.edit("a", "target") { $0.target = Target(mode: .all) }
+      inbox.silence(host: silenced)
+      _ = inbox.node.enqueue("a")
+      try inbox.node.runRound(failing: otherFails ? ["h1", "h2"] : [silenced])
+      #expect(inbox.wait() == (otherFails ? [.failed] : []))
+    }
+  }
+}
