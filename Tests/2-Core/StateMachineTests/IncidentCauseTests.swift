@@ -67,7 +67,8 @@ import Units
     try inbox.node.continueReloaded()
     #expect(inbox.node.machine.openIncidents.map { $0.id.hasPrefix(id) } == [true])
     #expect(inbox.wait(.hours(25)).count == 1)
-    #expect(inbox.received.allSatisfy { Set($0.notices.map(\.job)).isSuperset(of: ["b", "c", "d"]) })
+    #expect(
+      inbox.received.allSatisfy { Set($0.notices.map(\.job)).isSuperset(of: ["b", "c", "d"]) })
   }
 
   @Test func newValueOfAURLSecretIsANewDestination() {

@@ -37,7 +37,7 @@ import Units
     try node.continueReloaded()
     scheduled += failScheduledRuns(1)
     #expect(manual.count == 1 && letters == manual + scheduled[2...])
-    #expect(scheduled[1...2].map { node.storedExecution($0.text).deadLetter } == [false, true])
+    #expect(node.records(.deadLetter).count == 11)
 
     node.set(Retention(failed: Retention.Rule(age: .minutes(1))))
     node.tick(after: .hours(1))

@@ -292,7 +292,8 @@ extension StateMachine {
     for var delivery in source.deliveries {
       // A recovery that waits only for its thread stays in it, to be sent together with the others.
       let expires =
-        delivery.phase == .recovering ? alerted.contains(delivery.recipient) : delivery.phase != .open
+        delivery.phase == .recovering
+        ? alerted.contains(delivery.recipient) : delivery.phase != .open
       if expires, delivery.ended + AlertThread.day <= time {
         let isDuplicate = kept.contains {
           $0.incident == nil && $0.recipient == delivery.recipient && $0.kind == delivery.kind

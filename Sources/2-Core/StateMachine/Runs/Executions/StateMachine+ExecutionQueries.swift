@@ -141,13 +141,11 @@ enum ExecutionReads {
     if ended.last.number > 0 { attempts.append(Rendering.attempt(ended.last)) }
     let requeued = found.count > 2 ? found[2].first.flatMap { RequeueLink.decode($0.value) } : nil
     let known = attempts
-    // The finished record does not change when a dead letter is discarded.
-    let letter: [StoreRead] = ended.isDeadLetter ? [.get(Keys.key(.deadLetter, id))] : []
     return .read(
       [
         .get(Keys.key(.creation, ended.job.rawValue, id.rawValue)), .get(Keys.key(.payload, id)),
         .get(Keys.key(.result, id)),
-      ] + letter,
+      ],
       QueryRun { found in
         var execution = Execution(id: id.text)
         if let record = found.first?.first,
@@ -161,7 +159,6 @@ enum ExecutionReads {
           if !withPayload { execution.payload = [] }
         }
         Rendering.fill(&execution, ended)
-        execution.deadLetter = found.count > 3 && !found[3].isEmpty
         if ended.result == nil, let result = found[2].first { execution.result = result.value }
         if !withPayload { execution.result = [] }
         execution.attempts = known
