@@ -84,6 +84,17 @@ import Units
     #expect(log.lastError == "tar: No space left on device")
   }
 
+  @Test(arguments: [
+    ("", "No space left on device"),
+    ("failed\n", "failed (the output also says: No space left on device)"),
+    ("tar: No space left on device\n", "tar: No space left on device"),
+  ])
+  func fullDiskOnAnyLineIsPartOfTheError(standardError: String, summary: String) {
+    let output = Write(.output, Bytes("cp: No space left on device\ndone\n".utf8))
+    let (log, _) = stored([output, Write(.error, Bytes(standardError.utf8))], limit: 1_024)
+    #expect(log.errorSummary == summary)
+  }
+
   /// The shifts move both cuts through every part of the secret and of the key.
   @Test(arguments: [0, 7, 19, 31, 60, 110, 170])
   func noCutExposesAPartOfASecret(shift: Int) {

@@ -67,7 +67,8 @@ extension WorkerState.Attempt {
     var failure = EndReport.Failure(outcome: .failed, error: "")
     failure.exitCode = ended.signal == 0 ? ended.exitCode : nil
     failure.signal = ended.signal
-    let lastLine = HostHint.explain(handlerReport.error ?? log.lastError, ended, in: surroundings)
+    let lastLine = HostHint.explain(
+      handlerReport.error ?? log.errorSummary, ended, in: surroundings)
     func fail(_ outcome: Outcome, _ error: String, _ reason: String) -> EndReport.Failure {
       failure.outcome = outcome
       failure.error = error

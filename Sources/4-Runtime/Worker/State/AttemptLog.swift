@@ -62,6 +62,9 @@ struct AttemptLog: Sendable {
   private(set) var lastError = ""
   /// The last line of standard error that begins with an exception name, such as `TypeError:`.
   private var lastException = ""
+  /// Whether a line of either stream has ended with `fullDisk`.
+  private var mentionsFullDisk = false
+  private static let fullDisk = "No space left on device"
 
   private var totalRefused: UInt64 = 0
 
@@ -312,6 +315,10 @@ struct AttemptLog: Sendable {
     _ now: Monotonic
   ) {
     var line = LogTail.Line(stream: stream, bytes: bytes, isEnded: isEnded, time: time)
+    if bytes.last == UInt8(ascii: "e"), bytes.reversed().starts(with: Self.fullDisk.utf8.reversed())
+    {
+      mentionsFullDisk = true
+    }
     if stream == .error {
       let text = AttemptLog.text(of: line)
       var plain = TerminalText.line(text)
@@ -344,6 +351,14 @@ struct AttemptLog: Sendable {
 
   private mutating func put(_ line: LogTail.Line, _ now: Monotonic) {
     put(line.stream, AttemptLog.text(of: line), line.size, 0, line.time, now)
+  }
+
+  /// `lastError`, together with a full disk that another line has mentioned. Otherwise a script that
+  /// redirects its errors, or ends with a summary, would seem to fail for its usual reason.
+  var errorSummary: String {
+    guard mentionsFullDisk, !lastError.contains(Self.fullDisk) else { return lastError }
+    return lastError.isEmpty
+      ? Self.fullDisk : "\(lastError) (the output also says: \(Self.fullDisk))"
   }
 
   private mutating func noteError(_ line: String) {
