@@ -30,7 +30,8 @@ import Units
     }
     #expect(inbox.node.alerts.starts(with: ["late", "slow", "failing"]))
     #expect(inbox.received.compactMap(\.notices.last?.kind) == [.didNotStart, .ranTooLong])
-    #expect(inbox.fail() == [.failed])
+    inbox.fail("another cause")
+    #expect(inbox.received.last?.notices.contains { $0.error == "another cause" } == true)
   }
 
   @Test func everyFailureThatPausesAResumedScheduleIsAnnounced() {
