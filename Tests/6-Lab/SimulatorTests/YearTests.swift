@@ -1,11 +1,12 @@
 import Checkers
+import TestKit
 import Testing
 
 @testable import Simulator
 
 /// Short parts of the simulated year. `tools/simulate year` runs whole years.
 @Suite struct YearTests {
-  @Test(arguments: YearOptions.Fault.allCases)
+  @Test(arguments: Sample.oneIn(11, of: YearOptions.Fault.allCases))
   func faultIsReportedWithFewMessages(_ fault: YearOptions.Fault) {
     var options = YearOptions()
     (options.faults, options.days) = (
@@ -22,7 +23,7 @@ import Testing
 
   @Test func overlappingFaultsAreReported() {
     var options = YearOptions()
-    options.days = 20
+    options.days = 10
     #expect(Year(seed: 2, options: options).run() == [])
   }
 

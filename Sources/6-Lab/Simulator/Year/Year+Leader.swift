@@ -119,6 +119,9 @@ extension Year {
       name: host, version: "1", capacity: 16,
       labels: [Label("role", "\(host.prefix(3))")])
     (hello.anyHandler, hello.capabilities) = (true, ClientCommands.capabilities)
+    // Only a named host that reports a boot ID stays listed while it is away.
+    hello.labels.insert(Label("host", host), at: 0)
+    hello.capabilities?.bootId = host
     let answer = request(.openSession, OpenSessionRequest(hello: hello))
     if let id = ClientCommands.session(of: answer) { sessions.append((host, id)) }
   }
