@@ -40,7 +40,11 @@ extension Year {
     let own: [YearOptions.Fault: YearJob] = [
       .imposedPause: .ledger, .forgottenQueue: .purge, .flapping: .sync,
     ]
-    let job = own[kind] ?? random.pick(jobs.filter { $0.name != YearJob.ledger.name }) ?? .sync
+    // A live fleet run wakes the leader every few seconds, which is too slow to simulate for days.
+    let others = jobs.filter {
+      $0.name != YearJob.ledger.name && (kind != .hanging || $0.hosts.count == 1)
+    }
+    let job = own[kind] ?? random.pick(others) ?? .sync
     guard !faults.contains(where: { $0.kind == kind || $0.job.name == job.name }) else { return }
     let isLong = kind.isForgotten || YearOptions.Fault.harmless.contains(kind)
     // The first fault lasts long enough to matter, even in a short run.
