@@ -6,6 +6,13 @@ import Units
 
 /// Which problems count as one cause, and which as a new one.
 @Suite struct IncidentCauseTests {
+  private func fleet() -> Inbox {
+    var inbox = Inbox()
+    for host in ["h1", "h2"] { inbox.node.join(host) }
+    inbox.node.edit("a", "target") { $0.target = Target(mode: .all) }
+    return inbox
+  }
+
   @Test(arguments: [
     ("HTTP 404", "HTTP 500", false), ("HTTP/1.1 502", "HTTP/1.1 503", false),
     ("curl: (22) URL returned error: 404", "curl: (22) URL returned error: 500", false),
@@ -88,13 +95,26 @@ import Units
 
   @Test(arguments: [false, true]) func silencedHostDoesNotHideAnotherHost(otherFails: Bool) throws {
     for silenced in ["h1", "h2"] {
-      var inbox = Inbox()
-      for host in ["h1", "h2"] { inbox.node.join(host) }
-      inbox.node.edit("a", "target") { $0.target = Target(mode: .all) }
+      var inbox = fleet()
       inbox.silence(host: silenced)
       _ = inbox.node.enqueue("a")
       try inbox.node.runRound(failing: otherFails ? ["h1", "h2"] : [silenced])
       #expect(inbox.wait() == (otherFails ? [.failed] : []))
     }
+  }
+
+  @Test func failureThatMovesOffASilencedHostIsNotAnnouncedAgain() throws {
+    var inbox = fleet()
+    inbox.silence(host: "h1")
+    for host in ["h2", "h1", "h2", "h1", "h2", "h1"] {
+      _ = inbox.node.enqueue("a")
+      try inbox.node.runRound(failing: [host])
+      inbox.wait()
+    }
+    #expect(inbox.received.count == 1)
+    let silence = try #require(inbox.node.machine.noticeState.silences.all.first)
+    inbox.node.send(.deleteSilence, DeleteSilenceRequest(silence: silence.id.text))
+    #expect(inbox.wait() == [.failed])
+    #expect(inbox.last?.incident?.afterSilence == true)
   }
 }

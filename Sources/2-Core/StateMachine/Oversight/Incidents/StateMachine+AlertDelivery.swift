@@ -16,6 +16,8 @@ struct IncidentAlert {
   /// Whether the problem is announced like a new cause, even if its cause is known.
   var isUrgent = false
   var isSilenced = false
+  /// Whether the next run can escape the silence by failing on another host.
+  var canLeaveSilence = false
 }
 
 /// Who is notified about a job or a finding, and how often.
@@ -172,7 +174,8 @@ extension StateMachine {
   ) -> Instant {
     let delivery = source.deliveries[index]
     if alert.isSilenced {
-      if !isAcknowledged(delivery) || delivery.need == .urgent {
+      let isKnown = isAcknowledged(delivery) || alert.canLeaveSilence && delivery.sent != .epoch
+      if !isKnown || delivery.need == .urgent {
         source.deliveries[index].need = .afterSilence
       }
       return .distantFuture
@@ -213,7 +216,7 @@ extension StateMachine {
     }
   }
 
-  private func isAcknowledged(_ delivery: AlertDelivery) -> Bool {
+  func isAcknowledged(_ delivery: AlertDelivery) -> Bool {
     delivery.incident.flatMap { noticeState.incidents.states[$0.key]?.acknowledgement } != nil
   }
 

@@ -74,7 +74,20 @@ extension StateMachine {
   /// incident can also concern that host.
   mutating func silenceChanged(job: Int32?, host: String, _ output: inout ApplyOutput) {
     if let job { checkSoon(job, &output) }
-    if !host.isEmpty { checkSoon(sources: noticeState.incidents.sources.keys, &output) }
+    guard !host.isEmpty else { return }
+    checkSoon(sources: noticeState.incidents.sources.keys, &output)
+    guard silenceEnd(host: host) == nil else { return }
+    // A known failure can move between hosts, so only now is it clear that it has outlasted the silence.
+    let failing = noticeState.incidents.sources.filter {
+      noticeState.watches[$0.key].failure?.host == host
+    }
+    for (id, var source) in failing.sorted(by: { $0.key < $1.key }) {
+      for (index, delivery) in source.deliveries.enumerated()
+      where delivery.kind == .failed && delivery.phase == .open && !isAcknowledged(delivery) {
+        source.deliveries[index].need = .afterSilence
+      }
+      store(source, of: id, &output)
+    }
   }
 
   /// Announces the open problems again to recipients whose messages now go to another place, unless a

@@ -53,6 +53,7 @@ extension StateMachine {
       alert.notice.incident = NoticeIncident(pausedSchedule: problem.subject)
     }
     guard alert.incident.kind == .job else { return alert }
+    alert.canLeaveSilence = problem.kind == .failed && silenceEnd(job: jobs[job: job].id) == nil
     // A hung run delays the following runs, then runs too long, and finally times out.
     let delay = AlertCause("delay")
     if problem.isSymptom || problem.reason == .noWorker {
