@@ -171,4 +171,18 @@ import Units
     site.see([], rounds: 8)
     #expect(site.obstacle == .schedulesStalled && site.open == ["schedules/"])
   }
+
+  @Test func anAcknowledgementDoesNotCoverAnAddressThatFailsLater() throws {
+    var site = Site()
+    for name in ["b", "c"] {
+      site.node.job(name, notify: NotifyPolicy(to: ["typo@\(name)"]))
+      site.node.runOnce(name, succeeds: false)
+      try site.send(to: "typo@\(name)", error: "refused")
+      site.see([], rounds: 61)
+      #expect(site.node.machine.openIncident("notices/")?.acknowledgement == nil)
+      site.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "notices/"))
+      site.see([], rounds: 61)
+      #expect(site.node.machine.openIncident("notices/")?.acknowledgement != nil)
+    }
+  }
 }

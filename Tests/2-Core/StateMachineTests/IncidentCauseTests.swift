@@ -117,4 +117,17 @@ import Units
     #expect(inbox.wait() == [.failed])
     #expect(inbox.last?.incident?.afterSilence == true)
   }
+
+  @Test(arguments: [false, true]) func acknowledgementDoesNotCoverAnotherHost(spreads: Bool) throws
+  {
+    var inbox = fleet()
+    _ = inbox.node.enqueue("a")
+    try inbox.node.runRound(failing: ["h1"])
+    #expect(inbox.wait() == [.failed])
+    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "job/a"))
+    try inbox.node.continueReloaded()
+    _ = inbox.node.enqueue("a")
+    try inbox.node.runRound(failing: spreads ? ["h1", "h2"] : ["h1"])
+    #expect(inbox.wait(.hours(25)) == (spreads ? [.failed] : []))
+  }
 }

@@ -113,7 +113,10 @@ extension StateMachine {
       if !watch.alerts.isEmpty || !watch.lapsed.isEmpty {
         endAlerts(after: execution, ended, policy, &output)
       }
-      if ended.state.isFailure { checkHealth(of: job, policy, after: execution, &output) }
+      if ended.state.isFailure {
+        checkHealth(of: job, policy, after: execution, &output)
+        if let flow = ended.flow?.value { noteFailedMembers(of: flow, job: job, &output) }
+      }
     }
     guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
       return

@@ -37,6 +37,8 @@ struct IncidentState: Hashable, Sendable {
   var id: IncidentID
   var start: Instant
   var acknowledgement: Acknowledgement?
+  /// The hosts or steps that have failed during the incident of a job, oldest first.
+  var failedMembers: [String] = []
 }
 
 /// What one recipient has been sent, and is still owed, about one problem of a job or the cluster.
@@ -111,6 +113,7 @@ struct AlertSource: Hashable, Sendable {
 extension IncidentState {
   init(from record: inout RecordReader) {
     self.init(id: IncidentID(record.text()), start: record.time())
+    failedMembers = record.texts()
     guard record.flag() else { return }
     acknowledgement = Acknowledgement(
       time: record.time(), author: record.text(), note: record.text())
@@ -119,6 +122,7 @@ extension IncidentState {
   func write(to record: inout RecordWriter) {
     record.text(id.text)
     record.time(start)
+    record.texts(failedMembers)
     record.flag(acknowledgement != nil)
     guard let acknowledgement else { return }
     record.time(acknowledgement.time)

@@ -125,6 +125,15 @@ extension StateMachine {
     let id = IncidentID(finding.key)
     var source = noticeState.incidents.sources[id.findingID] ?? AlertSource()
     let isWorse = finding.isSevere && source.finding?.isSevere == false
+    // All addresses share one finding, whose acknowledgement must not cover those that fail later.
+    if finding.check == "notices", finding.subject.isEmpty,
+      let known = noticeState.incidents.states[id.key]?.acknowledgement?.time,
+      noticeStatistics.blocked.contains(where: {
+        $0.since > known && noticeState.isMail($0.recipient)
+      })
+    {
+      noticeState.incidents.set(nil, of: id, &output)
+    }
     (source.finding, source.open) = (finding, [id])
     store(source, of: id.findingID, &output)
     check(finding, isWorse: isWorse, &output)
