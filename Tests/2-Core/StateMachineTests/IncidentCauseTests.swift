@@ -130,4 +130,13 @@ import Units
     try inbox.node.runRound(failing: spreads ? ["h1", "h2"] : ["h1"])
     #expect(inbox.wait(.hours(25)) == (spreads ? [.failed] : []))
   }
+
+  @Test(arguments: [false, true]) func permanentPauseEndsTheRemindersOfAFailure(isPermanent: Bool) {
+    var inbox = Inbox()
+    inbox.node = .notifying(schedule: "0 0 * * *")
+    #expect(inbox.fail() == [.failed])
+    inbox.node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a", permanent: isPermanent))
+    #expect(inbox.wait(.hours(49)).count == (isPermanent ? 0 : 2))
+    #expect(inbox.fail("another cause") == [.failed])
+  }
 }

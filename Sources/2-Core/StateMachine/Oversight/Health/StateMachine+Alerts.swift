@@ -52,7 +52,7 @@ extension StateMachine {
     let all = problems(of: job, &reader)
     // An old failure of a job that is out of service is not announced, but the job's remaining runs
     // are still watched.
-    let isOld = !isInService(job) && ended == nil
+    let isOld = ended == nil && (!isInService(job) || isRetiredSinceFailure(job))
     let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
     if version.follows(.incidents) {
       next = min(next, report(due, among: all, of: job, policy, after: ended, &output))

@@ -31,6 +31,19 @@ extension StateMachine {
     return true
   }
 
+  /// Returns whether all schedules of a failing job have been stopped permanently since it last failed.
+  func isRetiredSinceFailure(_ job: Int32) -> Bool {
+    guard version.follows(.watchdog), jobs[job: job].counts.statistics.failingSince != nil,
+      !jobs[job: job].schedules.isEmpty
+    else { return false }
+    let failed = jobs[job: job].counts.statistics.lastFailure.time
+    return scheduleIndexes(of: job).allSatisfy { index in
+      let queue = ownQueue(ofSchedule: index) ?? jobs[version: jobs[job: job].current].queue
+      return stops(of: job, schedule: index, queue: queue, after: time)
+        .contains { $0.isPermanent && $0.since >= failed }
+    }
+  }
+
   /// Returns the stops of a job and of one of its schedules that last beyond `start`. They are read
   /// from what operators have requested, and not from the flags that enforce them.
   func stops(of job: Int32, schedule index: Int?, queue: Int32, after start: Instant) -> [JobStop] {
