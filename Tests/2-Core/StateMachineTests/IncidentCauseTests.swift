@@ -37,8 +37,11 @@ import Units
     }
     #expect(inbox.node.alerts.starts(with: ["late", "slow", "failing"]))
     #expect(inbox.received.compactMap(\.notices.last?.kind) == [.didNotStart, .ranTooLong])
+    // The last hung run must end before another one can fail.
+    for _ in 0..<15 { inbox.node.tick(after: .minutes(1)) }
+    #expect(inbox.wait().isEmpty)
     inbox.fail("another cause")
-    #expect(inbox.received.last?.notices.contains { $0.error == "another cause" } == true)
+    #expect(inbox.received.dropFirst(2).flatMap(\.notices).map(\.error).contains("another cause"))
   }
 
   @Test func everyFailureThatPausesAResumedScheduleIsAnnounced() {
@@ -49,7 +52,7 @@ import Units
     for _ in 0..<4 {
       inbox.node.fireSchedule(after: .hours(1))
       for grant in inbox.node.startAll() { inbox.node.fail(grant) }
-      #expect(inbox.wait() + inbox.fail() == [.failed])
+      #expect(inbox.wait() + inbox.fail(exitCode: 0) == [.failed])
       #expect(inbox.last?.health?.subject.isEmpty == false)
       inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "job/a"))
       inbox.node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
