@@ -113,6 +113,7 @@ extension ServiceContext {
 
   /// Returns nil if none of the payloads has a schema.
   func stateCheck(of payloads: Payloads) -> StateCheck? {
+    if case .listed(let jobs, _) = payloads.ofJobs, jobs.isEmpty, !node.hasEventTypes { return nil }
     var found: [JobReference: [PayloadRule]] = [:]
     func find(_ job: JobReference) {
       guard found[job] == nil else { return }

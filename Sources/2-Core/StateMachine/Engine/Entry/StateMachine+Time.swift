@@ -34,7 +34,13 @@ extension StateMachine {
   public func needsTick(at now: Instant) -> Bool { nextTick <= now }
 
   private var nextTick: Instant {
-    TimerSource.ordered.reduce(.distantFuture) { min($0, soonest($1) ?? .distantFuture) }
+    // This runs in every step of the leader, and unoptimized iterators allocate for each element.
+    var (next, index) = (Instant.distantFuture, 0)
+    while index < TimerSource.ordered.count {
+      next = min(next, soonest(TimerSource.ordered[index]) ?? .distantFuture)
+      index += 1
+    }
+    return next
   }
 
   private func soonest(_ source: TimerSource) -> Instant? {
