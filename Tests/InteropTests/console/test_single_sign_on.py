@@ -39,6 +39,10 @@ class SingleSignOn(ConsoleTest):
         self.tolerate(403)
         self.provider = self.enterContext(Provider())
 
+    def tearDown(self):
+        # The cleanups remove the issuer, after which a page that refreshes itself would get a 401.
+        self.page.close()
+
     def ctl(self, words, *more, **options):
         options = {"token": self.admin} | options
         done = self.site.run(BIN / "clusterctl", *words.split(), *more, **options)
