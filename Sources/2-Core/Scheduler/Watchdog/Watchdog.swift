@@ -13,7 +13,7 @@ public struct Watchdog: Sendable {
     var isExcused = true
   }
 
-  /// What the previous pass saw of a job.
+  /// The state of a job in the previous pass.
   private struct Memo: Sendable {
     var positions: [Position] = []
     var examined = Instant.epoch

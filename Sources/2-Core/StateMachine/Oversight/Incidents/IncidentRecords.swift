@@ -41,7 +41,7 @@ struct IncidentState: Hashable, Sendable {
   var failedMembers: [String] = []
 }
 
-/// What one recipient has been sent, and is still owed, about one problem of a job or the cluster.
+/// One recipient's sent and pending notifications about a problem of a job or the cluster.
 struct AlertDelivery: Hashable, Sendable {
   enum Phase: UInt8, CaseIterable, Sendable {
     case open

@@ -20,7 +20,7 @@ struct IncidentAlert {
   var canLeaveSilence = false
 }
 
-/// Who is notified about a job or a finding, and how often.
+/// The recipients and reminder settings of a job or a finding.
 struct AlertAudience {
   var all: [String]
   var ofRecovery: [String]

@@ -1,6 +1,6 @@
 package import Units
 
-/// What the leader's watchdog has concluded about one job. A healthy job has the empty verdict.
+/// The watchdog's conclusion about one job. A healthy job has the empty verdict.
 package struct WatchdogVerdict: Hashable, Sendable {
   /// A scheduled time after which no run has finished. It is stored once it is overdue, or when an
   /// edit has made it impossible to derive from the schedule.
@@ -12,7 +12,7 @@ package struct WatchdogVerdict: Hashable, Sendable {
     package init(time: Instant, schedule: String) { (self.time, self.schedule) = (time, schedule) }
   }
 
-  /// What had become of an owed run at its deadline. The raw values are codes of `JobHealth.detail`.
+  /// The state of an owed run at its deadline. The raw values are codes of `JobHealth.detail`.
   package enum Status: String, Sendable {
     case pending = ""
     case noRun = "NO_RUN"
