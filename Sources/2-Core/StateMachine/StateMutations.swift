@@ -76,4 +76,12 @@ package struct StateMutations: OptionSet, Sendable {
   package static let countsReleases = StateMutations(rawValue: 1 << 33)
   /// Every failure and recovery of an alternating job is announced.
   package static let announcesEveryFlap = StateMutations(rawValue: 1 << 34)
+  /// A cleanup step is placed like an ordinary step, on any host that matches.
+  package static let cleansUpAnywhere = StateMutations(rawValue: 1 << 40)
+  /// A run begins although other runs hold its per-key limit or its pools.
+  package static let interleavesRuns = StateMutations(rawValue: 1 << 41)
+  /// Cancelling a run also cancels its cleanup steps that are already running.
+  package static let cancelsCleanup = StateMutations(rawValue: 1 << 42)
+  /// A requeue repeats completed work although only cleanup steps failed.
+  package static let repeatsCompletedWork = StateMutations(rawValue: 1 << 43)
 }
