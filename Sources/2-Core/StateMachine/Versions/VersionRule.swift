@@ -307,6 +307,8 @@ public struct VersionRule: Sendable {
   public static let timeCanBeSetBack = VersionRule(since: .v11)
   /// The leader's watchdog reports missing successes and forgotten stops, and a stop can be permanent.
   public static let watchdog = VersionRule(since: .v11)
+  /// A new run owns its host, its limits and its outcome. See `FlowOptions.isWholeRun`.
+  public static let wholeRuns = VersionRule(since: .v11)
 }
 
 extension UInt32 {

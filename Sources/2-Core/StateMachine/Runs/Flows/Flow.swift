@@ -52,6 +52,14 @@ struct Flow: Sendable {
     var obstacle: FailedPart?
     /// The stored size of the ended parts that retention keeps together with this run.
     var partBytes = 0
+
+    // The remaining fields are set from machine version 11 on.
+
+    var site = RunSite()
+
+    fileprivate var hasVersion11Fields: Bool {
+      site != RunSite()
+    }
   }
 
   /// The values that are fixed when the parent is created, including those that its members
@@ -87,6 +95,7 @@ struct Flow: Sendable {
       return kind == .hosts || kind == .items ? .continue : .failParent
     }
 
+    var isWholeRun: Bool { options.isWholeRun }
     var hasSteps: Bool { kind == .steps || runsStepsByHost }
     /// Whether the flow runs the steps of one host.
     var isHostRun: Bool { kind == .steps && !options.host.isEmpty }
@@ -116,7 +125,7 @@ extension Flow.Progress {
     record.number(size.bytes)
     guard
       line != FlowLine() || pausedBy != .none || !cancelNote.isEmpty || cancelGrace != nil
-        || obstacle != nil || partBytes > 0
+        || obstacle != nil || partBytes > 0 || hasVersion11Fields
     else { return record.bytes }
     record.byte(line.priority)
     record.text(line.queue)
@@ -127,6 +136,8 @@ extension Flow.Progress {
     record.number(partBytes)
     record.flag(obstacle != nil)
     if let obstacle { record.blob(obstacle.encoded()) }
+    guard hasVersion11Fields else { return record.bytes }
+    site.write(to: &record)
     return record.bytes
   }
 
@@ -142,6 +153,8 @@ extension Flow.Progress {
     if record.flag() { cancelGrace = record.duration() }
     partBytes = record.count()
     if record.flag() { obstacle = try? FailedPart(decoding: record.blob()) }
+    if record.isAtEnd { return }
+    site = RunSite(from: &record)
   }
 }
 

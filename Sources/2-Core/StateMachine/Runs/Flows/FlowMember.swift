@@ -62,7 +62,7 @@ struct FlowMember: Sendable, Hashable {
   /// The members of this member's own flow, before that flow is created and after it has closed.
   var inner: [FlowMember] = []
 
-  // The remaining fields are set from machine version 10 on.
+  // These fields are set from machine version 10 on.
 
   var rule = StepRule()
   /// Whether the items of a step with `for_each` are known. They are in `inner`.
@@ -72,7 +72,20 @@ struct FlowMember: Sendable, Hashable {
   /// The beginning of the execution's error message.
   var error = ""
 
-  fileprivate var isExtended: Bool { rule != StepRule() || hasList || isRejected || !error.isEmpty }
+  // The remaining fields are set from machine version 11 on.
+
+  /// The host of the member's latest attempt, or empty if it has not started on a worker.
+  var ranOn = ""
+  /// The workspace that the member has used, if any.
+  var workspace = RecordID.none
+
+  fileprivate var hasVersion11Fields: Bool {
+    !ranOn.isEmpty || workspace != .none
+  }
+
+  fileprivate var isExtended: Bool {
+    rule != StepRule() || hasList || isRejected || !error.isEmpty || hasVersion11Fields
+  }
 
   var isOver: Bool { status == .ended || status == .skipped }
   var hasCompleted: Bool { status == .ended && state == .completed }
@@ -186,8 +199,11 @@ extension RecordWriter {
     for value in [rule.allowsFailure, rule.isCommand, rule.namesNeeds] { flag(value) }
     text(rule.forEach)
     flag(member.hasList)
-    flag(member.isRejected)
+    byte((member.isRejected ? 1 : 0) | (member.hasVersion11Fields ? 2 : 0))
     text(member.error)
+    guard member.hasVersion11Fields else { return }
+    text(member.ranOn)
+    id(member.workspace)
   }
 
   mutating func members(_ members: [FlowMember]) {
@@ -215,7 +231,11 @@ extension RecordReader {
     member.rule = StepRule(
       when: FlowStep.When(rawValue: Int32(truncatingIfNeeded: signed())), allowsFailure: flag(),
       isCommand: flag(), namesNeeds: flag(), forEach: text())
-    (member.hasList, member.isRejected, member.error) = (flag(), flag(), text())
+    member.hasList = flag()
+    let mask = byte()
+    (member.isRejected, member.error) = (mask & 1 != 0, text())
+    guard mask & 2 != 0 else { return member }
+    (member.ranOn, member.workspace) = (text(), id())
     return member
   }
 

@@ -32,6 +32,16 @@ struct FlowOptions: Sendable, Hashable {
   /// an item.
   var itemNumber = 0
 
+  // These fields are set from machine version 11 on, and are stored only if `isWholeRun` is true.
+
+  /// The top-level execution, in that execution itself and in its parts at any depth.
+  var run = RecordID.none
+  /// The host to which the run has bound this part, or empty if the part may start on any host.
+  var boundHost = ""
+
+  /// False in a run that began before machine version 11, which finishes under its old rules.
+  var isWholeRun: Bool { run != .none }
+
   struct Requested: Sendable, Hashable {
     var policy: Execution.ChildPolicy
     var target: Target?
@@ -52,7 +62,7 @@ struct FlowOptions: Sendable, Hashable {
 
   private var isExtended: Bool {
     requested != nil || !forHost.isEmpty || staysOnHost || isCommandStep || fanOut != nil
-      || !item.isEmpty
+      || !item.isEmpty || isWholeRun
   }
 
   // The remaining fields are moved into the flow table when the execution is created.
@@ -95,11 +105,13 @@ struct FlowOptions: Sendable, Hashable {
     (forHost, staysOnHost, isCommandStep) = (record.text(), record.flag(), record.flag())
     fanOut = record.flag() ? record.count() : nil
     (item, itemNumber) = (record.blob(), record.count())
+    guard mask & 4 != 0 else { return }
+    (run, boundHost) = (record.id(), record.text())
   }
 
   func write(to record: inout RecordWriter) {
     record.id(parent)
-    record.byte((memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0))
+    record.byte((memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0) | (isWholeRun ? 4 : 0))
     if let memberIndex { record.number(memberIndex) }
     record.number(depth)
     record.text(step)
@@ -120,6 +132,9 @@ struct FlowOptions: Sendable, Hashable {
     if let fanOut { record.number(fanOut) }
     record.blob(item)
     record.number(itemNumber)
+    guard isWholeRun else { return }
+    record.id(run)
+    record.text(boundHost)
   }
 
   func fill(_ execution: inout Execution) {
@@ -136,6 +151,8 @@ extension ExecutionOptions {
   /// Whether the execution is a part of a run of the same job: a host, an item, or a step with its own
   /// command. Its parent represents it in approvals, notifications and statistics.
   var isOwnPart: Bool { !isEmpty && flow?.isOwnPart == true }
+
+  var isWholeRun: Bool { !isEmpty && flow?.isWholeRun == true }
 }
 
 extension EnqueueRequest {

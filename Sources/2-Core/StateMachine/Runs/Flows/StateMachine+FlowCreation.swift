@@ -15,7 +15,9 @@ extension StateMachine {
     if options.parent != .none, options.memberIndex == nil { join(&new, &options, id, &output) }
     options.request = []
     options.plan.removeAll { $0.kind != kind }
-    if kind != .children || !options.plan.isEmpty {
+    let isParent = kind != .children || !options.plan.isEmpty
+    options.run = options.parent != .none || isParent ? runID(of: id, options) : .none
+    if isParent {
       var source = Flow.Source(kind: kind, job: jobs[job: new.job].id, options: options)
       source.inherit(from: new, at: time)
       source.runsStepsByHost = kind == .hosts && flowDefinition(of: new)?.steps.isEmpty == false
@@ -28,6 +30,11 @@ extension StateMachine {
     }
     (options.plan, options.store) = ([], .none)
     new.options.flow = options == FlowOptions() ? nil : options
+  }
+
+  /// Returns the value of `FlowOptions.run` for a parent or a part.
+  private func runID(of id: RecordID, _ options: FlowOptions) -> RecordID {
+    flows[options.parent]?.source.options.run ?? (version.follows(.wholeRuns) ? id : .none)
   }
 
   private mutating func openFlow(_ id: RecordID, _ source: Flow.Source, _ output: inout ApplyOutput)
@@ -59,6 +66,7 @@ extension StateMachine {
     if flows[parent] == nil {
       var source = Flow.Source(
         job: jobs[job: live.job].id, options: live.options.flow ?? FlowOptions())
+      source.options.run = runID(of: parent, source.options)
       source.inherit(from: new, at: time)
       openFlow(parent, source, &output)
     }

@@ -42,7 +42,7 @@ extension StateMachine {
     }
     var options = new.options.flow ?? FlowOptions()
     (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
-    options.plan = member.inner
+    (options.plan, options.run) = (member.inner, source.options.run)
     new.options.flow = options
     (new.origin, new.inherited) = (.child, source.cause)
     (new.principal, new.trace) = (source.principal, source.trace)
