@@ -55,8 +55,8 @@ def read(message: Message, messages: dict[str, Message], prefix: str = "") -> li
         node = JobField(field, prefix + field.name, None, [])
         inner = messages.get(field.type_name)
         if inner and inner.is_map_entry:
-            # The differences between versions name the keys of the job's own maps only.
-            node.syntax = None if prefix else "map"
+            # The differences between versions name the keys only for the maps of jobs and steps.
+            node.syntax = "map" if prefix in ("", "steps.") else None
         elif inner:
             node.children = read(inner, messages, node.path + ".")
         elif not field.is_repeated and field.oneof is None:
@@ -91,7 +91,7 @@ def mistakes(node: JobField) -> Iterator[str]:
     if field.passwords is None:
         yield "say whether it may hold a password: set (passwords) to true or false"
     if field.passwords and not node.syntax:
-        yield "passwords can be hidden only in a plain string, in bytes, or in a map of Job itself"
+        yield "passwords can be hidden only in a plain string, in bytes, or in a map of a job or a step"
 
 
 def code_change(job: list[JobField]) -> Iterator[str]:

@@ -6,13 +6,6 @@ extension Job {
 
   /// Whether the job's process settings apply to a command: its own, or those of its steps.
   public var runsCommands: Bool { isCommand || hasStepCommands }
-
-  /// Returns the job as a command job that runs the command of one of its steps.
-  public func running(step name: String) -> Job {
-    var job = self
-    (job.command, job.steps) = (steps.first { $0.name == name }?.command ?? "", [])
-    return job
-  }
 }
 
 extension FlowStep {

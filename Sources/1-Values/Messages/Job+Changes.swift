@@ -25,16 +25,19 @@ extension Job {
     found.append(Label("steps", steps.map(\.name).joined(separator: ", ")))
     for var step in steps {
       let (path, payload) = ("steps.\(step.name)", step.payload)
-      (step.name, step.payload) = ("", [])
+      found += Job.values(in: step.environment, under: path + ".environment")
+      found += Job.values(in: step.launcherOptions, under: path + ".launcher_options")
+      (step.name, step.payload, step.environment, step.launcherOptions) = ("", [], [], [])
       found += Job.values(of: step, under: path + ".") + [Job.document(path + ".payload", payload)]
     }
     found += Job.values(of: plain, under: "")
-    for (path, map) in maps {
-      let pairs = self[keyPath: map]
-      found += pairs.map { Label("\(path).\($0.key)", $0.value.isEmpty ? "\"\"" : $0.value) }
-    }
+    for (path, map) in maps { found += Job.values(in: self[keyPath: map], under: path) }
     found += [Job.document("config", config), Job.document("payload_schema", payloadSchema)]
     return found.filter { !$0.value.isEmpty }
+  }
+
+  private static func values(in map: [Label], under path: String) -> [Label] {
+    map.map { Label("\(path).\($0.key)", $0.value.isEmpty ? "\"\"" : $0.value) }
   }
 
   private static func document(_ path: String, _ bytes: Bytes) -> Label {

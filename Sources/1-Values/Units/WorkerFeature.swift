@@ -12,6 +12,8 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case successExitCodes = "success-exit-codes"
   /// The worker validates the values of a job's parameters, and sets their variables.
   case parameters
+  /// The worker reports what a step writes to `$CARILLON_OUTPUT`.
+  case outputs
   /// The worker can keep a function's process for the job's next attempts.
   case reuse
 

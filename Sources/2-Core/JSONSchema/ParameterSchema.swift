@@ -31,7 +31,7 @@ public struct ParameterSchema: Sendable {
     try check(defaultBytes, JobParameters.maxDefaultBytes, "bytes in all defaults together")
     var budget = WorkBudget(units: 10_000_000)
     for parameter in parameters.all {
-      let problem = ParameterName.problem(of: parameter.name)
+      let problem = VariableName.problem(of: parameter.name, kind: "parameter")
       if let message = problem ?? defaultProblem(of: parameter, &budget) {
         throw SchemaError(
           pointer: "/properties/\(parameter.name.shortened().pointerToken)", message: message)

@@ -31,8 +31,12 @@ extension Masker {
   /// The values are equal afterwards if only a password has changed.
   public func mask(_ change: FieldChange, maxBytes: Int = 4_096) -> FieldChange {
     func shown(_ value: String) -> String {
-      for map in Job.passwordMaps.map({ $0.path + "." }) where change.field.hasPrefix(map) {
-        return mask(value, named: String(change.field.dropFirst(map.count)))
+      for map in Job.passwordMaps {
+        // A step has maps of the same names.
+        guard !change.field.hasSuffix(".payload"), let found = change.field.firstRange(of: map.path + "."),
+          found.lowerBound == change.field.startIndex || change.field.hasPrefix("steps.")
+        else { continue }
+        return mask(value, named: String(change.field[found.upperBound...]))
       }
       guard let json = try? JSON(parsing: value) else { return mask(value) }
       let masked = mask(json)

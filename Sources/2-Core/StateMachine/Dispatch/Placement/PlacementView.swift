@@ -88,6 +88,7 @@ extension Rendering {
     case .feature(.commands): return "does not accept command jobs"
     case .feature(.launch): return "cannot set environment variables, a working directory or a user"
     case .feature(.secrets): return "does not support secrets"
+    case .feature(.outputs): return "does not support the outputs of steps: upgrade it"
     case .feature(.masking): return "does not support log masking"
     case .feature(.sandbox):
       return "cannot create a sandbox on its host; see the worker's log for the reason"

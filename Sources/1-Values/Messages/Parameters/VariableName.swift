@@ -1,6 +1,9 @@
-/// Decides which names a parameter may have. Whoever runs a job chooses the values, so a parameter
-/// must not be a variable that makes a shell, the dynamic linker or a common tool run other code.
-enum ParameterName {
+import Units
+
+/// Decides which names a parameter or a step's output may have. The job's author does not choose their
+/// values, so they must not be variables that make a shell, the dynamic linker or a common tool run
+/// other code. The list may grow, so replicated state must not depend on it.
+public enum VariableName {
   static let maxBytes = 64
 
   private static let reserved = Set(
@@ -29,12 +32,14 @@ enum ParameterName {
   private static let proxies = ["http_proxy", "https_proxy", "ftp_proxy", "all_proxy", "no_proxy"]
 
   /// Returns the reason why the name is rejected, or nil if it is allowed.
-  static func problem(of name: String) -> String? {
+  /// - Parameter kind: what the name belongs to, such as "parameter".
+  public static func problem(of name: String, kind: String) -> String? {
     guard (1...maxBytes).contains(name.utf8.count), name.first?.isNumber == false,
       name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") })
     else {
+      let shown = (name.utf8.count > 80 ? name.prefix(bytes: 80) + "…" : name).withoutNUL
       return """
-        invalid parameter name '\(name.shortened())': use up to \(maxBytes) letters, digits and \
+        invalid \(kind) name '\(shown)': use up to \(maxBytes) letters, digits and \
         underscores, and do not start with a digit
         """
     }
@@ -44,7 +49,7 @@ enum ParameterName {
         || proxies.contains(lower) || lower.hasPrefix("npm_config_")
     else { return nil }
     return """
-      the parameter name '\(name)' is reserved, because that variable changes how programs run: choose \
+      the \(kind) name '\(name)' is reserved, because that variable changes how programs run: choose \
       another name
       """
   }
