@@ -36,16 +36,48 @@ extension FlowStep {
 }
 
 extension [FlowStep] {
-  /// The steps with their implicit dependencies added to `needs`. A step needs the step whose result
-  /// it fans out over. A cleanup step without `needs` needs every step that neither is a cleanup
-  /// step nor depends on one.
-  public var withImpliedNeeds: [FlowStep] {
+  /// The steps, each of which also needs the step whose result it fans out over.
+  private var withListNeeds: [FlowStep] {
     var steps = self
     for (index, step) in enumerated() {
       if case .result(let source, _) = step.listSource, !step.needs.contains(source) {
         steps[index].needs.append(source)
       }
     }
+    return steps
+  }
+
+  /// The steps with their implicit dependencies added to `needs`. A cleanup step without `needs` needs
+  /// every ordinary step, and if it always runs, also every step that runs on failure. Steps that
+  /// depend on the cleanup step are left out, so this never adds a cycle.
+  public var withImpliedNeeds: [FlowStep] {
+    var steps = withListNeeds
+    // If two cleanup steps could each wait for the other's followers, the later one waits.
+    let open = indices.reversed().filter { self[$0].isCleanup && self[$0].needs.isEmpty }
+    guard !open.isEmpty else { return steps }
+    var followers = map { step in indices.filter { steps[$0].needs.contains(step.name) } }
+    func addNeeds(to index: Int, where matches: (FlowStep) -> Bool) {
+      var (later, unvisited) = (Set([index]), [index])
+      while let next = unvisited.popLast() {
+        unvisited += followers[next].filter { later.insert($0).inserted }
+      }
+      for other in indices
+      where matches(self[other]) && !later.contains(other) && !followers[other].contains(index) {
+        steps[index].needs.append(self[other].name)
+        followers[other].append(index)
+      }
+    }
+    for index in open { addNeeds(to: index) { !$0.isCleanup } }
+    for index in open where self[index].when == .always {
+      addNeeds(to: index) { $0.when == .failure }
+    }
+    return steps
+  }
+
+  /// Like `withImpliedNeeds`, for runs from before machine version 11. There, a cleanup step without
+  /// `needs` needs every step that neither is a cleanup step nor depends on one.
+  public var withImpliedNeedsUpToVersion10: [FlowStep] {
+    var steps = withListNeeds
     guard contains(where: { $0.isCleanup && $0.needs.isEmpty }) else { return steps }
     var late = Set(filter(\.isCleanup).map(\.name))
     while let next = steps.first(where: {

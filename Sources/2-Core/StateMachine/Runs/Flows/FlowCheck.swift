@@ -107,7 +107,7 @@ enum FlowCheck {
         }
       }
     }
-    _ = try ordered(steps.withImpliedNeeds, path)
+    _ = try ordered(steps.withImpliedNeedsUpToVersion10, path)
   }
 
   /// Validates the fields of a step that machine version 10 added.

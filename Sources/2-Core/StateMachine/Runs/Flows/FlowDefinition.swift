@@ -5,6 +5,8 @@ import Units
 struct FlowDefinition: Sendable, Hashable {
   /// The steps, sorted so that each follows the steps that it needs.
   let steps: [FlowStep]
+  /// The same steps, with the implied needs and the order that they have from machine version 11 on.
+  let wholeRunSteps: [FlowStep]
   /// The names of the cleanup steps that name no `needs`, and therefore wait for all other steps.
   let waitsForAll: [String]
   let hasCommands: Bool
@@ -15,8 +17,10 @@ struct FlowDefinition: Sendable, Hashable {
     guard !job.steps.isEmpty || job.target != nil || job.childPolicy != .unspecified else {
       return nil
     }
-    steps = (try? FlowCheck.ordered(job.steps.withImpliedNeeds)) ?? []
+    steps = (try? FlowCheck.ordered(job.steps.withImpliedNeedsUpToVersion10)) ?? []
     waitsForAll = job.steps.filter { $0.isCleanup && $0.needs.isEmpty }.map(\.name)
+    wholeRunSteps =
+      waitsForAll.isEmpty ? steps : (try? FlowCheck.ordered(job.steps.withImpliedNeeds)) ?? []
     (hasCommands, target, policy) = (job.hasStepCommands, job.target, job.childPolicy)
   }
 }
