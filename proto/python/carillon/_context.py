@@ -87,6 +87,8 @@ class Context(Generic[Payload, Config]):
         self.host = lease.host or host
         #: The item of a step with `forEach`. None for other executions.
         self.item: Any = decode(lease.item, "")
+        #: In a cleanup step, the outcome of its flow so far, such as FAILED. Otherwise None.
+        self.outcome = api.Execution.State.Name(lease.run_outcome) if lease.run_outcome else None
         #: The outcomes of the steps that this execution depends on, followed by those of its children.
         self.children = list(map(_child, children))
         #: Maps each step that this execution depends on to its result. For a step that ran on
@@ -238,9 +240,8 @@ def _delay(seconds: float | timedelta, min_seconds: float) -> Duration | None:
 
 def _child(one: api.ChildResult) -> Child:
     state, result = api.Execution.State.Name(one.state), decode(one.result, one.content_type)
-    return Child(
-        one.execution, one.job, one.step, one.host, state, one.error, result, one.item_number
-    )
+    place = one.execution, one.job, one.step, one.host
+    return Child(*place, state, one.error, result, one.item_number, one.exit_code)
 
 
 def _results(children: list[Child]) -> dict[str, Any]:

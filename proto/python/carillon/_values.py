@@ -82,6 +82,8 @@ class Child:
     result: Any
     #: The position of the item in the list of `forEach`, counting from 1. Otherwise 0.
     item_number: int = 0
+    #: The exit code if the execution failed with one. Otherwise 0.
+    exit_code: int = 0
 
 
 def encode(value: Any, what: str) -> bytes:

@@ -32,6 +32,8 @@ declare module "carillon-handler" {
     itemNumber: number;
     state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
     error: string;
+    /** The exit code if the execution failed with one. Otherwise 0. */
+    exitCode: number;
     /** The parsed result: `null` if there is no result, or a `Buffer` if it is not JSON. */
     result: any;
   }
@@ -58,6 +60,8 @@ declare module "carillon-handler" {
     host: string;
     /** The item of a step with `forEach`. Undefined for other executions. */
     item: any;
+    /** In a cleanup step, the outcome of its flow so far. */
+    outcome: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | null;
     /** The outcomes of the steps that this execution needs, followed by those of its children. */
     children: Child[];
     /**

@@ -105,6 +105,8 @@ class Child:
     result: Any
     #: The position of the item in the list of `forEach`, counting from 1. Otherwise 0.
     item_number: int = 0
+    #: The exit code if the execution failed with one. Otherwise 0.
+    exit_code: int = 0
 
 
 _outlines = {name: globals().pop(name) for name in ("Event", "Child")}
@@ -136,6 +138,8 @@ class Context(Generic[Payload, Config]):
         self.host = env["CARILLON_HOST"]
         #: The item of a step with `forEach`. None for other executions.
         self.item: Any = _loads(os.environb.get(b"CARILLON_ITEM_JSON", b"null"))
+        #: In a cleanup step, the outcome of its flow so far, such as FAILED. Otherwise None.
+        self.outcome = env.get("CARILLON_OUTCOME")
         self._children = _children()
         #: The result of each needed step, by name. A step that ran on many hosts has a dict with a
         #: result for each host, and a step with `forEach` has a list.

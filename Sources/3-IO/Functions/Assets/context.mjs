@@ -66,9 +66,10 @@ function readInput() {
 
 function readFlow() {
   const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
-  const children = items.map(({ result_base64: base64, item_number: itemNumber = 0, ...child }) => ({
+  const children = items.map(({ result_base64: base64, item_number, exit_code, ...child }) => ({
     ...child,
-    itemNumber,
+    itemNumber: item_number ?? 0,
+    exitCode: exit_code ?? 0,
     result: base64 === undefined ? child.result : Buffer.from(base64, "base64"),
   }));
   const results = mapGroups(children, "step", (entries) =>
@@ -79,6 +80,7 @@ function readFlow() {
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,
     item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),
+    outcome: env.CARILLON_OUTCOME ?? null,
     children,
     results,
   };

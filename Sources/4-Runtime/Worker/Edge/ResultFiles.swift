@@ -16,6 +16,7 @@ enum ResultFiles {
       let value = json(of: child)
       var members = texts.map { ($0, quoted($1)) } + [("result", value ?? null)]
       if child.itemNumber > 0 { members.append(("item_number", Bytes("\(child.itemNumber)".utf8))) }
+      if child.exitCode != 0 { members.append(("exit_code", Bytes("\(child.exitCode)".utf8))) }
       if value == nil {
         members.append(("result_base64", enclosed([Base64.encode(child.result)], "\"", "\"")))
       }
