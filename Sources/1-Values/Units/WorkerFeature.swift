@@ -16,6 +16,8 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case outputs
   /// The worker can keep a function's process for the job's next attempts.
   case reuse
+  /// The worker can keep a directory that the parts of a run share.
+  case workspace
 
   // The resource limits that the worker's host enforces.
   case memory
