@@ -10,13 +10,24 @@ extension FlowStep {
   /// The options of the text form.
   public static let optionForms =
     """
-    when=failure, when=always, allow-failure, for-each=POINTER, parallel=N, on=HOST, timeout=DURATION \
-    and retries=N
+    when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, allow-failure, \
+    for-each=POINTER, parallel=N, on=HOST, timeout=DURATION, retries=N, retry-delay=DURATION, \
+    user=NAME, env=KEY=VALUE, secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
     """
 
   private static let conditions: [(word: String, when: When)] = [
     ("success", .success), ("failure", .failure), ("always", .always),
   ]
+
+  /// The undone steps, separated by commas, or `none`. A step with that name is written `none,`.
+  public var undoesText: String {
+    get { undoesNothing ? "none" : undoes == ["none"] ? "none," : undoes.joined(separator: ",") }
+    set {
+      undoesNothing = newValue == "none"
+      undoes =
+        undoesNothing ? [] : newValue.split { $0 == "," || $0.isWhitespace }.map(String.init)
+    }
+  }
 
   public init?(text: String) { try? self.init(parsing: text) }
 
@@ -90,6 +101,26 @@ extension FlowStep {
       timeout =
         try expect(TimeSpan(text: value), "a duration with a unit, as in timeout=10m") as TimeSpan
     case "retries": retries = try expect(UInt32(value), "a whole number, as in retries=2") as UInt32
+    case "retry-delay":
+      retryDelay =
+        try expect(TimeSpan(text: value), "a duration, as in retry-delay=30s") as TimeSpan
+    case "condition":
+      condition = try expect(value, #"a filter, as in condition="params.env = prod""#)
+    case "undoes": undoesText = try expect(value, "step names, as in undoes=lock,stop, or none")
+    case "user": user = try expect(value, "a user name, as in user=deploy")
+    case "via": launcher = try expect(value, "a launcher, as in via=ssh")
+    case "secret":
+      secrets.append(try expect(SecretReference(text: value), SecretReference.textForms))
+      return "\(key) \(value)"
+    case "env", "with":
+      let sides = value.utf8.split(
+        separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false
+      ).map { String(decoding: $0, as: UTF8.self) }
+      let pair = try expect(
+        sides.count == 2 && !sides[0].isEmpty ? Label(sides[0], sides[1]) : nil,
+        #"a key and a value, as in \#(key)=KEY=VALUE or \#(key)="KEY=two words""#)
+      if key == "env" { environment.append(pair) } else { launcherOptions.append(pair) }
+      return "\(key) \(pair.key)"
     default: throw TextError(message: "unknown option '\(key.prefix(40))'")
     }
     return key
@@ -125,12 +156,20 @@ extension FlowStep {
       words.append("\(key)=\(isPlain ? value : JSON.string(value).encoded)")
     }
     add("when", Self.conditions.first { $0.when == when }?.word)
+    add("condition", condition)
+    add("undoes", undoesText)
     if allowFailure { words.append("allow-failure") }
     add("for-each", forEach)
     add("parallel", parallel > 0 ? String(parallel) : nil)
     add("on", on)
     add("timeout", timeout?.exactText)
     add("retries", retries.map { String($0) })
+    add("retry-delay", retryDelay?.exactText)
+    add("user", user)
+    for pair in environment { add("env", "\(pair.key)=\(pair.value)") }
+    for secret in secrets { add("secret", secret.text) }
+    add("via", launcher)
+    for pair in launcherOptions { add("with", "\(pair.key)=\(pair.value)") }
     // Dropping line breaks is safe, because JSON has them only between tokens.
     let json = payload.filter { $0 != 0x0A && $0 != 0x0D }
     if !json.isEmpty { words.append(String(decoding: json, as: UTF8.self)) }

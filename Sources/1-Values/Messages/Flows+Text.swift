@@ -62,6 +62,15 @@ extension FlowNode {
     return [step, host, execution?.job ?? ""].first { !$0.isEmpty } ?? "(hidden)"
   }
 
+  /// Why a condition skipped the step, or nil if none did.
+  public var unmetCondition: String? {
+    switch execution?.endReason {
+    case "CONDITION_NOT_MET": "its condition was not met"
+    case "BRANCH_SKIPPED": "the steps that it needs were skipped"
+    default: nil
+    }
+  }
+
   /// The words for the conditions of a step, such as `always` and `may fail`.
   public var conditions: [String] {
     [(runsAlways, "always"), (runsOnFailure, "on failure"), (allowFailure, "may fail")]
@@ -70,11 +79,12 @@ extension FlowNode {
 }
 
 extension [FlowNode] {
-  /// The members of one flow that did not succeed. A step that was skipped because nothing failed, and
-  /// a failure that is allowed, count as successes.
+  /// The members of one flow that did not succeed. A step that was skipped by a condition or because
+  /// nothing failed, and a failure that is allowed, count as successes.
   public var unfinished: [FlowNode] {
     var idle = Set<String>()
     return filter { node in
+      if node.unmetCondition != nil { return false }
       guard node.skipped, node.runsOnFailure || node.needs.contains(where: idle.contains) else {
         return node.phase != .completed && node.phase != .failedAllowed
       }
@@ -85,6 +95,13 @@ extension [FlowNode] {
 }
 
 extension Execution {
+  /// Where a flow's command steps run, such as `on web2, after losing web1`. It is nil until one starts.
+  public var runHostText: String? {
+    let current = runHost.isEmpty ? nil : "on \(runHost)"
+    guard !lostHosts.isEmpty else { return current }
+    return "\(current ?? "without a host"), after losing \(lostHosts.joined(separator: ", "))"
+  }
+
   /// Whether the execution is a parent whose steps, hosts or children are in progress. Its state is
   /// BLOCKED, because it has no attempt of its own.
   public var isRunningFlow: Bool {

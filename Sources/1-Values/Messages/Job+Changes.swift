@@ -116,6 +116,9 @@ extension ExecutionChanges.Change {
       return before.isEmpty || (UInt64(after) ?? 0) <= (UInt64(before) ?? 0)
         ? "secret \(subject) was created again"
         : "secret \(subject) changed: version \(before) → \(after)"
+    case .parameter:
+      return "parameter \(subject) changed"
+        + (before == after ? "" : ": " + FieldChange(before: before, after: after).summary())
     case .host: return "the host\(other) changed: \(before) → \(after)"
     case .definition, .unspecified, .unrecognized:
       let what = subject + other
@@ -130,7 +133,8 @@ extension ExecutionChanges {
   public func sentences(inJob job: String) -> [String] {
     let known = changes.map { $0.sentence(inJob: job) }
     if incomplete { return known + ["some changes may be missing from this list"] }
-    return known.isEmpty ? ["no change to the definition, files, secrets or host"] : known
+    return known.isEmpty
+      ? ["no change to the definition, parameters, files, secrets or host"] : known
   }
 }
 

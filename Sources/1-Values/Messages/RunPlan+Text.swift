@@ -47,6 +47,12 @@ extension RunPlan {
 }
 
 extension RunPlan.Part {
+  /// Returns the part's job with the settings of the part's own step, if it is a command step.
+  public func settings(in job: Job) -> Job {
+    guard job.hasStepCommands, let step = path.split(separator: "/").last else { return job }
+    return job.running(step: String(step))
+  }
+
   /// The listed hosts, grouped by wave.
   public var waves: [(number: UInt32, isCanary: Bool, hosts: [RunPlan.Host])] {
     let byWave = Dictionary(grouping: hosts, by: \.wave)
@@ -62,6 +68,7 @@ extension RunPlan.Part {
     if !needs.isEmpty { words.append("after " + needs.joined(separator: " and ")) }
     if runsOnFailure { words.append("only after a failure") }
     if runsAlways { words.append("always runs") }
+    if !condition.isEmpty { words.append("only if \(condition)") }
     if allowFailure { words.append("may fail") }
     if !forEach.isEmpty { words.append("for each item of \(forEach)") }
     if needsApproval { words.append("needs its own approval") }
