@@ -61,6 +61,7 @@ import Units
     (#"{"event":"e","id":"1","offset":1,"time":"","source":"","payload":{"K":"y"}}"#, "y 1 "),
     (#"{"event":"e","id":"1","offset":1,"time":"","source":"","payload":{"K":"z"}}"#, "/K"),
     (#"{"event":"e","id":"1","offset":1,"time":"","source":"","payload":null}"#, "x 1 "),
+    (#"{"event":"e","id":"1","offset":1,"payload":{"K":"y"},"source":"","time":""}"#, "y 1 "),
   ])
   func onlyValidatedValuesBecomeVariables(payload: String, expected: String) throws {
     let schema = try compiled(["K=*x|y", "n:integer=1", "t="])

@@ -69,6 +69,7 @@ class Parameters(NodeCase):
             (["t", "--payload", '{"t": "\\u0000"}'], 65, "NUL"),
             (["t", "--content-type", "text/plain"], 65, "application/json"),
             (["t", "--payload", json.dumps(dict.fromkeys(EVENT, ""))], 65, "form of an event"),
+            (["t", "--payload", json.dumps(dict.fromkeys(sorted(EVENT)))], 65, "form of an event"),
             (["t", "--payload", "[]"], 65, "JSON object"),
             (["t", "t=" + "y" * 65537], 65, "too long"),
         ):

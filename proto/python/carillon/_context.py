@@ -72,7 +72,7 @@ class Context(Generic[Payload, Config]):
         self.payload: Payload = decode(lease.payload, lease.content_type, {})
         #: The event that started a listener, or None for other jobs.
         self.event: Event[Payload] | None = (
-            _event(self.payload) if lease.origin in _EVENT_ORIGINS else None
+            _event(self.payload) if lease.event and lease.origin in _EVENT_ORIGINS else None
         )
         if self.event:
             self.payload = self.event.payload

@@ -15,6 +15,9 @@ public struct JobParameters: Hashable, Sendable {
   public let source: Bytes
   /// At most `maxCount + 1` parameters, which is enough to reject a schema with too many.
   public let all: [JobParameter]
+  /// Whether an event is recognized only if its keys are in their original order, as in machine
+  /// version 10.
+  public var requiresKeyOrder = false
 
   /// Returns nil if the schema has no parameters.
   public init?(schema source: Bytes) {
@@ -41,7 +44,7 @@ public struct JobParameters: Hashable, Sendable {
   /// object. The values of a run that an event started are in the event's own payload.
   public func values(in payload: Bytes) -> [JSON.Member]? {
     guard let members = Self.members(of: payload) else { return nil }
-    guard Self.isEvent(members) else { return members.addingMissing(defaults) }
+    guard isEvent(members) else { return members.addingMissing(defaults) }
     let inner = members.value(named: "payload")
     return inner == .null ? defaults : inner?.objectMembers?.addingMissing(defaults)
   }
@@ -53,12 +56,13 @@ public struct JobParameters: Hashable, Sendable {
       let before = Self.members(of: payload)
     else { return payload }
     var after = before
-    if !Self.isEvent(before) {
+    if !isEvent(before) {
       after = before.addingMissing(defaults)
-    } else if let last = before.last, last.key == "payload",
-      let given = last.value == .null ? [] : last.value.objectMembers
+    } else if !requiresKeyOrder || before.last?.key == "payload",
+      let inner = before.value(named: "payload"),
+      let given = inner == .null ? [] : inner.objectMembers
     {
-      after[after.count - 1].value = .object(given.addingMissing(defaults))
+      after.set("payload", to: .object(given.addingMissing(defaults)))
     }
     return after == before ? payload : Bytes(JSON.object(after).encoded.utf8)
   }
@@ -81,10 +85,16 @@ public struct JobParameters: Hashable, Sendable {
     payload.isEmpty ? [] : (try? JSON(parsing: payload))?.objectMembers
   }
 
-  /// An event is recognized by its form, which it keeps when it is requeued or passed to a step.
-  /// `Services` rejects a request whose payload imitates that form.
+  /// Returns whether a payload has the form of an event, with its keys in any order. `Services` rejects
+  /// that form in a request, and the worker rejects it unless the execution records an event.
   public static func isEvent(_ members: [JSON.Member]) -> Bool {
-    members.lazy.map(\.key).starts(with: ["event", "id", "offset", "time", "source"])
+    ["event", "id", "offset", "time", "source"].allSatisfy { members.value(named: $0) != nil }
+      && ["payload", "payload_base64"].contains { members.value(named: $0) != nil }
+  }
+
+  private func isEvent(_ members: [JSON.Member]) -> Bool {
+    guard requiresKeyOrder else { return Self.isEvent(members) }
+    return members.lazy.map(\.key).starts(with: ["event", "id", "offset", "time", "source"])
       && ["payload", "payload_base64"].contains(members.last?.key ?? "")
   }
 }

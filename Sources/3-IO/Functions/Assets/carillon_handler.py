@@ -447,7 +447,9 @@ def _result(entries: list[dict[str, Any]]) -> Any:
 
 
 def _event(payload: Any) -> dict[str, Any] | None:
-    # When a listener's execution is requeued, the event is available only in its payload.
+    # The execution records its event, but a requeue may have replaced the payload.
+    if not os.environ.get("CARILLON_EVENT"):
+        return None
     if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
         return None
     keys = {"event", "id", "offset", "time", "source"}

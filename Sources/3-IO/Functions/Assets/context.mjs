@@ -52,8 +52,9 @@ function readInput() {
   const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
   if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
   const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
-  // When a listener's execution is requeued, the event is available only in its payload.
+  // The execution records its event, but a requeue may have replaced the payload.
   const isEvent =
+    env.CARILLON_EVENT &&
     ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
     ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
   if (!isEvent) return { payload };

@@ -16,6 +16,11 @@ extension Lease {
     guard let launch, let own = JobParameters(schema: launch.parameterSchema) else {
       return ([], payload)
     }
+    if event.isEmpty, JobParameters.isEvent(JobParameters.members(of: payload) ?? []) {
+      throw InvalidParameters(
+        "the payload has the form of an event, but no event started this execution: "
+          + "give only the values for the parameters of job '\(job)'")
+    }
     let values = try validValues(of: own, for: "job '\(job)'")
     for flow in launch.flowParameterSchemas.compactMap({ JobParameters(schema: Bytes($0.utf8)) }) {
       _ = try validValues(of: flow, for: "the flow that runs job '\(job)'")

@@ -7,7 +7,11 @@ import Units
 extension StateMachine {
   @inline(__always)
   func parameters(ofVersion slot: Int32) -> JobParameters? {
-    version.follows(.parameters) ? jobs[version: slot].parameters : nil
+    guard version.follows(.parameters), var found = jobs[version: slot].parameters else {
+      return nil
+    }
+    found.requiresKeyOrder = !version.follows(.wholeRuns)
+    return found
   }
 
   @inline(__always)
