@@ -142,4 +142,14 @@ import Units
     #expect(inbox.wait(.hours(49)).count == (isPermanent ? 0 : 2))
     #expect(inbox.fail("another cause") == [.failed])
   }
+
+  @Test func jobThatJoinsAnAcknowledgedIncidentIsAnnouncedOnce() {
+    var inbox = Inbox()
+    inbox.strand("first", on: "db1")
+    inbox.wait(.minutes(16))
+    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "hosts/db1"))
+    inbox.strand("second", on: "db1")
+    inbox.wait(.hours(27))
+    #expect(inbox.received.flatMap(\.notices).map(\.job) == ["first", "second"])
+  }
 }

@@ -108,10 +108,7 @@ extension Year {
       return
     }
     // A run that a wrong clock has started early counts for its scheduled time, and is not repeated.
-    let delay =
-      ((machine.time - Year.start).microseconds / 1_000_000 - job.hour * 3_600)
-      % (job.period * 3_600)
-    history.successes.append((max(now, machine.time - .seconds(delay)), job.name, host))
+    history.successes.append((max(now, job.lastScheduledTime(upTo: machine.time)), job.name, host))
   }
 
   func connect(_ host: String) {

@@ -204,7 +204,11 @@ extension StateMachine {
     switch delivery.need {
     case .urgent, .afterSilence: return time
     case .update:
-      if isAcknowledged(delivery), thread.messages > 0 { return .distantFuture }
+      // Whoever acknowledged the incident could not know which other jobs it would affect.
+      let isKnown =
+        source.finding != nil
+        || source.deliveries.contains { $0.thread == delivery.thread && $0.sent != .epoch }
+      if isKnown, isAcknowledged(delivery), thread.messages > 0 { return .distantFuture }
       return min(thread.nextUpdate, thread.lastMessage + (audience.remindEvery ?? AlertThread.day))
     case .reminder:
       guard audience.sendsReminders, !isAcknowledged(delivery) else { return .distantFuture }
