@@ -23,7 +23,9 @@ import Units
   /// Runs a job on all hosts, two days after `h2` has left.
   private mutating func leaveOutHost(_ target: Target = Target(mode: .all)) throws {
     node.join("h1")
-    let gone = [node.join("h2"), node.join("other"), node.worker(on: "unlisted")]
+    let gone = [
+      node.join("h2"), node.join("other"), node.worker(on: "container", ["ephemeral": "true"]),
+    ]
     node.singleTryJobs("a") {
       ($0.target, $0.notify) = (target, NotifyPolicy(to: [SingleNode.ops]))
       $0.placement = Placement(required: "host != other")
@@ -128,5 +130,29 @@ import Units
     node.fireSchedule(after: .hours(1))
     let misses = node.machine.noticeState.watches[node.machine.allSchedules[0].job].misses
     #expect(misses.map(\.isOverdue) == [start == "before the window"])
+  }
+
+  /// A host without a boot ID is never listed, and the listing of an unnamed host expires.
+  @Test(arguments: ["", "first"])
+  mutating func unlistedHostIsReportedUntilItIsForgotten(boot: String) throws {
+    node.disconnect(node.join("earlier", boot: boot, isNamed: false))
+    node.tick(after: Self.day * 2)
+    node.join("h1")
+    node.singleTryJobs("a") {
+      ($0.target, $0.notify) = (Target(mode: .all), NotifyPolicy(to: [SingleNode.ops]))
+    }
+    node.disconnect(node.join("h2", boot: boot, isNamed: false))
+    _ = node.enqueue("a")
+    #expect(try node.runRound() == ["h1"])
+    for _ in 0..<10 { node.tick(after: .minutes(1)) }
+    #expect(notified().contains(.lastRunFailed))
+    node.tick(after: Self.day * 2)
+    _ = node.enqueue("a")
+    #expect(try node.runRound() == ["h1"])
+    #expect(try problems().map { "\($0.host) \($0.count)" } == ["h2 1"])
+    #expect(notified().contains(.hostLeftOut))
+    #expect(node.listedNotices().allSatisfy { $0.kind != .recovered })
+    node.forget("h2")
+    #expect(try problems().isEmpty)
   }
 }

@@ -4,9 +4,9 @@ import Units
 extension SessionState {
   /// Whether the worker's host stays listed after the worker has gone. Only `clusterd` reports a
   /// boot id. The host of a library worker is usually a container that never returns.
-  var keepsHostListed: Bool {
-    !capabilities.bootId.isEmpty && labels.value(of: "ephemeral") != "true"
-  }
+  var keepsHostListed: Bool { !capabilities.bootId.isEmpty && !isEphemeral }
+
+  var isEphemeral: Bool { labels.value(of: "ephemeral") == "true" }
 
   /// Whether a user chose the host's name explicitly, as `worker join-command` does.
   fileprivate var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }

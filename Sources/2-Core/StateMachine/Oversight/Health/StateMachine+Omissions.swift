@@ -13,7 +13,7 @@ extension StateMachine {
     guard skipped.count > 0 || !leftOut.isEmpty, isInService(job), !hasOnlyInactiveSchedules(job)
     else { return [] }
     var found: [JobProblem] = []
-    let known = leftOut.filter { hosts[$0.text]?.listing != nil }
+    let known = leftOut.filter { knows(host: $0.text) }
     // A silenced host must not hide the others.
     let unsilenced = known.last { silenceEnd(host: $0.text) == nil }
     if let host = unsilenced ?? known.last, expectsAllHosts(job) {
@@ -75,7 +75,10 @@ extension StateMachine {
     var leftOut = flows.leftOut[jobs[job: live.job].id].filter { !covered.contains($0.name) }
     let target = fixedDefinition(of: slot).options?.target ?? Target()
     if target.mode == .all, target.hostAge > .zero, source.options.plan.isEmpty {
-      let missing = listedHosts(thatLeft: hostSearch(of: slot)).subtracting(covered)
+      // No run of this job can have included a host that left before this time.
+      let start = jobs[job: live.job].created - target.hostAge
+      let missing = knownHosts(thatLeft: hostSearch(of: slot), unlistedAfter: start).subtracting(
+        covered)
       if live.placement?.required == nil {
         leftOut.removeAll { !missing.contains($0.name) }
       } else if live.options.isChild {

@@ -111,12 +111,16 @@ extension StateMachine {
     return hosts
   }
 
-  /// Returns the listed hosts from which a suitable worker has left, however long ago.
-  func listedHosts(thatLeft search: HostSearch) -> Set<Bytes> {
+  /// Returns the known hosts from which a suitable worker has left. An unlisted host counts only if
+  /// it left after `start`, and has not declared itself ephemeral.
+  func knownHosts(thatLeft search: HostSearch, unlistedAfter start: Instant) -> Set<Bytes> {
     let kind = jobs.kindName(search.version, search.queue, search.placement)
-    let suitable = flows.departed.sessions(leftAfter: .epoch).filter {
-      hosts[$0.hostLabel]?.listing != nil && isEligible($0, kind, version: search.version)
-    }
+    let known =
+      flows.departed.sessions(leftAfter: .epoch).filter { hosts[$0.hostLabel]?.listing != nil }
+      + flows.departed.sessions(leftAfter: start).filter {
+        !$0.isEphemeral && !$0.hostLabel.isEmpty
+      }
+    let suitable = known.filter { isEligible($0, kind, version: search.version) }
     return Set(suitable.map { Bytes($0.hostLabel.utf8) })
   }
 
