@@ -46,15 +46,32 @@ import Units
     _ = inbox.change { $0.acknowledge("job/a", by: "ann", note: "", undo: false, &$1) }
     #expect(inbox.fail() + inbox.wait(.hours(50)) == [])
     #expect(inbox.fail("No space left on device") == [.failed])
-    #expect(inbox.fail(exitCode: 2) == [.failed])
     #expect(inbox.fail() == [])
     #expect(inbox.wait(.hours(24)) == [.failed])
   }
 
-  @Test func errorThatIsNeverTheSameSendsThreeMessages() {
+  @Test(arguments: [false, true], [false, true])
+  func failureThatIsNeverTheSameSendsThreeMessages(variesExitCode: Bool, alternates: Bool) {
     var inbox = Inbox()
-    for letter in "abcdef" { inbox.fail("cannot open /tmp/\(letter)") }
+    for (code, letter) in zip(Int32(1)..., "abcdef") {
+      if variesExitCode {
+        inbox.fail(exitCode: code)
+      } else {
+        inbox.fail("cannot open /tmp/\(letter)")
+      }
+      if alternates { inbox.succeed() }
+    }
+    inbox.succeed()
     #expect(inbox.received.count == 3)
+  }
+
+  @Test func laterChangeOfTheExitCodeIsAnnouncedWithinADay() {
+    var inbox = Inbox { $0.once = true }
+    #expect(inbox.fail(exitCode: 1) + inbox.fail(exitCode: 2) == [.failed, .failed])
+    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "job/a"))
+    #expect(inbox.fail(exitCode: 3) == [])
+    #expect(inbox.wait(.hours(24)) == [.failed])
+    #expect(inbox.last?.exitCode == 3)
   }
 
   @Test(arguments: [false, true]) func remindersAreDailyUnlessTurnedOff(once: Bool) {

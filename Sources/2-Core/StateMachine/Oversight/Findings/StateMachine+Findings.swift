@@ -63,10 +63,7 @@ extension StateMachine {
     }
     let failing = failingRecipients(since: now - .minutes(5))
     let isSevere = noticeState.operators.allSatisfy(failing.contains)
-    // All email goes through one server, so its failure is one finding, which has no subject.
-    let routes = Dictionary(grouping: report.recipients) {
-      noticeState.isMail($0.name) ? "" : $0.name
-    }
+    let routes = Dictionary(grouping: report.recipients) { noticeState.route(to: $0.name) }
     for (route, recipients) in routes.sorted(by: { $0.key < $1.key }) {
       var alert = report.alert(about: recipients[0])
       if recipients.count > 1 { alert.subject += " and \(recipients.count - 1) more" }

@@ -12,9 +12,9 @@ extension AlertCause {
 
   /// Ignores the words of the error that contain a digit, because times, process IDs and temporary
   /// names differ from run to run. A status code, as in `HTTP 404`, is kept.
-  init(_ code: String, error: String = "") {
+  init(_ code: String, error: String = "", exitCode: Int32 = 0) {
     func isDigit(_ byte: UInt8) -> Bool { byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9") }
-    var (kept, followsLabel) = (Bytes(), false)
+    var (kept, followsLabel) = (Bytes("\(exitCode) ".utf8), false)
     let words = Bytes(error.utf8).split { $0 <= UInt8(ascii: " ") || Self.separators.contains($0) }
     for word in words {
       let digits = word.count(where: isDigit)
@@ -36,8 +36,8 @@ struct AlertThread: Hashable, Sendable {
   private static let updateDelay = TimeSpan.hours(1)
   /// How long a recovery waits at least for those of the incident's other jobs.
   private static let recoveryDelay = TimeSpan.minutes(15)
-  /// These limits keep a job whose error is never the same from sending a message for every run.
-  private static let maxErrorsPerCode = 3
+  /// These limits keep an error that is never the same from crowding out other causes.
+  private static let maxErrorsPerCode = 8
   private static let maxCauses = 16
 
   /// Whether the thread can cover several jobs.

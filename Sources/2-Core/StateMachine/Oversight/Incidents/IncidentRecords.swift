@@ -37,8 +37,10 @@ struct IncidentState: Hashable, Sendable {
   var id: IncidentID
   var start: Instant
   var acknowledgement: Acknowledgement?
-  /// The hosts or steps that have failed during the incident of a job, oldest first.
-  var failedMembers: [String] = []
+  /// Labels for what has gone wrong, oldest first: errors, pauses, hosts, steps and recipients.
+  var failures: [String] = []
+
+  static let maxFailures = 200
 }
 
 /// One recipient's sent and pending notifications about a problem of a job or the cluster.
@@ -113,7 +115,7 @@ struct AlertSource: Hashable, Sendable {
 extension IncidentState {
   init(from record: inout RecordReader) {
     self.init(id: IncidentID(record.text()), start: record.time())
-    failedMembers = record.texts()
+    failures = record.texts()
     guard record.flag() else { return }
     acknowledgement = Acknowledgement(
       time: record.time(), author: record.text(), note: record.text())
@@ -122,7 +124,7 @@ extension IncidentState {
   func write(to record: inout RecordWriter) {
     record.text(id.text)
     record.time(start)
-    record.texts(failedMembers)
+    record.texts(failures)
     record.flag(acknowledgement != nil)
     guard let acknowledgement else { return }
     record.time(acknowledgement.time)

@@ -45,6 +45,7 @@ extension StateMachine {
     var source = noticeState.incidents.sources[id] ?? AlertSource()
     source.open = alerts.map(\.incident)
     source.deliveries.removeAll { !audience.all.contains($0.recipient) }
+    store(source, of: id, &output)
     var current: [(index: Int, alert: IncidentAlert)] = []
     for alert in alerts {
       for recipient in Set(alert.recipients + audience.ofRecoveryOnly).sorted() {
@@ -144,17 +145,19 @@ extension StateMachine {
     }
     if alert.isUrgent {
       delivery.need = .urgent
-      noticeState.incidents.set(nil, of: alert.incident, &output)
+      noteFailures(["urgent \(time.microseconds)"], in: alert.incident, &output)
     }
-    let isKnownToRecipient = noticeState.incidents.threads[key] != nil
     if let cause = alert.cause ?? (isShared ? nil : AlertCause(alert.incident.text)),
       thread.learn(cause), !alert.isExplained, delivery.phase != .inherited
     {
-      delivery.need = .urgent
-      // Another wording of the error may still be the same cause, so it gets no messages beyond this one.
-      if thread.errorCount(of: cause) == 1 { (thread.messages, thread.isFlapping) = (0, false) }
-      if isKnownToRecipient, alert.cause != nil {
-        noticeState.incidents.set(nil, of: alert.incident, &output)
+      // An error or exit code that keeps changing is one cause, so only its first change is urgent.
+      switch thread.errorCount(of: cause) {
+      case 1: (delivery.need, thread.messages, thread.isFlapping) = (.urgent, 0, false)
+      case 2: delivery.need = .urgent
+      default: if delivery.need == .reminder { delivery.need = .update }
+      }
+      if alert.cause != nil {
+        noteFailures(["cause \(cause.code) \(cause.error)"], in: alert.incident, &output)
       }
     }
     if delivery.phase == .inherited, thread.messages == 0 {

@@ -59,7 +59,7 @@ extension StateMachine {
       isFlapping: members.contains(where: isFlapping), acknowledgement: state.acknowledgement)
   }
 
-  /// Stops or resumes an incident's reminders and updates. A new cause withdraws the acknowledgement.
+  /// Stops or resumes an incident's reminders and updates.
   mutating func acknowledge(
     _ text: String, by author: String, note: String, undo: Bool, _ output: inout ApplyOutput
   ) {
@@ -68,6 +68,22 @@ extension StateMachine {
     )
     noticeState.incidents.set(undo ? nil : acknowledgement, of: id, &output)
     if undo { checkSoon(sources: noticeState.incidents.byIncident[id.key], &output) }
+  }
+
+  /// Records what is failing in an incident. An acknowledgement covers only the failures that were
+  /// known when it was given, so any other failure withdraws it.
+  mutating func noteFailures(_ labels: [String], in id: IncidentID, _ output: inout ApplyOutput) {
+    guard var state = noticeState.incidents.states[id.key] else { return }
+    let added = labels.suffix(IncidentState.maxFailures / 2).filter { label in
+      !state.failures.contains { $0.utf8.elementsEqual(label.utf8) }
+    }
+    guard !added.isEmpty else { return }
+    if state.acknowledgement != nil {
+      checkSoon(sources: noticeState.incidents.byIncident[id.key], &output)
+    }
+    state.failures = Array((state.failures + added).suffix(IncidentState.maxFailures))
+    state.acknowledgement = nil
+    noticeState.incidents.set(state, &output)
   }
 
   /// Call this when a silence begins or ends. O(jobs with alerts) for a host, because a job's own
@@ -125,17 +141,14 @@ extension StateMachine {
     let id = IncidentID(finding.key)
     var source = noticeState.incidents.sources[id.findingID] ?? AlertSource()
     let isWorse = finding.isSevere && source.finding?.isSevere == false
-    // All addresses share one finding, whose acknowledgement must not cover those that fail later.
-    if finding.check == "notices", finding.subject.isEmpty,
-      let known = noticeState.incidents.states[id.key]?.acknowledgement?.time,
-      noticeStatistics.blocked.contains(where: {
-        $0.since > known && noticeState.isMail($0.recipient)
-      })
-    {
-      noticeState.incidents.set(nil, of: id, &output)
-    }
     (source.finding, source.open) = (finding, [id])
     store(source, of: id.findingID, &output)
+    if finding.check == "notices" {
+      let blocked = noticeStatistics.blocked.map(\.recipient).filter {
+        noticeState.route(to: $0) == finding.subject
+      }
+      noteFailures(blocked, in: id, &output)
+    }
     check(finding, isWorse: isWorse, &output)
   }
 

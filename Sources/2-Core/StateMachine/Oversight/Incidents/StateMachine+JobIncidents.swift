@@ -66,28 +66,19 @@ extension StateMachine {
     } else {
       alert.topic = UInt64(problem.reason.rawValue)
       let isHang = problem.reason == .runningTooLong || problem.detail == "TIMEOUT"
-      let code = "\(alert.topic) \(problem.detail) \(alert.notice.exitCode)"
-      alert.cause = isHang ? delay : AlertCause(code, error: alert.notice.error)
+      let code = "\(alert.topic) \(problem.detail)"
+      alert.cause =
+        isHang
+        ? delay : AlertCause(code, error: alert.notice.error, exitCode: alert.notice.exitCode)
     }
     return alert
   }
 
-  /// Withdraws the acknowledgement of a job's incident if another host or step has begun to fail. The
-  /// alert cannot show that, because it describes only the first failure of a run.
+  /// Records all hosts or steps that have failed, because an alert describes only the first of them.
   mutating func noteFailedMembers(of flow: FlowEnd, job: Int32, _ output: inout ApplyOutput) {
-    let id = IncidentID(.job, jobs[job: job].name)
-    guard flow.kind == .hosts || flow.kind == .steps,
-      var state = noticeState.incidents.states[id.key]
-    else { return }
-    let added = flow.failed.filter { name in
-      !state.failedMembers.contains { $0.utf8.elementsEqual(name.utf8) }
-        && (flow.kind == .steps || silenceEnd(host: name) == nil)
-    }
-    guard !added.isEmpty else { return }
-    state.failedMembers = Array((state.failedMembers + added).suffix(10 * FlowEnd.maxNames))
-    if state.acknowledgement != nil { checkSoon(job, &output) }
-    state.acknowledgement = nil
-    noticeState.incidents.set(state, &output)
+    guard flow.kind == .hosts || flow.kind == .steps else { return }
+    let failed = flow.failed.filter { flow.kind == .steps || silenceEnd(host: $0) == nil }
+    noteFailures(failed, in: IncidentID(.job, jobs[job: job].name), &output)
   }
 
   /// Records a completed run that has ended some of the job's alerts, and sends the recoveries that are

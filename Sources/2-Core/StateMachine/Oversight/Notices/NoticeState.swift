@@ -72,6 +72,10 @@ struct NoticeState: Sendable {
   /// Returns whether the recipient of an outbox is reached through the mail server.
   func isMail(_ recipient: String) -> Bool { channels.index(named: recipient) == nil }
 
+  /// Returns the subject of the finding about a recipient's undelivered notifications. All email goes
+  /// through one server, so its failure is one finding, which has no subject.
+  func route(to recipient: String) -> String { isMail(recipient) ? "" : recipient }
+
   private func expand(_ names: [String]) -> [String] {
     let expanded = names.flatMap { name -> [String] in
       let addresses = channel(named: name)?.addresses ?? []
