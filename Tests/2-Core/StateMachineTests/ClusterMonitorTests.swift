@@ -185,4 +185,32 @@ import Units
       #expect(site.node.machine.openIncident("notices/")?.acknowledgement != nil)
     }
   }
+
+  @Test(arguments: [["typo@b"], ["no-such-channel"], ["typo@b", "works@b"]])
+  func operatorsGetAnAlertThatReachesNobodyElse(recipients: [String]) throws {
+    var site = Site()
+    func passedOn() -> [NotifyPolicy.Kind] {
+      site.node.listedNotices().filter { $0.job == "b" && $0.recipient == "root@b" }.map(\.kind)
+    }
+    site.node.job("b", notify: NotifyPolicy(to: recipients))
+    site.node.runOnce("b", succeeds: false)
+    if recipients[0] == "typo@b" { try site.send(to: "typo@b", error: "refused") }
+    site.see([], rounds: 3)
+    #expect(passedOn().isEmpty)
+    site.see([], rounds: 4)
+    try site.node.continueReloaded()
+    site.node.runOnce("b", succeeds: true)
+    #expect(passedOn() == (recipients.count == 1 ? [.failed, .recovered] : []))
+  }
+
+  @Test func aDeliveryErrorIsCurrentAndDoesNotWaitBehindTheFailingMessage() throws {
+    var site = Site(operators: [SingleNode.ops, "root@b"])
+    site.node.runOnce(succeeds: false)
+    for error in ["refused", "mailbox full"] {
+      try site.send(to: SingleNode.ops, error: error)
+      site.see([], rounds: 6)
+      #expect(site.node.machine.openFindings.first?.message.contains(error) == true)
+    }
+    #expect(site.node.listedNotices().filter { $0.kind == .cluster }.map(\.recipient) == ["root@b"])
+  }
 }

@@ -71,7 +71,8 @@ public struct ClusterMonitor: Sendable {
       if let old, old.isSevere || !finding.isSevere {
         // The severity never falls, so a value that hovers around a threshold is announced once.
         finding.isSevere = old.isSevere
-        return refreshes && finding != old ? finding : nil
+        // The text about a channel quotes its error, which changes while somebody is fixing it.
+        return (refreshes || finding.check == "notices") && finding != old ? finding : nil
       }
       let since = observation.since ?? earlier[finding.key] ?? now
       worseSince[finding.key] = since

@@ -283,7 +283,7 @@ extension StateMachine {
     var deletion = JobNotice(kind: .recovered, reason: "DELETED")
     address(&deletion, from: job, nil)
     deletion.incident = NoticeIncident(id: IncidentID(.job, deletion.job).text)
-    for recipient in recipients(of: job, policy, wants: { $0.includes(.recovered) }) {
+    for recipient in recoveryRecipients(of: job, policy) {
       let own = source.deliveries.filter { $0.recipient == recipient && $0.phase != .closed }
       guard let announced = own.last(where: { $0.sent != .epoch }) else { continue }
       if let recovery = source.recovery, !own.contains(where: \.isUnresolved) {

@@ -148,6 +148,7 @@ extension StateMachine {
         noticeState.route(to: $0) == finding.subject
       }
       noteFailures(blocked, in: id, &output)
+      for recipient in blocked { escalateAlerts(of: recipient, &output) }
     }
     check(finding, isWorse: isWorse, &output)
   }
@@ -172,8 +173,12 @@ extension StateMachine {
   mutating func check(_ finding: ClusterFinding, isWorse: Bool = false, _ output: inout ApplyOutput)
   {
     let (id, operators) = (IncidentID(finding.key), noticeState.recipients(of: finding))
+    // News of a broken channel could pass through that channel only once it is no longer true.
+    let reachable = operators.filter {
+      finding.check != "notices" || noticeState.route(to: $0) != finding.subject || !isRetrying($0)
+    }
     let alert = IncidentAlert(
-      notice: notice(.cluster, about: finding), incident: id, recipients: operators,
+      notice: notice(.cluster, about: finding), incident: id, recipients: reachable,
       cause: finding.isSevere ? AlertCause("severe") : nil, isExplained: !isWorse,
       isSilenced: silenceEnd(host: finding.host) != nil)
     let next = deliver(

@@ -33,8 +33,8 @@ extension StateMachine {
     }
     noticeState.watches.set(watch, of: id, &output)
     let audience = AlertAudience(
-      all: recipients(of: job, policy) { _ in true },
-      ofRecovery: recipients(of: job, policy) { $0.includes(.recovered) },
+      all: Set(recipients(of: job, policy) { _ in true } + noticeState.operators).sorted(),
+      ofRecovery: recoveryRecipients(of: job, policy),
       ofRecoveryOnly: recipients(of: job, policy) { $0.alerts == [.recovered] },
       sendsReminders: !policy.once, remindEvery: policy.remindEvery)
     return deliver(alerts, of: id, to: audience, &output)
@@ -47,6 +47,7 @@ extension StateMachine {
       notice: notice(about: problem, of: job),
       incident: incident(of: problem, among: begun, of: job),
       recipients: recipients(of: job, policy) { $0.includes(problem.kind) })
+    alert.recipients += substitutes(for: alert.recipients, ofJob: jobs[job: job].id)
     alert.isSilenced =
       silenceEnd(job: jobs[job: job].id, host: alert.incident.host ?? problem.host) != nil
     if problem.kind == .failed {

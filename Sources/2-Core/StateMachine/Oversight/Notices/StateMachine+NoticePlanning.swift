@@ -26,7 +26,7 @@ public struct NoticeStatistics: Sendable {
   public init() {}
 }
 
-/// The queries that the leader uses to deliver notifications. No decision in apply depends on them.
+/// The queries that the leader uses to deliver notifications. Apply never depends on their wording.
 extension StateMachine {
   public var noticeSettings: NoticeSettings { noticeState.settings }
 

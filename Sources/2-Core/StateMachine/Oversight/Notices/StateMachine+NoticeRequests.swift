@@ -164,6 +164,7 @@ extension StateMachine {
     var command = command
     if !version.follows(.rejectedMessages) { command.isRejected = false }
     noticeState.outboxes.settle(command, at: time, delay: delay, &output)
+    if command.error != nil, command.tries == 0 { escalateAlerts(of: command.recipient, &output) }
     return .success([])
   }
 
