@@ -261,4 +261,26 @@ import Units
     #expect((inbox.last?.reason == "DELETED") == (isPager && !hasRecovered))
     #expect(inbox.node.records(.incident).isEmpty)
   }
+
+  @Test func failedManualRunsAreRepeatedOnlyOnceAnotherRunHasFailed() throws {
+    var inbox = Inbox()
+    for _ in 0..<2 {
+      inbox.node.send(.executeJob, ExecuteJobRequest(job: "a"))
+      for grant in inbox.node.startAll() { inbox.node.fail(grant) }
+    }
+    try inbox.node.continueReloaded()
+    #expect(inbox.wait(.hours(50)) == [.failed])
+    inbox.node.runOnce(succeeds: false)
+    #expect(inbox.wait(.hours(25)) == [.failed, .failed])
+  }
+
+  @Test(arguments: ["", "root"]) func importedJobThatWantedNoEmailIsReportedOnce(mailTo: String) {
+    var inbox = Inbox()
+    inbox.node.createChannel(NoticeChannel(name: "all", url: "https://h", allJobs: true))
+    inbox.node.singleTryJobs("b") {
+      ($0.importRecord, $0.environment) = ("@job=1", [Label("MAILTO", mailTo)])
+    }
+    inbox.node.runOnce("b", succeeds: false)
+    #expect(inbox.wait(.hours(49)).count == (mailTo.isEmpty ? 1 : 3))
+  }
 }

@@ -204,6 +204,7 @@ extension StateMachine {
       try checkCreation(of: new, in: request.queue)
       if request.validateOnly { return answer(output) { Execution().encoded() } }
       id = carryOut(decision, for: resolveQueue(of: new, named: request.queue, &output), &output)
+      noteManualRun(id, of: new.job, &output)
     } else {
       try absorb(new, as: decision, isDryRun: request.validateOnly, &output)
     }

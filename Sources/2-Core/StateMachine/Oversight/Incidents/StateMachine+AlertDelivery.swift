@@ -15,6 +15,7 @@ struct IncidentAlert {
   var isNew = false
   /// Whether the problem is announced like a new cause, even if its cause is known.
   var isUrgent = false
+  var isRepeated = true
   var isSilenced = false
   /// Whether the next run can escape the silence by failing on another host.
   var canLeaveSilence = false
@@ -183,6 +184,7 @@ extension StateMachine {
       }
       return .distantFuture
     }
+    guard alert.isRepeated || delivery.need != .reminder else { return .distantFuture }
     let due = dueTime(of: delivery, in: source, audience)
     guard due <= time else { return due }
     var notice = alert.notice

@@ -54,6 +54,7 @@ extension StateMachine {
       alert.notice.incident = NoticeIncident(pausedSchedule: problem.subject)
     }
     guard alert.incident.kind == .job else { return alert }
+    alert.isRepeated = policy.remindEvery != nil || needsReminders(problem, of: job, policy)
     alert.canLeaveSilence = problem.kind == .failed && silenceEnd(job: jobs[job: job].id) == nil
     // A hung run delays the following runs, then runs too long, and finally times out.
     let delay = AlertCause("delay")

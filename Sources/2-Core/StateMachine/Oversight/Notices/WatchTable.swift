@@ -29,6 +29,8 @@ struct JobWatch: Hashable, Sendable {
   var failure: LastFailure?
   var misses: [MissedRuns] = []
   var failedPart: PartFailure?
+  /// The most recent runs that a user has started, from machine version 11 on.
+  var manualRuns: [RecordID] = []
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
@@ -56,6 +58,7 @@ struct JobWatch: Hashable, Sendable {
     for item in misses { item.write(to: &record) }
     record.id(failedPart?.parent ?? .none)
     failedPart?.failure.write(to: &record)
+    if !manualRuns.isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
     return record.bytes
   }
 
@@ -75,6 +78,7 @@ struct JobWatch: Hashable, Sendable {
     if parent != .none {
       watch.failedPart = PartFailure(parent: parent, failure: LastFailure(from: &record))
     }
+    if !record.isAtEnd { watch.manualRuns = record.numbers().map { RecordID($0) } }
     return watch
   }
 }

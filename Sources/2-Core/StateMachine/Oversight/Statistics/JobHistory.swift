@@ -27,7 +27,7 @@ struct JobHistory: Sendable, Hashable {
   /// A bit set of the days that have a separate record.
   private var storedDays: UInt64 = 0
 
-  private static let maxRuns = 12
+  static let maxRuns = 12
 
   init() {}
 
