@@ -49,8 +49,8 @@ public struct NoticeContent: Hashable, Sendable {
   public var reason = JobHealth.Reason.unspecified
   /// Whether the failure has paused one of the job's schedules.
   public var hasPausedSchedule = false
-  /// Whether a recovery is sent only because the job was deleted.
-  public var isDeletion = false
+  /// What happened instead, such as `deleted`, if a recovery is sent only to resolve a pager's alert.
+  public var resolution: String?
   public var incident: NoticeIncident?
   public var execution = ""
   /// The execution's error, or the reason for the notification in words.

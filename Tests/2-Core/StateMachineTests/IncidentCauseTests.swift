@@ -152,4 +152,26 @@ import Units
     inbox.wait(.hours(27))
     #expect(inbox.received.flatMap(\.notices).map(\.job) == ["first", "second"])
   }
+
+  @Test(arguments: ["schedule", "job", "queue", "freeze"])
+  func permanentStopResolvesOnlyThePager(stop: String) throws {
+    var inbox = Inbox()
+    inbox.node = .notifying(schedule: "0 0 * * *") { $0.to.append("pager") }
+    inbox.node.createChannel(NoticeChannel(name: "pager", url: "https://h", separate: true))
+    #expect(inbox.fail() == [.failed, .failed])
+    for lasts in [false, true] {
+      switch stop {
+      case "job": inbox.node.send(.disableJob, DisableJobRequest(job: "a", permanent: lasts))
+      case "queue":
+        inbox.node.send(.pauseQueue, PauseQueueRequest(queue: "default", permanent: lasts))
+      case "freeze": inbox.node.send(.freeze, FreezeRequest(permanent: lasts))
+      default:
+        inbox.node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a", permanent: lasts))
+      }
+      #expect(inbox.wait() == (lasts ? [.recovered] : []))
+    }
+    #expect(inbox.last?.recipient == "pager" && inbox.last?.reason == "STOPPED")
+    try inbox.node.continueReloaded()
+    #expect(inbox.wait(.hours(50)) == [])
+  }
 }

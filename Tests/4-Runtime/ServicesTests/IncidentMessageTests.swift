@@ -49,6 +49,7 @@ struct IncidentMessageTests {
     for index in reminders.indices { reminders[index].reminder = true }
     let cases: [([JobNotice], String)] = [
       ([JobNotice(kind: .recovered, job: "j1", reason: "DELETED")], "j1 deleted"),
+      ([JobNotice(kind: .recovered, job: "j1", reason: "STOPPED")], "j1 stopped permanently"),
       (outage(.didNotStart, jobs: 1, affected: 1), "j1 did not start (outage of host db1)"),
       (outage(.didNotStart, jobs: 2, affected: 2), "Outage of host db1 (j1 and j2 did not start)"),
       (outage(.didNotStart, jobs: 2, affected: 200), "Outage of host db1 (200 jobs affected)"),

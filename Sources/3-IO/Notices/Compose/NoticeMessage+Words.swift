@@ -121,7 +121,7 @@ extension NoticeContent {
       case .pauseImposed: "remained paused"
       case .hostLeftOut: "did not run"
       case .workSkipped: "kept skipping work"
-      default: isDeletion ? "deleted" : kind.words
+      default: resolution ?? kind.words
       }
     return kind == .output && isFailure ? "failed and \(words)" : words
   }

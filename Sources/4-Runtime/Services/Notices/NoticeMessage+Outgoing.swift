@@ -71,7 +71,9 @@ extension NoticeContent {
     if notice.kind == .failed { step = notice.health?.step ?? "" }
     (reason, incident) = (notice.health?.reason ?? .unspecified, notice.incident)
     hasPausedSchedule = reason == .lastRunFailed && notice.health?.subject.isEmpty == false
-    isDeletion = notice.kind == .recovered && notice.reason == "DELETED"
+    if notice.kind == .recovered {
+      resolution = ["DELETED": "deleted", "STOPPED": "stopped permanently"][notice.reason]
+    }
     notes = notice.incidentNotes
     if name.isEmpty, let finding = notice.incident {
       if !isShortened {

@@ -181,6 +181,7 @@ extension StateMachine {
     try expect(expected, of: slot)
     setEnabled(
       slot, isEnabled, note: note, isPermanent: isPermanent, principal: command.principal, &output)
+    noteStop(isPermanent: isPermanent, &output)
     return answer(output) { Rendering.job(self, slot).encoded() }
   }
 

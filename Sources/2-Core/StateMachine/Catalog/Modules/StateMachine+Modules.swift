@@ -211,6 +211,7 @@ extension StateMachine {
       module.disableRecord?.isPermanent = true
       put(module, &output)
     }
+    noteStop(isPermanent: disableRecord?.isPermanent == true, &output)
     changes += changesOfAttachedJobs(of: module)
     updateAttachedJobs(of: module, &output)
     return answer(output) {

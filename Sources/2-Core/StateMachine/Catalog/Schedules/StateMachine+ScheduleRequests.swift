@@ -97,6 +97,7 @@ extension StateMachine {
     let index = try scheduleIndex(request.schedule)
     let until = version.follows(.pausesCanEnd) ? try checkedEnd(request.untilTime) : nil
     let isPermanent = try checkedPermanence(request.permanent, until: until)
+    noteStop(isPermanent: isPermanent, &output)
     pauseSchedule(
       at: index, note: request.note, until: until ?? .epoch, isPermanent: isPermanent,
       principal: command.principal, &output)

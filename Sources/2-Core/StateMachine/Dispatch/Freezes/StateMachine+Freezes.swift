@@ -31,6 +31,7 @@ extension StateMachine {
     if !request.validateOnly {
       freeze.id = entry.nextID()
       put(freeze, "freeze.started", by: command.principal, &output)
+      noteStop(isPermanent: freeze.isPermanent, &output)
     }
     return answer(output) { freeze.message.encoded() }
   }

@@ -92,6 +92,7 @@ extension StateMachine {
       queue.author = command.principal
       queue.pausedUntil = until
       put(queue, slot, "queue.paused", command.principal, &output)
+      noteStop(isPermanent: isPermanent, &output)
     }
     return answer(output) { Rendering.queue(self, slot).encoded() }
   }

@@ -282,18 +282,34 @@ extension StateMachine {
     guard let source = noticeState.incidents.sources[jobs[job: job].id], !isOneOff(job: job),
       let policy = notifyPolicy(of: job)
     else { return }
-    var deletion = JobNotice(kind: .recovered, reason: "DELETED")
-    address(&deletion, from: job, nil)
-    deletion.incident = NoticeIncident(id: IncidentID(.job, deletion.job).text)
     for recipient in recoveryRecipients(of: job, policy) {
       let own = source.deliveries.filter { $0.recipient == recipient && $0.phase != .closed }
       guard let announced = own.last(where: { $0.sent != .epoch }) else { continue }
       if let recovery = source.recovery, !own.contains(where: \.isUnresolved) {
         queue(recovery, for: announced, &output)
-      } else if sendsSeparately(to: recipient) {
-        queue(deletion, for: announced, &output)
       }
     }
+    resolvePagers(of: job, policy, reason: "DELETED", &output)
+  }
+
+  /// Resolves the alerts that pagers hold for a job that will not run again. If it does, any problem
+  /// that it still has is announced to them anew.
+  mutating func resolvePagers(
+    of job: Int32, _ policy: NotifyPolicy, reason: String, _ output: inout ApplyOutput
+  ) {
+    guard var source = noticeState.incidents.sources[jobs[job: job].id] else { return }
+    var notice = JobNotice(kind: .recovered, reason: reason)
+    address(&notice, from: job, nil)
+    notice.incident = NoticeIncident(id: IncidentID(.job, notice.job).text)
+    for pager in recoveryRecipients(of: job, policy) where sendsSeparately(to: pager) {
+      let own = source.deliveries.filter { $0.recipient == pager && $0.phase != .closed }
+      guard own.contains(where: \.isUnresolved),
+        let announced = own.last(where: { $0.sent != .epoch })
+      else { continue }
+      queue(notice, for: announced, &output)
+      source.deliveries.removeAll { $0.recipient == pager }
+    }
+    store(source, of: jobs[job: job].id, &output)
   }
 
   /// Takes the problems that have been gone for a day out of their incidents. Returns when the next one

@@ -13,7 +13,10 @@ extension StateMachine {
     guard !due.isEmpty || noticeState.incidents.sources[id] != nil else { return .distantFuture }
     let begun = all.filter { $0.begins <= time }
     var (watch, alerts) = (noticeState.watches[id], [IncidentAlert]())
-    for problem in due {
+    // No run will make up for the work that a permanently stopped job has missed.
+    let isRetired = isRetired(job)
+    let waived: [JobHealth.Reason] = isRetired ? [.runsSkipped, .hostLeftOut, .workSkipped] : []
+    for problem in due where !waived.contains(problem.reason) {
       var alert = alert(for: problem, among: begun, of: job, policy)
       alert.isNew = !watch.alerts.contains(problem.kind)
       if alert.isNew {
@@ -32,6 +35,7 @@ extension StateMachine {
       if !isCovered { alerts.append(alert) }
     }
     noticeState.watches.set(watch, of: id, &output)
+    if isRetired, alerts.isEmpty { resolvePagers(of: job, policy, reason: "STOPPED", &output) }
     let audience = AlertAudience(
       all: Set(recipients(of: job, policy) { _ in true } + noticeState.operators).sorted(),
       ofRecovery: recoveryRecipients(of: job, policy),

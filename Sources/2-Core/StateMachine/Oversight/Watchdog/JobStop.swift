@@ -31,16 +31,25 @@ extension StateMachine {
     return true
   }
 
-  /// Returns whether all schedules of a failing job have been stopped permanently since it last failed.
+  /// Checks the jobs that have alerts, because a permanent stop may end them. O(jobs with alerts).
+  mutating func noteStop(isPermanent: Bool, _ output: inout ApplyOutput) {
+    if isPermanent { checkSoon(sources: noticeState.incidents.sources.keys, &output) }
+  }
+
+  /// Returns whether a failing job has been stopped permanently since it last failed.
   func isRetiredSinceFailure(_ job: Int32) -> Bool {
-    guard version.follows(.watchdog), jobs[job: job].counts.statistics.failingSince != nil,
-      !jobs[job: job].schedules.isEmpty
-    else { return false }
-    let failed = jobs[job: job].counts.statistics.lastFailure.time
-    return scheduleIndexes(of: job).allSatisfy { index in
-      let queue = ownQueue(ofSchedule: index) ?? jobs[version: jobs[job: job].current].queue
+    version.follows(.watchdog) && jobs[job: job].counts.statistics.failingSince != nil
+      && isRetired(job, since: jobs[job: job].counts.statistics.lastFailure.time)
+  }
+
+  /// Returns whether the job, or each of its schedules, has been stopped permanently since `start`.
+  func isRetired(_ job: Int32, since start: Instant = .epoch) -> Bool {
+    let indexes: [Int?] = jobs[job: job].schedules.isEmpty ? [nil] : scheduleIndexes(of: job)
+    return indexes.allSatisfy { index in
+      let queue =
+        index.flatMap(ownQueue(ofSchedule:)) ?? jobs[version: jobs[job: job].current].queue
       return stops(of: job, schedule: index, queue: queue, after: time)
-        .contains { $0.isPermanent && $0.since >= failed }
+        .contains { $0.isPermanent && $0.since >= start }
     }
   }
 
