@@ -136,7 +136,7 @@ import Units
     site.node.runOnce(succeeds: false)
     try site.send(to: SingleNode.ops, error: "refused")
     site.see([], rounds: 6)
-    #expect(site.open == ["notices/"] && site.obstacle == nil)
+    #expect(site.open == ["notices"] && site.obstacle == nil)
     try site.send(to: "chat", error: "refused")
     #expect(site.obstacle == nil)
     site.see([], rounds: 6)
@@ -169,7 +169,7 @@ import Units
     site.see([], rounds: 2)
     #expect(site.obstacle == nil)
     site.see([], rounds: 8)
-    #expect(site.obstacle == .schedulesStalled && site.open == ["schedules/"])
+    #expect(site.obstacle == .schedulesStalled && site.open == ["schedules"])
   }
 
   @Test func anAcknowledgementDoesNotCoverAnAddressThatFailsLater() throws {
@@ -180,7 +180,7 @@ import Units
       try site.send(to: "typo@\(name)", error: "refused")
       site.see([], rounds: 61)
       #expect(site.node.machine.openIncident("notices/")?.acknowledgement == nil)
-      site.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "notices/"))
+      site.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "notices"))
       site.see([], rounds: 61)
       #expect(site.node.machine.openIncident("notices/")?.acknowledgement != nil)
     }

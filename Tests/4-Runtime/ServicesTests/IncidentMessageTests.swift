@@ -55,7 +55,10 @@ struct IncidentMessageTests {
       (outage(.didNotStart, jobs: 2, affected: 200), "Outage of host db1 (200 jobs affected)"),
       (many + [finding(.cluster, "hosts/db1")], "Outage of host db1 (8 jobs affected)"),
       (reminders, "Reminder: Outage of host db1 (8 jobs affected)"),
-      (many + outage(.recovered, jobs: 8, affected: 0), "Outage of host db1 (8 jobs recovered)"),
+      (
+        many + outage(.recovered, jobs: 8, affected: 0),
+        "Resolved: outage of host db1 (8 jobs recovered)"
+      ),
       (
         outage(.recovered, jobs: 7, affected: 1),
         "Outage of host db1 (1 job affected, 7 jobs recovered)"
@@ -67,7 +70,7 @@ struct IncidentMessageTests {
       ([finding(.cluster)], "Cluster warning: certificate problem on n1: expires in 12 days"),
       ([finding(.recovered)], "Resolved: certificate problem on n1"),
       (
-        [finding(.recovered, "disk/n2"), finding(.cluster, "backup/")],
+        [finding(.recovered, "disk/n2"), finding(.cluster, "backup")],
         "2 notifications: backup problem; disk problem on n2 (resolved)"
       ),
     ]
@@ -155,5 +158,15 @@ struct IncidentMessageTests {
       let content = message([stored]).notices[0]
       #expect(content.headline == headline && !content.error.isEmpty && !content.nextStep.isEmpty)
     }
+  }
+
+  @Test func aReminderNamesItsHostOnceAndGivesAReadableTime() {
+    var away = finding(.cluster, "hosts/db1")
+    away.reminder = true
+    away.incident?.finding = "db1: The host is away."
+    away.incident?.startTime = Instant(seconds: 3_607)
+    let content = message([away]).notices[0]
+    #expect(content.headline == "Reminder: Cluster warning: outage of host db1: The host is away.")
+    #expect(content.notes == ["The problem began at 1970-01-01 01:00:07 UTC."])
   }
 }

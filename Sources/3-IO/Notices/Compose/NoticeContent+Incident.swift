@@ -43,7 +43,9 @@ extension NoticeContent {
   var findingHeadline: String {
     let level = incident?.severe == true ? "Cluster error" : "Cluster warning"
     guard kind != .recovered else { return "Resolved: \(cause)" }
-    return "\(level): \(cause)\(error.isEmpty ? "" : ": \(shortError)")"
+    // The cause already names the subject with which the finding begins.
+    let detail = shortError.trimmingPrefix("\(incidentParts.subject): ")
+    return "\(level): \(cause)\(detail.isEmpty ? "" : ": \(detail)")"
   }
 
   /// The commands that acknowledge the incident and that silence its job or host, with their labels.

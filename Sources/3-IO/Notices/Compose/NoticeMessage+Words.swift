@@ -37,6 +37,10 @@ extension NoticeMessage {
     let prefix = notices.allSatisfy(\.isReminder) ? "Reminder: " : ""
     var parts = shared.prefix(Self.maxNamedCauses).map(Self.summary(ofIncident:))
     if parts.count == 1, own.isEmpty {
+      let latest = Dictionary(notices.map { ($0.job, $0.kind) }) { $1 }
+      if latest.values.allSatisfy({ $0 == .recovered }), notices.last?.incident?.jobCount == 0 {
+        return "Resolved: \(notices.allSatisfy(\.isFinding) ? notices[0].cause : parts[0])"
+      }
       return "\(prefix)\(parts[0].prefix(1).uppercased())\(parts[0].dropFirst())"
     }
     let more = shared.count - parts.count

@@ -147,7 +147,7 @@ extension JobNotice {
   fileprivate var incidentNotes: [String] {
     var notes: [String] = []
     if reminder, let since = incident?.startTime ?? health?.sinceTime {
-      notes.append("The problem began at \(Instant(seconds: since.seconds)).")
+      notes.append("The problem began at \(since.sentenceText).")
     }
     guard let incident, kind != .recovered else { return notes }
     if incident.afterSilence { notes.append("A silence has ended, and the problem remains.") }
@@ -163,7 +163,7 @@ extension JobNotice {
   }
 
   fileprivate var foldingNote: String {
-    let firstSecond = Instant(seconds: firstTime?.seconds ?? 0)
+    let firstSecond = (firstTime ?? .epoch).sentenceText
     guard kind == .output else {
       return "This message replaces \(count) notifications since \(firstSecond)."
     }
@@ -211,7 +211,7 @@ extension JobNotice {
     case (.approvalWanted, _):
       return "to approve it, run: clusterctl execution approve \(execution)"
     case (.noSuccess, _):
-      let last = lastSuccessTime.map { "since \(Instant(seconds: $0.seconds))" } ?? "yet"
+      let last = lastSuccessTime.map { "since \($0.sentenceText)" } ?? "yet"
       return "no successful run \(last), but one is expected every \(duration)"
     default: return ""
     }

@@ -11,7 +11,7 @@ public struct ClusterFinding: Hashable, Sendable {
   public var nextStep: String
 
   /// Identifies the problem while its wording and severity change.
-  public var key: String { "\(check)/\(subject)" }
+  public var key: String { subject.isEmpty ? check : "\(check)/\(subject)" }
   /// The absent host, or empty if the finding is about something else.
   public var host: String { check == "hosts" ? subject : "" }
 

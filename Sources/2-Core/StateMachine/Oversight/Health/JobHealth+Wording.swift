@@ -133,7 +133,7 @@ extension JobHealth {
     }
   }
 
-  private var sinceText: String { "\(Instant(seconds: sinceTime?.seconds ?? 0))" }
+  private var sinceText: String { (sinceTime ?? .epoch).sentenceText }
 
   private func sentencesForMissingSuccess(job: String) -> (what: String, next: String) {
     let what = "The job was scheduled to run at \(sinceText), but "

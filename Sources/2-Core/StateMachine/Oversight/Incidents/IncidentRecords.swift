@@ -11,7 +11,14 @@ struct IncidentID: Hashable, Sendable {
   let text: String
   let key: UInt64
 
-  init(_ text: String) { (self.text, key) = (text, Hash128(of: Bytes(text.utf8)).low) }
+  /// An ID without a subject is shown without its slash, and is accepted in both forms.
+  init(_ text: String) {
+    let slash = UInt8(ascii: "/")
+    let full = Bytes(text.utf8) + (text.utf8.contains(slash) ? [] : [slash])
+    let hasSubject = full.dropLast().contains(slash)
+    self.text = hasSubject ? text : String(decoding: full.dropLast(), as: UTF8.self)
+    key = Hash128(of: full).low
+  }
 
   init(_ kind: Kind, _ subject: String) { self.init("\(kind.rawValue)/\(subject)") }
 

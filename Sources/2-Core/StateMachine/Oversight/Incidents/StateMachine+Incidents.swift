@@ -53,7 +53,7 @@ extension StateMachine {
     }
     guard let first = members.first else { return nil }
     return OpenIncident(
-      id: text, start: state.start, jobs: members.filter { $0 != id.findingID },
+      id: id.text, start: state.start, jobs: members.filter { $0 != id.findingID },
       job: id.kind == .job ? first : .none, host: id.host ?? "",
       finding: members.contains(id.findingID) ? table.sources[id.findingID]?.finding : nil,
       isFlapping: members.contains(where: isFlapping), acknowledgement: state.acknowledgement)
