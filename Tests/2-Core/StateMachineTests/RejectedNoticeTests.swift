@@ -166,11 +166,10 @@ import Units
 
   /// Whatever is rejected, retried or reloaded, no notification is lost, and a pager never gets an older
   /// state after a newer one.
-  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
-  func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64) throws {
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [10, StateMachine.newestVersion])
+  func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64, version: UInt32) throws {
     var random = SeededGenerator(seed: seed)
-    // Version 10 queues every change, so that each loss in the outbox shows.
-    var node = SingleNode.notifying(version: 10) { $0.to = ["pager"] }
+    var node = SingleNode.notifying(version: version) { $0.to = ["pager"] }
     node.createChannel(NoticeChannel(name: "pager", url: "https://h", bodyTemplate: Self.pager))
     var (changes, received) = (0, [JobNotice]())
     for step in 0..<200 {
@@ -179,6 +178,8 @@ import Units
       case 0, 1:
         node.runOnce(succeeds: changes % 2 == 1)
         changes += 1
+        // A failure within a day of a recovery would count as flapping, and hold back later changes.
+        if changes % 2 == 0 { node.idle(for: .hours(25)) }
       case 2: retry(&node)
       case 3: try node.continueReloaded()
       default:

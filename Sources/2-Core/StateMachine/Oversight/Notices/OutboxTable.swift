@@ -25,7 +25,7 @@ struct OutboxTable: Sendable {
   private(set) var byRecipient: [String: Outbox] = [:]
   /// The delivered, discarded and superseded notifications, ordered by end time.
   private var ended = TimerHeap()
-  private var lastSerial: UInt64 = 0
+  private(set) var lastSerial: UInt64 = 0
   private(set) var deliveredCount: UInt64 = 0
   private(set) var failedTries: UInt64 = 0
 
