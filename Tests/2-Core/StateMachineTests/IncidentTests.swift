@@ -277,6 +277,7 @@ import Units
   @Test(arguments: ["", "root"]) func importedJobThatWantedNoEmailIsReportedOnce(mailTo: String) {
     var inbox = Inbox()
     inbox.node.createChannel(NoticeChannel(name: "all", url: "https://h", allJobs: true))
+    inbox.node.join("h1")
     inbox.node.singleTryJobs("b") {
       ($0.importRecord, $0.environment) = ("@job=1", [Label("MAILTO", mailTo)])
     }

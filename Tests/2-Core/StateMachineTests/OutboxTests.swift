@@ -126,7 +126,12 @@ import Units
       }
     }
     // From version 11 on, the recovery of an alternating job waits for a day.
-    if version > 10 { node.tick(after: .hours(25)) }
+    if version > 10 {
+      for grant in running + node.startAll() {
+        if isFailing { node.fail(grant) } else { node.complete(grant) }
+      }
+      node.tick(after: .hours(25))
+    }
     while let message = node.sealMessage() {
       receive(message)
       node.settleMessage(message)
