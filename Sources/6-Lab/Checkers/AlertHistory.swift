@@ -7,7 +7,8 @@ public struct AlertHistory: Sendable {
   public typealias Schedule = (
     job: String, hosts: [String], first: Instant, period: TimeSpan, successWithin: TimeSpan?
   )
-  /// One statement of a message. The subject is the name of a job or a host.
+  /// One statement of a message. The subject is the name of a job or a host. The incident is its ID,
+  /// which a space and a start time may follow.
   public typealias Item = (subject: String, incident: String, isEnd: Bool)
   public typealias Message = (time: Instant, recipient: String, items: [Item])
 
@@ -103,40 +104,62 @@ public struct AlertHistory: Sendable {
   /// cause until two days pass without one, however the cluster has grouped them into incidents.
   /// A broken channel is counted separately, because it shows only together with another fault.
   public var excessMessages: [String] {
-    [true, false].flatMap { isChannel in
-      excess(
-        among: messages.filter {
-          $0.items.contains { ($0.subject == Self.brokenChannel) == isChannel }
-        })
-    }
+    excess(recurrences: []) { $0.subject == Self.brokenChannel ? Self.brokenChannel : "the fault" }
   }
 
-  /// A cancellation or the end of a silence starts a new count. After the first day, one all-clear is
-  /// not counted.
-  private func excess(among messages: [Message]) -> [String] {
-    let restarts = cancellations + silences.map(\.times.upperBound)
-    return Set(messages.map(\.recipient)).sorted().compactMap { recipient in
-      var (first, previous, hasEnded) = (Instant.epoch, Instant.epoch, false)
-      var counts: [Int64: Int] = [:]
-      for message in messages where message.recipient == recipient {
-        if message.time - previous > Self.day * 2
-          || restarts.contains(where: { previous < $0 && $0 <= message.time })
-        {
-          (first, hasEnded, counts) = (message.time, false, [:])
-        }
-        previous = message.time
-        // The first message may have waited longer for its digest than a reminder does.
-        let day = (message.time - first + .minutes(5)).microseconds / Self.day.microseconds
-        if day > 0, !hasEnded, message.items.allSatisfy(\.isEnd) {
-          hasEnded = true
-          continue
-        }
-        counts[day, default: 0] += 1
-        if counts[day, default: 0] > (day == 0 ? 3 : 1) {
-          return "too many: \(recipient) got another message at \(previous), the first at \(first)"
-        }
+  /// The rule for a history whose faults overlap, in which only a message itself can name its cause.
+  ///
+  /// - Parameter starts: when each fault began, and the ID of the incident that it should open.
+  public func excessMessages(ofFaults starts: [(time: Instant, incident: String)]) -> [String] {
+    excess(recurrences: starts) { String($0.incident.prefix { $0 != " " }) }
+  }
+
+  private func excess(recurrences: [(time: Instant, incident: String)], cause: (Item) -> String)
+    -> [String]
+  {
+    var threads: [[String]: [Message]] = [:]
+    for message in messages {
+      for (name, items) in Dictionary(grouping: message.items, by: cause) {
+        threads[[name, message.recipient], default: []].append(
+          (message.time, message.recipient, items))
       }
-      return nil
     }
+    return threads.compactMap { key, thread in
+      let starts = recurrences.filter { $0.incident == key[0] }.map(\.time)
+      return firstExcess(in: thread, recurrences: starts).map {
+        "too many: \(key[1]) got another message about \(key[0]) at \($0)"
+      }
+    }.sorted()
+  }
+
+  /// A cancellation or the end of a silence allows one more message, and another fault with the same
+  /// incident three. An all-clear may use a message that the first day has left over.
+  private func firstExcess(in thread: [Message], recurrences: [Instant]) -> Instant? {
+    var (first, previous, spare) = (Instant.epoch, Instant.epoch, 0)
+    var counts: [Int64: Int] = [:]
+    for message in thread {
+      if message.time - previous > Self.day * 2 {
+        (first, spare, counts) = (message.time, 0, [:])
+      } else {
+        let subjects = message.items.map(\.subject)
+        let ends = silences.filter { subjects.contains($0.subject) }.map(\.times.upperBound)
+        func isRecent(_ time: Instant) -> Bool { previous < time && time <= message.time }
+        spare += (cancellations + ends).count(where: isRecent)
+        spare += 3 * recurrences.count(where: isRecent)
+      }
+      previous = message.time
+      // The first message may have waited longer for its digest than a reminder does.
+      let day = (message.time - first + .minutes(5)).microseconds / Self.day.microseconds
+      if counts[day, default: 0] < (day == 0 ? 3 : 1) {
+        counts[day, default: 0] += 1
+      } else if message.items.allSatisfy(\.isEnd), counts[0, default: 0] < 3 {
+        counts[0] = 3
+      } else if spare > 0 {
+        spare -= 1
+      } else {
+        return message.time
+      }
+    }
+    return nil
   }
 }

@@ -59,4 +59,31 @@ import Units
     #expect(history.excessMessages.isEmpty == isAllowed)
     #expect(!history.falseAlarms.isEmpty)
   }
+
+  @Test(arguments: [([Int64(0), 1, 24], true), ([0, 1, 2, 24], false)])
+  mutating func allClearNeedsAMessageThatIsLeftOver(hours: [Int64], isAllowed: Bool) {
+    for hour in hours { send(at: hour) }
+    send(at: 30, isEnd: true)
+    #expect(history.excessMessages.isEmpty == isAllowed)
+  }
+
+  @Test(arguments: ["backup", "other"]) mutating func endOfASilenceAllowsOneMessage(subject: String)
+  {
+    history.silences = [(subject, at(25)...at(26))]
+    for hour: Int64 in [0, 24, 26] { send(at: hour) }
+    #expect(history.excessMessages.isEmpty == (subject == "backup"))
+    send(at: 27)
+    #expect(!history.excessMessages.isEmpty)
+  }
+
+  @Test mutating func overlappingFaultsHaveALimitEach() {
+    for hour: Int64 in 0..<3 {
+      send(at: hour)
+      history.messages.append((at(hour), "ops", [("sync", "other", false)]))
+    }
+    #expect(history.excessMessages(ofFaults: []).isEmpty)
+    send(at: 4)
+    #expect(history.excessMessages(ofFaults: [(at(3), "other")]).count == 1)
+    #expect(history.excessMessages(ofFaults: [(at(3), "incident")]).isEmpty)
+  }
 }

@@ -13,6 +13,18 @@ extension Year {
     var freeze = ""
 
     var host: String { kind == .absentHost ? "db" : "web2" }
+
+    /// The IDs of the incidents that the fault can share with an earlier one.
+    var incidents: [String] {
+      switch kind {
+      case .absentHost, .absentFleetHost: ["hosts/\(host)"]
+      case .lowDisk: ["disk/n1"]
+      case .expiry: ["certificate/n1"]
+      case .outage, .clockAhead, .skippedRuns: ["outage/cluster"]
+      case .brokenMail, .brokenChannels: ["job/\(job.name)", "notices", "notices/pager"]
+      default: ["job/\(job.name)"]
+      }
+    }
   }
 
   func has(_ kind: YearOptions.Fault) -> Bool { faults.contains { $0.kind == kind } }
@@ -55,6 +67,7 @@ extension Year {
     log("\(kind) begins (job \(job.name), until \(fault.end))")
     inject(&fault)
     faults.append(fault)
+    faultStarts += fault.incidents.map { (now, $0) }
   }
 
   /// Draws a duration that is not a whole number of minutes, and so does not end at a scheduled time.

@@ -22,6 +22,7 @@ package final class Year {
   var violations: [String] = []
 
   var faults: [ActiveFault] = []
+  var faultStarts: [(time: Instant, incident: String)] = []
   /// The kinds that are still to come before any kind is repeated.
   var deck: [YearOptions.Fault] = []
   var nextFault = Year.start + .hours(24)
@@ -70,7 +71,8 @@ package final class Year {
     for fault in faults { recordStop(fault) }
     violations += history.unreportedMisses(until: now)
     if kinds.allSatisfy(YearOptions.Fault.harmless.contains) { violations += history.falseAlarms }
-    if !hasOverlappingFaults { violations += history.excessMessages }
+    violations +=
+      hasOverlappingFaults ? history.excessMessages(ofFaults: faultStarts) : history.excessMessages
     // A heartbeat that is never sent would excuse everything.
     if history.heartbeats.first != Year.start { violations.append("the heartbeat did not start") }
     return violations
