@@ -88,7 +88,7 @@ import Units
 
   /// Receivers refuse, leaders die between sending and recording, and old results arrive late. A receiver
   /// that drops repeated ids hears of each change once.
-  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [10, StateMachine.newestVersion])
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [UInt32(10), StateMachine.newestVersion])
   func eachChangeArrivesOnce(seed: UInt64, version: UInt32) throws {
     var random = SeededGenerator(seed: seed)
     var node = SingleNode.notifying(version: version)

@@ -166,7 +166,7 @@ import Units
 
   /// Whatever is rejected, retried or reloaded, no notification is lost, and a pager never gets an older
   /// state after a newer one.
-  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [10, StateMachine.newestVersion])
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [UInt32(10), StateMachine.newestVersion])
   func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64, version: UInt32) throws {
     var random = SeededGenerator(seed: seed)
     var node = SingleNode.notifying(version: version) { $0.to = ["pager"] }
