@@ -239,7 +239,7 @@ public struct Execution: WireMessage {
   public var error: String = ""
   /// The reason why the execution is not running yet.
   public var waiting: Waiting?
-  /// Whether the execution is still RUNNING but has been asked to stop.
+  /// Whether the execution has been asked to stop, but is still RUNNING or waits for its cleanup steps.
   public var cancelling: Bool = false
   /// When the execution was created.
   public var createTime: Instant?
@@ -385,6 +385,13 @@ public struct Execution: WireMessage {
     set { failedPartBox = newValue.map { Box($0) } }
   }
   private var failedPartBox: Box<FailedPart>?
+  /// The ID of the top-level execution, if the execution is a part of a flow.
+  public var run: String = ""
+  /// The host of the execution's command steps. It is empty until the first of them starts, and while the
+  /// run is moving.
+  public var runHost: String = ""
+  /// The first ten hosts that the run has left because they became unavailable, oldest first.
+  public var lostHosts: [String] = []
   /// Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher
   /// succeeds or an operator abandons the attempt.
   public var stopError: String = ""
@@ -392,7 +399,7 @@ public struct Execution: WireMessage {
   /// GetExecution sets this field, and not with `omit_payload`.
   public var parameters: [Label] = []
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, stopError: String = "", parameters: [Label] = []) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], stopError: String = "", parameters: [Label] = []) {
     self.id = id
     self.state = state
     self.job = job
@@ -459,6 +466,9 @@ public struct Execution: WireMessage {
     self.workerLostTime = workerLostTime
     self.item = item
     self.command = command
+    self.run = run
+    self.runHost = runHost
+    self.lostHosts = lostHosts
     self.stopError = stopError
     self.parameters = parameters
     self.dueBox = due.map { Box($0) }
@@ -1249,8 +1259,10 @@ public struct ListExecutionsRequest: WireMessage {
   public var queue: String = ""
   /// Lists only the executions of this schedule, given by name, `job/name` or ID.
   public var schedule: String = ""
+  /// If true, each run is listed once, without the executions of its hosts, items and command steps.
+  public var omitParts: Bool = false
 
-  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", job: String = "", state: Execution.State = .unspecified, includePayloads: Bool = false, deadLettersOnly: Bool = false, queue: String = "", schedule: String = "") {
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", job: String = "", state: Execution.State = .unspecified, includePayloads: Bool = false, deadLettersOnly: Bool = false, queue: String = "", schedule: String = "", omitParts: Bool = false) {
     self.pageSize = pageSize
     self.pageToken = pageToken
     self.filter = filter
@@ -1261,6 +1273,7 @@ public struct ListExecutionsRequest: WireMessage {
     self.deadLettersOnly = deadLettersOnly
     self.queue = queue
     self.schedule = schedule
+    self.omitParts = omitParts
   }
 
   public init() {}
@@ -1373,14 +1386,162 @@ public struct RequeueExecutionsRequest: WireMessage {
   public var contentType: String = ""
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// A step that runs again even if it completed, together with the steps that follow it. A step of a
+  /// nested flow is written as `OUTER/INNER`. It requires a selection by ID.
+  public var fromStep: String = ""
+  /// The `fingerprint` of each plan that a dry run returned. If any are given, the call fails unless the
+  /// plan of every selected flow is among them. They require a selection by ID.
+  public var fingerprints: [String] = []
 
-  public init(selection: Selection? = nil, keepDefinition: Bool = false, failedOnly: Bool = false, payload: Bytes = [], contentType: String = "", validateOnly: Bool = false) {
+  public init(selection: Selection? = nil, keepDefinition: Bool = false, failedOnly: Bool = false, payload: Bytes = [], contentType: String = "", validateOnly: Bool = false, fromStep: String = "", fingerprints: [String] = []) {
     self.selection = selection
     self.keepDefinition = keepDefinition
     self.failedOnly = failedOnly
     self.payload = payload
     self.contentType = contentType
     self.validateOnly = validateOnly
+    self.fromStep = fromStep
+    self.fingerprints = fingerprints
+  }
+
+  public init() {}
+}
+
+/// The parts of a flow that a requeue runs, and the parts that it keeps.
+public struct RequeuePlan: WireMessage {
+  /// Why a part runs or is kept.
+  public enum Reason: WireEnum {
+    case unspecified
+    /// The part does not run, and keeps its outcome and its result.
+    case kept
+    /// The step does not run, because the reason for which it was skipped still holds.
+    case stillSkipped
+    /// The part failed or was cancelled.
+    case unfinished
+    /// The part has not run yet.
+    case notRun
+    /// `from_step` names the step, or a step inside the part.
+    case requested
+    /// The step depends on the step `cause`, which runs.
+    case follows
+    /// The cleanup step `cause` ran, and declares that it undoes this step.
+    case undone
+    /// The cleanup step `cause` ran, and does not declare which steps it undoes.
+    case possiblyUndone
+    /// The definition of the step has changed.
+    case changed
+    /// The step has to produce the list for the step `cause` again.
+    case listNeeded
+    /// The workspace that held the step's files is no longer available.
+    case workspaceGone
+    /// The whole flow runs again, because the request changes the payload.
+    case payloadChanged
+    /// The whole flow runs again, because it had completed without a failure.
+    case allCompleted
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .kept
+      case 2: self = .stillSkipped
+      case 3: self = .unfinished
+      case 4: self = .notRun
+      case 5: self = .requested
+      case 6: self = .follows
+      case 7: self = .undone
+      case 8: self = .possiblyUndone
+      case 9: self = .changed
+      case 10: self = .listNeeded
+      case 11: self = .workspaceGone
+      case 12: self = .payloadChanged
+      case 13: self = .allCompleted
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .kept: 1
+      case .stillSkipped: 2
+      case .unfinished: 3
+      case .notRun: 4
+      case .requested: 5
+      case .follows: 6
+      case .undone: 7
+      case .possiblyUndone: 8
+      case .changed: 9
+      case .listNeeded: 10
+      case .workspaceGone: 11
+      case .payloadChanged: 12
+      case .allCompleted: 13
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "REASON_UNSPECIFIED"
+      case .kept: "KEPT"
+      case .stillSkipped: "STILL_SKIPPED"
+      case .unfinished: "UNFINISHED"
+      case .notRun: "NOT_RUN"
+      case .requested: "REQUESTED"
+      case .follows: "FOLLOWS"
+      case .undone: "UNDONE"
+      case .possiblyUndone: "POSSIBLY_UNDONE"
+      case .changed: "CHANGED"
+      case .listNeeded: "LIST_NEEDED"
+      case .workspaceGone: "WORKSPACE_GONE"
+      case .payloadChanged: "PAYLOAD_CHANGED"
+      case .allCompleted: "ALL_COMPLETED"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .kept, .stillSkipped, .unfinished, .notRun, .requested, .follows, .undone, .possiblyUndone, .changed, .listNeeded, .workspaceGone, .payloadChanged, .allCompleted]
+  }
+
+  /// A step, a host, an item or a child.
+  public struct Part: WireMessage {
+    /// The names that lead to the part, such as `web1/restart`. Items and children are numbered, as in
+    /// `resize/#2`. The name `*` stands for hosts that are selected when their turn comes.
+    public var path: String = ""
+    /// Whether the part runs. A step is still subject to its `when` and its condition.
+    public var runs: Bool = false
+    /// Why the part runs or is kept.
+    public var reason: RequeuePlan.Reason = .unspecified
+    /// The name of the step that `reason` refers to, if there is one.
+    public var cause: String = ""
+    /// Whether running the part repeats work that had completed. It is not set for cleanup steps.
+    public var repeatsWork: Bool = false
+
+    public init(path: String = "", runs: Bool = false, reason: RequeuePlan.Reason = .unspecified, cause: String = "", repeatsWork: Bool = false) {
+      self.path = path
+      self.runs = runs
+      self.reason = reason
+      self.cause = cause
+      self.repeatsWork = repeatsWork
+    }
+
+    public init() {}
+  }
+
+  /// The parts, each followed by its own parts. Those are omitted if the part is kept, or if it runs from
+  /// its beginning.
+  public var parts: [RequeuePlan.Part] = []
+  /// The number of parts that are omitted because a response lists at most 1,000. Kept parts are omitted
+  /// first, and parts that repeat work last.
+  public var omittedParts: UInt32 = 0
+  /// Identifies the execution and the parts that run, including omitted ones.
+  public var fingerprint: String = ""
+
+  public init(parts: [RequeuePlan.Part] = [], omittedParts: UInt32 = 0, fingerprint: String = "") {
+    self.parts = parts
+    self.omittedParts = omittedParts
+    self.fingerprint = fingerprint
   }
 
   public init() {}
@@ -1401,14 +1562,17 @@ public struct RequeueExecutionsResponse: WireMessage {
     public var newJobVersion: UInt64 = 0
     /// The ID of the execution that an earlier requeue created, if there was one.
     public var requeuedBefore: String = ""
+    /// The parts that run and the parts that are kept, if the execution is a flow.
+    public var plan: RequeuePlan?
 
-    public init(execution: String = "", requeuedAs: String = "", error: ItemError? = nil, oldJobVersion: UInt64 = 0, newJobVersion: UInt64 = 0, requeuedBefore: String = "") {
+    public init(execution: String = "", requeuedAs: String = "", error: ItemError? = nil, oldJobVersion: UInt64 = 0, newJobVersion: UInt64 = 0, requeuedBefore: String = "", plan: RequeuePlan? = nil) {
       self.execution = execution
       self.requeuedAs = requeuedAs
       self.error = error
       self.oldJobVersion = oldJobVersion
       self.newJobVersion = newJobVersion
       self.requeuedBefore = requeuedBefore
+      self.plan = plan
     }
 
     public init() {}
@@ -1754,7 +1918,8 @@ public struct FlowNode: WireMessage {
   /// Whether the node completed before the flow was requeued, and so does not run again.
   public var kept: Bool = false
   /// Whether the node did not run, because the flow ended or its condition was not met. Its execution
-  /// then has no ID and is CANCELLED.
+  /// then has no ID and is CANCELLED. Its end reason is CONDITION_NOT_MET if the step's `condition` was
+  /// false, and BRANCH_SKIPPED if conditions skipped the steps that it needs.
   public var skipped: Bool = false
   /// Whether the node is a step that runs only after a failure.
   public var runsOnFailure: Bool = false
@@ -1769,8 +1934,10 @@ public struct FlowNode: WireMessage {
   public var label: String = ""
   /// Whether the node is a host in the canary wave.
   public var canary: Bool = false
+  /// The values that the step wrote to `$CARILLON_OUTPUT`.
+  public var outputs: [Label] = []
 
-  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false, runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, itemNumber: UInt32 = 0, label: String = "", canary: Bool = false) {
+  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false, runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, itemNumber: UInt32 = 0, label: String = "", canary: Bool = false, outputs: [Label] = []) {
     self.execution = execution
     self.parent = parent
     self.depth = depth
@@ -1788,6 +1955,7 @@ public struct FlowNode: WireMessage {
     self.itemNumber = itemNumber
     self.label = label
     self.canary = canary
+    self.outputs = outputs
   }
 
   public init() {}
@@ -1931,8 +2099,10 @@ public struct RunPlan: WireMessage {
     public var needsApproval: Bool = false
     /// Whether the part's job does not exist, so that the run cannot begin.
     public var jobMissing: Bool = false
+    /// The condition under which the step runs, if it has one.
+    public var condition: String = ""
 
-    public init(path: String = "", job: String = "", jobVersion: UInt64 = 0, command: String = "", handler: String = "", module: String = "", bundle: String = "", user: String = "", placement: [String] = [], target: Target? = nil, hosts: [RunPlan.Host] = [], hostCount: UInt32 = 0, needs: [String] = [], runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, forEach: String = "", needsApproval: Bool = false, jobMissing: Bool = false) {
+    public init(path: String = "", job: String = "", jobVersion: UInt64 = 0, command: String = "", handler: String = "", module: String = "", bundle: String = "", user: String = "", placement: [String] = [], target: Target? = nil, hosts: [RunPlan.Host] = [], hostCount: UInt32 = 0, needs: [String] = [], runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, forEach: String = "", needsApproval: Bool = false, jobMissing: Bool = false, condition: String = "") {
       self.path = path
       self.job = job
       self.jobVersion = jobVersion
@@ -1952,6 +2122,7 @@ public struct RunPlan: WireMessage {
       self.forEach = forEach
       self.needsApproval = needsApproval
       self.jobMissing = jobMissing
+      self.condition = condition
     }
 
     public init() {}
@@ -2050,6 +2221,8 @@ public struct ExecutionChanges: WireMessage {
       case secret
       /// The host that ran the execution.
       case host
+      /// The value of a parameter. The subject is the parameter.
+      case parameter
       /// A value that this build does not know. It is preserved when encoding.
       case unrecognized(Int32)
 
@@ -2060,6 +2233,7 @@ public struct ExecutionChanges: WireMessage {
         case 2: self = .bundle
         case 3: self = .secret
         case 4: self = .host
+        case 5: self = .parameter
         default: self = .unrecognized(rawValue)
         }
       }
@@ -2071,6 +2245,7 @@ public struct ExecutionChanges: WireMessage {
         case .bundle: 2
         case .secret: 3
         case .host: 4
+        case .parameter: 5
         case .unrecognized(let value): value
         }
       }
@@ -2082,18 +2257,19 @@ public struct ExecutionChanges: WireMessage {
         case .bundle: "BUNDLE"
         case .secret: "SECRET"
         case .host: "HOST"
+        case .parameter: "PARAMETER"
         case .unrecognized: nil
         }
       }
 
-      public static let allCases: [Self] = [.unspecified, .definition, .bundle, .secret, .host]
+      public static let allCases: [Self] = [.unspecified, .definition, .bundle, .secret, .host, .parameter]
     }
 
     /// The kind of thing that changed.
     public var kind: ExecutionChanges.Change.Kind = .unspecified
     /// The job that the change belongs to. In a flow, this may be the job of a step.
     public var job: String = ""
-    /// The name of the field, module or secret.
+    /// The name of the field, module, secret or parameter.
     public var subject: String = ""
     /// The value at the last success, as text.
     public var before: String = ""
@@ -2262,6 +2438,11 @@ extension Execution: @unsafe ProtobufCBacked {
     if unsafe c.pointee.command.len > 0 { self.command = try unsafe Reading.text(c.pointee.command, "command") }
     if unsafe c.pointee.failed_part != nil {
       self.failedPart = try unsafe Reading.message(c.pointee.failed_part, "failed_part")
+    }
+    if unsafe c.pointee.run.len > 0 { self.run = try unsafe Reading.text(c.pointee.run, "run") }
+    if unsafe c.pointee.run_host.len > 0 { self.runHost = try unsafe Reading.text(c.pointee.run_host, "run_host") }
+    if unsafe c.pointee.n_lost_hosts > 0 {
+      self.lostHosts = try unsafe Reading.texts(c.pointee.n_lost_hosts, c.pointee.lost_hosts, "lost_hosts")
     }
     if unsafe c.pointee.stop_error.len > 0 { self.stopError = try unsafe Reading.text(c.pointee.stop_error, "stop_error") }
     if unsafe c.pointee.n_parameters > 0 {
@@ -2461,6 +2642,16 @@ extension Execution: @unsafe ProtobufCBacked {
     if let failedPart {
       unsafe c.pointee.failed_part = Writing.message(failedPart)
     }
+    if !run.isEmpty {
+      unsafe c.pointee.run = Writing.bytes(run)
+    }
+    if !runHost.isEmpty {
+      unsafe c.pointee.run_host = Writing.bytes(runHost)
+    }
+    if !lostHosts.isEmpty {
+      unsafe c.pointee.n_lost_hosts = lostHosts.count
+      unsafe c.pointee.lost_hosts = Writing.all(lostHosts)
+    }
     if !stopError.isEmpty {
       unsafe c.pointee.stop_error = Writing.bytes(stopError)
     }
@@ -2548,6 +2739,9 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("item", json: item, contentType: "")
     writer.field("command", command)
     writer.field("failedPart", failedPart)
+    writer.field("run", run)
+    writer.field("runHost", runHost)
+    writer.field("lostHosts", lostHosts)
     writer.field("stopError", stopError)
     writer.field("parameters", labels: parameters)
     writer.endObject()
@@ -3429,6 +3623,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
     self.deadLettersOnly = unsafe c.pointee.dead_letters_only != 0
     if unsafe c.pointee.queue.len > 0 { self.queue = try unsafe Reading.text(c.pointee.queue, "queue") }
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
+    self.omitParts = unsafe c.pointee.omit_parts != 0
   }
 
   @inline(never)
@@ -3456,6 +3651,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
     if !schedule.isEmpty {
       unsafe c.pointee.schedule = Writing.bytes(schedule)
     }
+    unsafe c.pointee.omit_parts = omitParts ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3470,6 +3666,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
     writer.field("deadLettersOnly", deadLettersOnly)
     writer.field("queue", queue)
     writer.field("schedule", schedule)
+    writer.field("omitParts", omitParts)
     writer.endObject()
   }
 }
@@ -3751,6 +3948,10 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
     if unsafe c.pointee.content_type.len > 0 { self.contentType = try unsafe Reading.text(c.pointee.content_type, "content_type") }
     self.validateOnly = unsafe c.pointee.validate_only != 0
+    if unsafe c.pointee.from_step.len > 0 { self.fromStep = try unsafe Reading.text(c.pointee.from_step, "from_step") }
+    if unsafe c.pointee.n_fingerprints > 0 {
+      self.fingerprints = try unsafe Reading.texts(c.pointee.n_fingerprints, c.pointee.fingerprints, "fingerprints")
+    }
   }
 
   @inline(never)
@@ -3768,6 +3969,13 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.content_type = Writing.bytes(contentType)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+    if !fromStep.isEmpty {
+      unsafe c.pointee.from_step = Writing.bytes(fromStep)
+    }
+    if !fingerprints.isEmpty {
+      unsafe c.pointee.n_fingerprints = fingerprints.count
+      unsafe c.pointee.fingerprints = Writing.all(fingerprints)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3778,6 +3986,111 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
     writer.field("payload", json: payload, contentType: contentType)
     writer.field("contentType", contentType)
     writer.field("validateOnly", validateOnly)
+    writer.field("fromStep", fromStep)
+    writer.field("fingerprints", fingerprints)
+    writer.endObject()
+  }
+}
+
+extension RequeuePlan: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RequeuePlan
+  public static var typeName: String { "carillon.v1.RequeuePlan" }
+  public static var rules: MessageRules { MessageRules(94) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__requeue_plan()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_parts > 0 {
+      self.parts = try unsafe Reading.messages(c.pointee.n_parts, c.pointee.parts, "parts")
+    }
+    self.omittedParts = unsafe c.pointee.omitted_parts
+    if unsafe c.pointee.fingerprint.len > 0 { self.fingerprint = try unsafe Reading.text(c.pointee.fingerprint, "fingerprint") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__requeue_plan__init(c)
+    if !parts.isEmpty {
+      unsafe c.pointee.n_parts = parts.count
+      unsafe c.pointee.parts = Writing.messages(parts)
+    }
+    unsafe c.pointee.omitted_parts = omittedParts
+    if !fingerprint.isEmpty {
+      unsafe c.pointee.fingerprint = Writing.bytes(fingerprint)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("parts", parts)
+    writer.field("omittedParts", omittedParts)
+    writer.field("fingerprint", fingerprint)
+    writer.endObject()
+  }
+}
+
+extension RequeuePlan.Part: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RequeuePlan__Part
+  public static var typeName: String { "carillon.v1.RequeuePlan.Part" }
+  public static var rules: MessageRules { MessageRules(95) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__requeue_plan__part()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.path.len > 0 { self.path = try unsafe Reading.text(c.pointee.path, "path") }
+    self.runs = unsafe c.pointee.runs != 0
+    self.reason = RequeuePlan.Reason(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.reason.rawValue))
+    if unsafe c.pointee.cause.len > 0 { self.cause = try unsafe Reading.text(c.pointee.cause, "cause") }
+    self.repeatsWork = unsafe c.pointee.repeats_work != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__requeue_plan__part__init(c)
+    if !path.isEmpty {
+      unsafe c.pointee.path = Writing.bytes(path)
+    }
+    unsafe c.pointee.runs = runs ? 1 : 0
+    unsafe c.pointee.reason = .init(rawValue: .init(truncatingIfNeeded: reason.rawValue))
+    if !cause.isEmpty {
+      unsafe c.pointee.cause = Writing.bytes(cause)
+    }
+    unsafe c.pointee.repeats_work = repeatsWork ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("path", path)
+    writer.field("runs", runs)
+    writer.field("reason", reason)
+    writer.field("cause", cause)
+    writer.field("repeatsWork", repeatsWork)
     writer.endObject()
   }
 }
@@ -3785,7 +4098,7 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -3845,7 +4158,7 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -3871,6 +4184,9 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
     self.oldJobVersion = unsafe c.pointee.old_job_version
     self.newJobVersion = unsafe c.pointee.new_job_version
     if unsafe c.pointee.requeued_before.len > 0 { self.requeuedBefore = try unsafe Reading.text(c.pointee.requeued_before, "requeued_before") }
+    if unsafe c.pointee.plan != nil {
+      self.plan = try unsafe Reading.message(c.pointee.plan, "plan")
+    }
   }
 
   @inline(never)
@@ -3890,6 +4206,9 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
     if !requeuedBefore.isEmpty {
       unsafe c.pointee.requeued_before = Writing.bytes(requeuedBefore)
     }
+    if let plan {
+      unsafe c.pointee.plan = Writing.message(plan)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3900,6 +4219,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
     writer.field("oldJobVersion", oldJobVersion)
     writer.field("newJobVersion", newJobVersion)
     writer.field("requeuedBefore", requeuedBefore)
+    writer.field("plan", plan)
     writer.endObject()
   }
 }
@@ -3907,7 +4227,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -3951,7 +4271,7 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -4005,7 +4325,7 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
 extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -4071,7 +4391,7 @@ extension LogLine: @unsafe ProtobufCBacked {
 extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(99) }
+  public static var rules: MessageRules { MessageRules(101) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -4130,7 +4450,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
 extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(100) }
+  public static var rules: MessageRules { MessageRules(102) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -4196,7 +4516,7 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(101) }
+  public static var rules: MessageRules { MessageRules(103) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -4249,7 +4569,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(102) }
+  public static var rules: MessageRules { MessageRules(104) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -4331,7 +4651,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(103) }
+  public static var rules: MessageRules { MessageRules(105) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -4375,7 +4695,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(104) }
+  public static var rules: MessageRules { MessageRules(106) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -4417,7 +4737,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(105) }
+  public static var rules: MessageRules { MessageRules(107) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -4471,7 +4791,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(106) }
+  public static var rules: MessageRules { MessageRules(108) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -4521,7 +4841,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(107) }
+  public static var rules: MessageRules { MessageRules(109) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -4560,6 +4880,9 @@ extension FlowNode: @unsafe ProtobufCBacked {
     self.itemNumber = unsafe c.pointee.item_number
     if unsafe c.pointee.label.len > 0 { self.label = try unsafe Reading.text(c.pointee.label, "label") }
     self.canary = unsafe c.pointee.canary != 0
+    if unsafe c.pointee.n_outputs > 0 {
+      self.outputs = try unsafe Reading.labels(c.pointee.n_outputs, "outputs") { place in unsafe (c.pointee.outputs[place]?.pointee.key, c.pointee.outputs[place]?.pointee.value) }
+    }
   }
 
   @inline(never)
@@ -4595,6 +4918,14 @@ extension FlowNode: @unsafe ProtobufCBacked {
       unsafe c.pointee.label = Writing.bytes(label)
     }
     unsafe c.pointee.canary = canary ? 1 : 0
+    if !outputs.isEmpty {
+      unsafe c.pointee.n_outputs = outputs.count
+      unsafe c.pointee.outputs = Writing.labels(outputs, Carillon__V1__FlowNode__OutputsEntry.self) { entry, key, value in
+        unsafe carillon__v1__flow_node__outputs_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4616,6 +4947,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
     writer.field("itemNumber", itemNumber)
     writer.field("label", label)
     writer.field("canary", canary)
+    writer.field("outputs", labels: outputs)
     writer.endObject()
   }
 }
@@ -4623,7 +4955,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(108) }
+  public static var rules: MessageRules { MessageRules(110) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -4670,7 +5002,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(109) }
+  public static var rules: MessageRules { MessageRules(111) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -4722,7 +5054,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(110) }
+  public static var rules: MessageRules { MessageRules(112) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }
@@ -4766,7 +5098,7 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
 extension GetRunPlanRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetRunPlanRequest
   public static var typeName: String { "carillon.v1.GetRunPlanRequest" }
-  public static var rules: MessageRules { MessageRules(111) }
+  public static var rules: MessageRules { MessageRules(113) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_run_plan_request()
   }
@@ -4805,7 +5137,7 @@ extension GetRunPlanRequest: @unsafe ProtobufCBacked {
 extension PreviewRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewRunRequest
   public static var typeName: String { "carillon.v1.PreviewRunRequest" }
-  public static var rules: MessageRules { MessageRules(112) }
+  public static var rules: MessageRules { MessageRules(114) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_run_request()
@@ -4854,7 +5186,7 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
 extension RunPlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan
   public static var typeName: String { "carillon.v1.RunPlan" }
-  public static var rules: MessageRules { MessageRules(113) }
+  public static var rules: MessageRules { MessageRules(115) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan()
   }
@@ -4923,7 +5255,7 @@ extension RunPlan: @unsafe ProtobufCBacked {
 extension RunPlan.Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Host
   public static var typeName: String { "carillon.v1.RunPlan.Host" }
-  public static var rules: MessageRules { MessageRules(114) }
+  public static var rules: MessageRules { MessageRules(116) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__host()
   }
@@ -4971,7 +5303,7 @@ extension RunPlan.Host: @unsafe ProtobufCBacked {
 extension RunPlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Part
   public static var typeName: String { "carillon.v1.RunPlan.Part" }
-  public static var rules: MessageRules { MessageRules(115) }
+  public static var rules: MessageRules { MessageRules(117) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__part()
   }
@@ -5016,6 +5348,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
     if unsafe c.pointee.for_each.len > 0 { self.forEach = try unsafe Reading.text(c.pointee.for_each, "for_each") }
     self.needsApproval = unsafe c.pointee.needs_approval != 0
     self.jobMissing = unsafe c.pointee.job_missing != 0
+    if unsafe c.pointee.condition.len > 0 { self.condition = try unsafe Reading.text(c.pointee.condition, "condition") }
   }
 
   @inline(never)
@@ -5067,6 +5400,9 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.needs_approval = needsApproval ? 1 : 0
     unsafe c.pointee.job_missing = jobMissing ? 1 : 0
+    if !condition.isEmpty {
+      unsafe c.pointee.condition = Writing.bytes(condition)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -5090,6 +5426,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
     writer.field("forEach", forEach)
     writer.field("needsApproval", needsApproval)
     writer.field("jobMissing", jobMissing)
+    writer.field("condition", condition)
     writer.endObject()
   }
 }
@@ -5097,7 +5434,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
 extension RunCommandRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunCommandRequest
   public static var typeName: String { "carillon.v1.RunCommandRequest" }
-  public static var rules: MessageRules { MessageRules(116) }
+  public static var rules: MessageRules { MessageRules(118) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_command_request()
   }
@@ -5200,7 +5537,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
 extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionChangesRequest
   public static var typeName: String { "carillon.v1.GetExecutionChangesRequest" }
-  public static var rules: MessageRules { MessageRules(117) }
+  public static var rules: MessageRules { MessageRules(119) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_changes_request()
   }
@@ -5239,7 +5576,7 @@ extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
 extension ExecutionChanges: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges
   public static var typeName: String { "carillon.v1.ExecutionChanges" }
-  public static var rules: MessageRules { MessageRules(118) }
+  public static var rules: MessageRules { MessageRules(120) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes()
   }
@@ -5299,7 +5636,7 @@ extension ExecutionChanges: @unsafe ProtobufCBacked {
 extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges__Change
   public static var typeName: String { "carillon.v1.ExecutionChanges.Change" }
-  public static var rules: MessageRules { MessageRules(119) }
+  public static var rules: MessageRules { MessageRules(121) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes__change()
   }

@@ -26,5 +26,6 @@ extension Launch {
     launcher = job.launcher
     launcherOptions = job.launcherOptions
     reuse = job.reuse
+    workspace = job.workspace
   }
 }

@@ -182,6 +182,12 @@ public struct Job: WireMessage {
   /// A process serves one version of the job with one set of secrets, one attempt at a time. It ends
   /// after an attempt that fails or is stopped, and after a minute without an attempt.
   public var reuse: Bool = false
+  /// Give each run a directory that its command steps and their items share. The run then stays on one
+  /// host.
+  ///
+  /// The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job shares it if that job
+  /// also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
+  public var workspace: Bool = false
   /// Output only. The time of the job's next scheduled run.
   public var nextRunTime: Instant?
   /// Output only. When the job last ran.
@@ -230,7 +236,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -279,6 +285,7 @@ public struct Job: WireMessage {
     self.launcher = launcher
     self.launcherOptions = launcherOptions
     self.reuse = reuse
+    self.workspace = workspace
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -380,8 +387,29 @@ public struct FlowStep: WireMessage {
   public var retries: UInt32?
   /// The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
   public var parallel: UInt32 = 0
+  /// The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. By
+  /// default, a requeue assumes that a cleanup step undoes every step that it depends on.
+  public var undoes: [String] = []
+  /// If true, this cleanup step undoes no work, for example because it only sends a message.
+  public var undoesNothing: Bool = false
+  /// A filter of at most 1 KiB over `params.NAME`, `payload.PATH`, `results.STEP.PATH`,
+  /// `outputs.STEP.NAME` and `backfill`. If it does not match when the step is ready, the step is skipped.
+  public var condition: String = ""
+  /// Secrets that only this step's command receives, in addition to those of the job.
+  public var secrets: [SecretReference] = []
+  /// The user that the step's command runs as. The default is the job's user.
+  public var user: String = ""
+  /// Environment variables for the step's command. They are added to the job's, and take precedence.
+  public var environment: [Label] = []
+  /// The launcher that runs the step's command. It replaces the job's launcher and all its options.
+  public var launcher: String = ""
+  /// The options of the step's launcher. If the step uses the job's launcher, they are added to the job's
+  /// options, and take precedence.
+  public var launcherOptions: [Label] = []
+  /// The delay before the step's first retry. The default is the delay of the job that the step runs.
+  public var retryDelay: TimeSpan?
 
-  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0) {
+  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0, undoes: [String] = [], undoesNothing: Bool = false, condition: String = "", secrets: [SecretReference] = [], user: String = "", environment: [Label] = [], launcher: String = "", launcherOptions: [Label] = [], retryDelay: TimeSpan? = nil) {
     self.name = name
     self.job = job
     self.needs = needs
@@ -394,6 +422,15 @@ public struct FlowStep: WireMessage {
     self.timeout = timeout
     self.retries = retries
     self.parallel = parallel
+    self.undoes = undoes
+    self.undoesNothing = undoesNothing
+    self.condition = condition
+    self.secrets = secrets
+    self.user = user
+    self.environment = environment
+    self.launcher = launcher
+    self.launcherOptions = launcherOptions
+    self.retryDelay = retryDelay
   }
 
   public init() {}
@@ -1150,7 +1187,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(324) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -1267,6 +1304,7 @@ extension Job: @unsafe ProtobufCBacked {
       self.launcherOptions = try unsafe Reading.labels(c.pointee.n_launcher_options, "launcher_options") { place in unsafe (c.pointee.launcher_options[place]?.pointee.key, c.pointee.launcher_options[place]?.pointee.value) }
     }
     self.reuse = unsafe c.pointee.reuse != 0
+    self.workspace = unsafe c.pointee.workspace != 0
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -1468,6 +1506,7 @@ extension Job: @unsafe ProtobufCBacked {
       }
     }
     unsafe c.pointee.reuse = reuse ? 1 : 0
+    unsafe c.pointee.workspace = workspace ? 1 : 0
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -1576,6 +1615,7 @@ extension Job: @unsafe ProtobufCBacked {
     writer.field("launcher", launcher)
     writer.field("launcherOptions", labels: launcherOptions)
     writer.field("reuse", reuse)
+    writer.field("workspace", workspace)
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)
@@ -1600,7 +1640,7 @@ extension Job: @unsafe ProtobufCBacked {
 extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(325) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -1634,6 +1674,23 @@ extension FlowStep: @unsafe ProtobufCBacked {
       self.retries = unsafe c.pointee.retries
     }
     self.parallel = unsafe c.pointee.parallel
+    if unsafe c.pointee.n_undoes > 0 {
+      self.undoes = try unsafe Reading.texts(c.pointee.n_undoes, c.pointee.undoes, "undoes")
+    }
+    self.undoesNothing = unsafe c.pointee.undoes_nothing != 0
+    if unsafe c.pointee.condition.len > 0 { self.condition = try unsafe Reading.text(c.pointee.condition, "condition") }
+    if unsafe c.pointee.n_secrets > 0 {
+      self.secrets = try unsafe Reading.messages(c.pointee.n_secrets, c.pointee.secrets, "secrets")
+    }
+    if unsafe c.pointee.user.len > 0 { self.user = try unsafe Reading.text(c.pointee.user, "user") }
+    if unsafe c.pointee.n_environment > 0 {
+      self.environment = try unsafe Reading.labels(c.pointee.n_environment, "environment") { place in unsafe (c.pointee.environment[place]?.pointee.key, c.pointee.environment[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.launcher.len > 0 { self.launcher = try unsafe Reading.text(c.pointee.launcher, "launcher") }
+    if unsafe c.pointee.n_launcher_options > 0 {
+      self.launcherOptions = try unsafe Reading.labels(c.pointee.n_launcher_options, "launcher_options") { place in unsafe (c.pointee.launcher_options[place]?.pointee.key, c.pointee.launcher_options[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.retry_delay != nil { self.retryDelay = try unsafe Reading.timeout(c.pointee.retry_delay, "retry_delay") }
   }
 
   @inline(never)
@@ -1671,6 +1728,43 @@ extension FlowStep: @unsafe ProtobufCBacked {
       unsafe c.pointee.retries = retries
     }
     unsafe c.pointee.parallel = parallel
+    if !undoes.isEmpty {
+      unsafe c.pointee.n_undoes = undoes.count
+      unsafe c.pointee.undoes = Writing.all(undoes)
+    }
+    unsafe c.pointee.undoes_nothing = undoesNothing ? 1 : 0
+    if !condition.isEmpty {
+      unsafe c.pointee.condition = Writing.bytes(condition)
+    }
+    if !secrets.isEmpty {
+      unsafe c.pointee.n_secrets = secrets.count
+      unsafe c.pointee.secrets = Writing.messages(secrets)
+    }
+    if !user.isEmpty {
+      unsafe c.pointee.user = Writing.bytes(user)
+    }
+    if !environment.isEmpty {
+      unsafe c.pointee.n_environment = environment.count
+      unsafe c.pointee.environment = Writing.labels(environment, Carillon__V1__FlowStep__EnvironmentEntry.self) { entry, key, value in
+        unsafe carillon__v1__flow_step__environment_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !launcher.isEmpty {
+      unsafe c.pointee.launcher = Writing.bytes(launcher)
+    }
+    if !launcherOptions.isEmpty {
+      unsafe c.pointee.n_launcher_options = launcherOptions.count
+      unsafe c.pointee.launcher_options = Writing.labels(launcherOptions, Carillon__V1__FlowStep__LauncherOptionsEntry.self) { entry, key, value in
+        unsafe carillon__v1__flow_step__launcher_options_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if let retryDelay {
+      unsafe c.pointee.retry_delay = Writing.timeout(retryDelay)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1687,6 +1781,15 @@ extension FlowStep: @unsafe ProtobufCBacked {
     writer.field("timeout", timeout)
     if let retries { writer.present("retries", retries) }
     writer.field("parallel", parallel)
+    writer.field("undoes", undoes)
+    writer.field("undoesNothing", undoesNothing)
+    writer.field("condition", condition)
+    writer.field("secrets", secrets)
+    writer.field("user", user)
+    writer.field("environment", labels: environment)
+    writer.field("launcher", launcher)
+    writer.field("launcherOptions", labels: launcherOptions)
+    writer.field("retryDelay", retryDelay)
     writer.endObject()
   }
 }
@@ -1694,7 +1797,7 @@ extension FlowStep: @unsafe ProtobufCBacked {
 extension JobRevision: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobRevision
   public static var typeName: String { "carillon.v1.JobRevision" }
-  public static var rules: MessageRules { MessageRules(326) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_revision()
   }
@@ -1762,7 +1865,7 @@ extension JobRevision: @unsafe ProtobufCBacked {
 extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsRequest
   public static var typeName: String { "carillon.v1.ListJobVersionsRequest" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_request()
   }
@@ -1809,7 +1912,7 @@ extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
 extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsResponse
   public static var typeName: String { "carillon.v1.ListJobVersionsResponse" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_response()
   }
@@ -1856,7 +1959,7 @@ extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
 extension GetJobVersionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobVersionRequest
   public static var typeName: String { "carillon.v1.GetJobVersionRequest" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_version_request()
   }
@@ -1898,7 +2001,7 @@ extension GetJobVersionRequest: @unsafe ProtobufCBacked {
 extension RollbackJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackJobRequest
   public static var typeName: String { "carillon.v1.RollbackJobRequest" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_job_request()
   }
@@ -1946,7 +2049,7 @@ extension RollbackJobRequest: @unsafe ProtobufCBacked {
 extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -1990,7 +2093,7 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
 extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -2034,7 +2137,7 @@ extension EndedExecution: @unsafe ProtobufCBacked {
 extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -2078,7 +2181,7 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
 extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -2117,7 +2220,7 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
 extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -2182,7 +2285,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
 extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -2244,7 +2347,7 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
 extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -2309,7 +2412,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -2369,7 +2472,7 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
 extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -2519,7 +2622,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
 extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -2571,7 +2674,7 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -2615,7 +2718,7 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -2664,7 +2767,7 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -2727,7 +2830,7 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -2779,7 +2882,7 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -2827,7 +2930,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -2869,7 +2972,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -2919,7 +3022,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -3011,7 +3114,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -3072,7 +3175,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -3114,7 +3217,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

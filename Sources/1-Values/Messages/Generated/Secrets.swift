@@ -322,7 +322,7 @@ public struct ResolveSecretsResponse: WireMessage {
 extension Secret: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Secret
   public static var typeName: String { "carillon.v1.Secret" }
-  public static var rules: MessageRules { MessageRules(416) }
+  public static var rules: MessageRules { MessageRules(421) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret()
   }
@@ -442,7 +442,7 @@ extension Secret: @unsafe ProtobufCBacked {
 extension CreateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSecretRequest
   public static var typeName: String { "carillon.v1.CreateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(417) }
+  public static var rules: MessageRules { MessageRules(422) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_secret_request()
   }
@@ -486,7 +486,7 @@ extension CreateSecretRequest: @unsafe ProtobufCBacked {
 extension GetSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretRequest
   public static var typeName: String { "carillon.v1.GetSecretRequest" }
-  public static var rules: MessageRules { MessageRules(418) }
+  public static var rules: MessageRules { MessageRules(423) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_request()
   }
@@ -525,7 +525,7 @@ extension GetSecretRequest: @unsafe ProtobufCBacked {
 extension ListSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(419) }
+  public static var rules: MessageRules { MessageRules(424) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_request()
   }
@@ -577,7 +577,7 @@ extension ListSecretsRequest: @unsafe ProtobufCBacked {
 extension ListSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(420) }
+  public static var rules: MessageRules { MessageRules(425) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_response()
   }
@@ -624,7 +624,7 @@ extension ListSecretsResponse: @unsafe ProtobufCBacked {
 extension UpdateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(421) }
+  public static var rules: MessageRules { MessageRules(426) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_secret_request()
   }
@@ -676,7 +676,7 @@ extension UpdateSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
-  public static var rules: MessageRules { MessageRules(422) }
+  public static var rules: MessageRules { MessageRules(427) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_request()
   }
@@ -721,7 +721,7 @@ extension DeleteSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretResponse
   public static var typeName: String { "carillon.v1.DeleteSecretResponse" }
-  public static var rules: MessageRules { MessageRules(423) }
+  public static var rules: MessageRules { MessageRules(428) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_response()
   }
@@ -763,7 +763,7 @@ extension DeleteSecretResponse: @unsafe ProtobufCBacked {
 extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretKeysRequest
   public static var typeName: String { "carillon.v1.GetSecretKeysRequest" }
-  public static var rules: MessageRules { MessageRules(424) }
+  public static var rules: MessageRules { MessageRules(429) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_keys_request()
   }
@@ -800,7 +800,7 @@ extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
 extension SecretKeys: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys
   public static var typeName: String { "carillon.v1.SecretKeys" }
-  public static var rules: MessageRules { MessageRules(425) }
+  public static var rules: MessageRules { MessageRules(430) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys()
   }
@@ -858,7 +858,7 @@ extension SecretKeys: @unsafe ProtobufCBacked {
 extension SecretKeys.Key: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Key
   public static var typeName: String { "carillon.v1.SecretKeys.Key" }
-  public static var rules: MessageRules { MessageRules(426) }
+  public static var rules: MessageRules { MessageRules(431) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__key()
   }
@@ -903,7 +903,7 @@ extension SecretKeys.Key: @unsafe ProtobufCBacked {
 extension SecretKeys.Holder: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Holder
   public static var typeName: String { "carillon.v1.SecretKeys.Holder" }
-  public static var rules: MessageRules { MessageRules(427) }
+  public static var rules: MessageRules { MessageRules(432) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__holder()
   }
@@ -958,7 +958,7 @@ extension SecretKeys.Holder: @unsafe ProtobufCBacked {
 extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyRequest
   public static var typeName: String { "carillon.v1.RotateSecretKeyRequest" }
-  public static var rules: MessageRules { MessageRules(428) }
+  public static var rules: MessageRules { MessageRules(433) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_request()
   }
@@ -1000,7 +1000,7 @@ extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
 extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyResponse
   public static var typeName: String { "carillon.v1.RotateSecretKeyResponse" }
-  public static var rules: MessageRules { MessageRules(429) }
+  public static var rules: MessageRules { MessageRules(434) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_response()
   }
@@ -1050,7 +1050,7 @@ extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(430) }
+  public static var rules: MessageRules { MessageRules(435) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_request()
   }
@@ -1105,7 +1105,7 @@ extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(431) }
+  public static var rules: MessageRules { MessageRules(436) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response()
   }
@@ -1147,7 +1147,7 @@ extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse.Value: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
-  public static var rules: MessageRules { MessageRules(432) }
+  public static var rules: MessageRules { MessageRules(437) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response__value()
   }

@@ -113,8 +113,8 @@ public struct Capabilities: WireMessage {
   /// worker only if the worker names the job's handler.
   public var runtimes: [String] = []
   /// The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`),
-  /// `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse` and
-  /// `parameters` (the worker honours those fields of `Launch`).
+  /// `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace`
+  /// and `parameters` (the worker honours those fields of `Launch`).
   /// For jobs with strict limits, the list also names the limits that the
   /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
   /// Each of the worker's launchers is listed as `launcher:NAME`.
@@ -163,8 +163,19 @@ public struct Launch: WireMessage {
   /// The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job.
   /// The payload must satisfy them too.
   public var flowParameterSchemas: [String] = []
+  public var workspace: Bool = false
+  /// The workspace of the attempt's run. If it is absent although `workspace` is set, the attempt gets an
+  /// empty directory of its own.
+  public var sharedWorkspace: SharedWorkspace? {
+    get { sharedWorkspaceBox?.value }
+    set { sharedWorkspaceBox = newValue.map { Box($0) } }
+  }
+  private var sharedWorkspaceBox: Box<SharedWorkspace>?
+  /// Whether the execution is a step that can report `AttemptReport.outputs`. A worker with the feature
+  /// `outputs` reads them from the file `$CARILLON_OUTPUT`.
+  public var collectOutputs: Bool = false
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = []) {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false) {
     self.command = command
     self.shell = shell
     self.input = input
@@ -182,6 +193,60 @@ public struct Launch: WireMessage {
     self.jobId = jobId
     self.parameterSchema = parameterSchema
     self.flowParameterSchemas = flowParameterSchemas
+    self.workspace = workspace
+    self.collectOutputs = collectOutputs
+    self.sharedWorkspaceBox = sharedWorkspace.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// A directory on a worker that the parts of a run share.
+public struct SharedWorkspace: WireMessage {
+  /// The name of the workspace, made of letters, digits and hyphens. A requeued run keeps it.
+  public var id: String = ""
+  /// The ID of the run that uses the workspace now.
+  public var run: String = ""
+  /// Whether a step has completed in the workspace. If so, the worker must not replace a missing directory
+  /// with an empty one.
+  public var mustExist: Bool = false
+  /// Whether the attempt cleans up. If the workspace is missing, it then gets an empty directory of its
+  /// own instead of failing.
+  public var isCleanup: Bool = false
+
+  public init(id: String = "", run: String = "", mustExist: Bool = false, isCleanup: Bool = false) {
+    self.id = id
+    self.run = run
+    self.mustExist = mustExist
+    self.isCleanup = isCleanup
+  }
+
+  public init() {}
+}
+
+public struct CheckWorkspacesRequest: WireMessage {
+  /// The ID of the worker's session.
+  public var session: String = ""
+  /// Up to 1,000 values of `SharedWorkspace.run`.
+  public var runs: [String] = []
+
+  public init(session: String = "", runs: [String] = []) {
+    self.session = session
+    self.runs = runs
+  }
+
+  public init() {}
+}
+
+public struct CheckWorkspacesResponse: WireMessage {
+  /// The requested runs that have not ended, or are still cleaning up.
+  public var liveRuns: [String] = []
+  /// The requested runs that have completed, whose workspaces can be removed at once.
+  public var completedRuns: [String] = []
+
+  public init(liveRuns: [String] = [], completedRuns: [String] = []) {
+    self.liveRuns = liveRuns
+    self.completedRuns = completedRuns
   }
 
   public init() {}
@@ -332,8 +397,13 @@ public struct Lease: WireMessage {
   public var host: String = ""
   /// The item of the list, as JSON, if the execution belongs to a step with `for_each`.
   public var item: Bytes = []
+  /// For a cleanup step and its parts, the outcome of the step's flow so far: COMPLETED, FAILED, TIMEOUT
+  /// or CANCELLED.
+  public var runOutcome: Execution.State = .unspecified
+  /// The ID of the top-level execution, if the execution belongs to a flow.
+  public var run: String = ""
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = []) {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "") {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -374,6 +444,8 @@ public struct Lease: WireMessage {
     self.step = step
     self.host = host
     self.item = item
+    self.runOutcome = runOutcome
+    self.run = run
     self.resourcesBox = resources.map { Box($0) }
     self.launchBox = launch.map { Box($0) }
   }
@@ -405,8 +477,10 @@ public struct ChildResult: WireMessage {
   /// The position of the item in its list, counting from 1, if the entry belongs to a step with
   /// `for_each`.
   public var itemNumber: UInt32 = 0
+  /// The exit code of the last attempt of an execution that did not complete. It is 0 if there is none.
+  public var exitCode: Int32 = 0
 
-  public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "", result: Bytes = [], contentType: String = "", step: String = "", host: String = "", itemNumber: UInt32 = 0) {
+  public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "", result: Bytes = [], contentType: String = "", step: String = "", host: String = "", itemNumber: UInt32 = 0, exitCode: Int32 = 0) {
     self.execution = execution
     self.job = job
     self.state = state
@@ -417,6 +491,7 @@ public struct ChildResult: WireMessage {
     self.step = step
     self.host = host
     self.itemNumber = itemNumber
+    self.exitCode = exitCode
   }
 
   public init() {}
@@ -632,8 +707,11 @@ public struct AttemptReport: WireMessage {
   public var logDroppedBytes: UInt64 = 0
   /// Whether the log contains only the worker's own messages, which do not cause an OUTPUT notification.
   public var noOutput: Bool = false
+  /// The values that a step passes to later steps: at most 64, with 4 KiB of names and values in all. They
+  /// are ignored unless the lease has `Launch.collect_outputs`.
+  public var outputs: [Label] = []
 
-  public init(duration: TimeSpan? = nil, cpuTime: TimeSpan? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, noOutput: Bool = false) {
+  public init(duration: TimeSpan? = nil, cpuTime: TimeSpan? = nil, peakMemoryBytes: UInt64 = 0, unenforced: [String] = [], logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, noOutput: Bool = false, outputs: [Label] = []) {
     self.duration = duration
     self.cpuTime = cpuTime
     self.peakMemoryBytes = peakMemoryBytes
@@ -641,6 +719,7 @@ public struct AttemptReport: WireMessage {
     self.logBytes = logBytes
     self.logDroppedBytes = logDroppedBytes
     self.noOutput = noOutput
+    self.outputs = outputs
   }
 
   public init() {}
@@ -1572,7 +1651,7 @@ public struct DrainWorkerRequest: WireMessage {
 extension HeldLease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__held_lease()
   }
@@ -1617,7 +1696,7 @@ extension HeldLease: @unsafe ProtobufCBacked {
 extension HandlerName: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__handler_name()
   }
@@ -1671,7 +1750,7 @@ extension HandlerName: @unsafe ProtobufCBacked {
 extension Hello: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hello()
   }
@@ -1801,7 +1880,7 @@ extension Hello: @unsafe ProtobufCBacked {
 extension Capabilities: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Capabilities
   public static var typeName: String { "carillon.v1.Capabilities" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__capabilities()
   }
@@ -1869,7 +1948,7 @@ extension Capabilities: @unsafe ProtobufCBacked {
 extension Launch: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Launch
   public static var typeName: String { "carillon.v1.Launch" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__launch()
   }
@@ -1914,6 +1993,11 @@ extension Launch: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_flow_parameter_schemas > 0 {
       self.flowParameterSchemas = try unsafe Reading.texts(c.pointee.n_flow_parameter_schemas, c.pointee.flow_parameter_schemas, "flow_parameter_schemas")
     }
+    self.workspace = unsafe c.pointee.workspace != 0
+    if unsafe c.pointee.shared_workspace != nil {
+      self.sharedWorkspace = try unsafe Reading.message(c.pointee.shared_workspace, "shared_workspace")
+    }
+    self.collectOutputs = unsafe c.pointee.collect_outputs != 0
   }
 
   @inline(never)
@@ -1975,6 +2059,11 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_flow_parameter_schemas = flowParameterSchemas.count
       unsafe c.pointee.flow_parameter_schemas = Writing.all(flowParameterSchemas)
     }
+    unsafe c.pointee.workspace = workspace ? 1 : 0
+    if let sharedWorkspace {
+      unsafe c.pointee.shared_workspace = Writing.message(sharedWorkspace)
+    }
+    unsafe c.pointee.collect_outputs = collectOutputs ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1996,6 +2085,156 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("jobId", jobId)
     writer.field("parameterSchema", json: parameterSchema, contentType: "")
     writer.field("flowParameterSchemas", flowParameterSchemas)
+    writer.field("workspace", workspace)
+    writer.field("sharedWorkspace", sharedWorkspace)
+    writer.field("collectOutputs", collectOutputs)
+    writer.endObject()
+  }
+}
+
+extension SharedWorkspace: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__SharedWorkspace
+  public static var typeName: String { "carillon.v1.SharedWorkspace" }
+  public static var rules: MessageRules { MessageRules(158) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__shared_workspace()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    if unsafe c.pointee.run.len > 0 { self.run = try unsafe Reading.text(c.pointee.run, "run") }
+    self.mustExist = unsafe c.pointee.must_exist != 0
+    self.isCleanup = unsafe c.pointee.is_cleanup != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__shared_workspace__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    if !run.isEmpty {
+      unsafe c.pointee.run = Writing.bytes(run)
+    }
+    unsafe c.pointee.must_exist = mustExist ? 1 : 0
+    unsafe c.pointee.is_cleanup = isCleanup ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("run", run)
+    writer.field("mustExist", mustExist)
+    writer.field("isCleanup", isCleanup)
+    writer.endObject()
+  }
+}
+
+extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CheckWorkspacesRequest
+  public static var typeName: String { "carillon.v1.CheckWorkspacesRequest" }
+  public static var rules: MessageRules { MessageRules(159) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__check_workspaces_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.session.len > 0 { self.session = try unsafe Reading.text(c.pointee.session, "session") }
+    if unsafe c.pointee.n_runs > 0 {
+      self.runs = try unsafe Reading.texts(c.pointee.n_runs, c.pointee.runs, "runs")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__check_workspaces_request__init(c)
+    if !session.isEmpty {
+      unsafe c.pointee.session = Writing.bytes(session)
+    }
+    if !runs.isEmpty {
+      unsafe c.pointee.n_runs = runs.count
+      unsafe c.pointee.runs = Writing.all(runs)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("session", session)
+    writer.field("runs", runs)
+    writer.endObject()
+  }
+}
+
+extension CheckWorkspacesResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CheckWorkspacesResponse
+  public static var typeName: String { "carillon.v1.CheckWorkspacesResponse" }
+  public static var rules: MessageRules { MessageRules(160) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__check_workspaces_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_live_runs > 0 {
+      self.liveRuns = try unsafe Reading.texts(c.pointee.n_live_runs, c.pointee.live_runs, "live_runs")
+    }
+    if unsafe c.pointee.n_completed_runs > 0 {
+      self.completedRuns = try unsafe Reading.texts(c.pointee.n_completed_runs, c.pointee.completed_runs, "completed_runs")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__check_workspaces_response__init(c)
+    if !liveRuns.isEmpty {
+      unsafe c.pointee.n_live_runs = liveRuns.count
+      unsafe c.pointee.live_runs = Writing.all(liveRuns)
+    }
+    if !completedRuns.isEmpty {
+      unsafe c.pointee.n_completed_runs = completedRuns.count
+      unsafe c.pointee.completed_runs = Writing.all(completedRuns)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("liveRuns", liveRuns)
+    writer.field("completedRuns", completedRuns)
     writer.endObject()
   }
 }
@@ -2003,7 +2242,7 @@ extension Launch: @unsafe ProtobufCBacked {
 extension Welcome: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -2097,7 +2336,7 @@ extension Welcome: @unsafe ProtobufCBacked {
 extension Lease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -2175,6 +2414,8 @@ extension Lease: @unsafe ProtobufCBacked {
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     if unsafe c.pointee.item.len > 0 { self.item = unsafe Reading.bytes(c.pointee.item) }
+    self.runOutcome = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.run_outcome.rawValue))
+    if unsafe c.pointee.run.len > 0 { self.run = try unsafe Reading.text(c.pointee.run, "run") }
   }
 
   @inline(never)
@@ -2299,6 +2540,10 @@ extension Lease: @unsafe ProtobufCBacked {
     if !item.isEmpty {
       unsafe c.pointee.item = Writing.bytes(item)
     }
+    unsafe c.pointee.run_outcome = .init(rawValue: .init(truncatingIfNeeded: runOutcome.rawValue))
+    if !run.isEmpty {
+      unsafe c.pointee.run = Writing.bytes(run)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2345,6 +2590,8 @@ extension Lease: @unsafe ProtobufCBacked {
     writer.field("step", step)
     writer.field("host", host)
     writer.field("item", json: item, contentType: "")
+    writer.field("runOutcome", runOutcome)
+    writer.field("run", run)
     writer.endObject()
   }
 }
@@ -2352,7 +2599,7 @@ extension Lease: @unsafe ProtobufCBacked {
 extension ChildResult: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -2380,6 +2627,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     self.itemNumber = unsafe c.pointee.item_number
+    self.exitCode = unsafe c.pointee.exit_code
   }
 
   @inline(never)
@@ -2409,6 +2657,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
       unsafe c.pointee.host = Writing.bytes(host)
     }
     unsafe c.pointee.item_number = itemNumber
+    unsafe c.pointee.exit_code = exitCode
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2423,6 +2672,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
     writer.field("step", step)
     writer.field("host", host)
     writer.field("itemNumber", itemNumber)
+    writer.field("exitCode", exitCode)
     writer.endObject()
   }
 }
@@ -2430,7 +2680,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
 extension ListChildResultsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsRequest
   public static var typeName: String { "carillon.v1.ListChildResultsRequest" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_request()
   }
@@ -2482,7 +2732,7 @@ extension ListChildResultsRequest: @unsafe ProtobufCBacked {
 extension ListChildResultsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsResponse
   public static var typeName: String { "carillon.v1.ListChildResultsResponse" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_response()
   }
@@ -2529,7 +2779,7 @@ extension ListChildResultsResponse: @unsafe ProtobufCBacked {
 extension Complete: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -2608,7 +2858,7 @@ extension Complete: @unsafe ProtobufCBacked {
 extension Fail: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -2736,7 +2986,7 @@ extension Fail: @unsafe ProtobufCBacked {
 extension Hold: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -2783,7 +3033,7 @@ extension Hold: @unsafe ProtobufCBacked {
 extension AttemptReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -2810,6 +3060,9 @@ extension AttemptReport: @unsafe ProtobufCBacked {
     self.logBytes = unsafe c.pointee.log_bytes
     self.logDroppedBytes = unsafe c.pointee.log_dropped_bytes
     self.noOutput = unsafe c.pointee.no_output != 0
+    if unsafe c.pointee.n_outputs > 0 {
+      self.outputs = try unsafe Reading.labels(c.pointee.n_outputs, "outputs") { place in unsafe (c.pointee.outputs[place]?.pointee.key, c.pointee.outputs[place]?.pointee.value) }
+    }
   }
 
   @inline(never)
@@ -2829,6 +3082,14 @@ extension AttemptReport: @unsafe ProtobufCBacked {
     unsafe c.pointee.log_bytes = logBytes
     unsafe c.pointee.log_dropped_bytes = logDroppedBytes
     unsafe c.pointee.no_output = noOutput ? 1 : 0
+    if !outputs.isEmpty {
+      unsafe c.pointee.n_outputs = outputs.count
+      unsafe c.pointee.outputs = Writing.labels(outputs, Carillon__V1__AttemptReport__OutputsEntry.self) { entry, key, value in
+        unsafe carillon__v1__attempt_report__outputs_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2840,6 +3101,7 @@ extension AttemptReport: @unsafe ProtobufCBacked {
     writer.field("logBytes", logBytes)
     writer.field("logDroppedBytes", logDroppedBytes)
     writer.field("noOutput", noOutput)
+    writer.field("outputs", labels: outputs)
     writer.endObject()
   }
 }
@@ -2847,7 +3109,7 @@ extension AttemptReport: @unsafe ProtobufCBacked {
 extension LogChunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -2920,7 +3182,7 @@ extension LogChunk: @unsafe ProtobufCBacked {
 extension LogLines: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -2962,7 +3224,7 @@ extension LogLines: @unsafe ProtobufCBacked {
 extension Extend: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -3009,7 +3271,7 @@ extension Extend: @unsafe ProtobufCBacked {
 extension ProgressReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -3064,7 +3326,7 @@ extension ProgressReport: @unsafe ProtobufCBacked {
 extension WorkRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(169) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -3184,7 +3446,7 @@ extension WorkRequest: @unsafe ProtobufCBacked {
 extension WorkRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(170) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -3221,7 +3483,7 @@ extension WorkRequest.Credit: @unsafe ProtobufCBacked {
 extension WorkRequest.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(171) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -3268,7 +3530,7 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
 extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(172) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -3315,7 +3577,7 @@ extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
 extension WorkResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(173) }
+  public static var rules: MessageRules { MessageRules(178) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -3407,7 +3669,7 @@ extension WorkResponse: @unsafe ProtobufCBacked {
 extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(174) }
+  public static var rules: MessageRules { MessageRules(179) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -3462,7 +3724,7 @@ extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
 extension WorkResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(180) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -3517,7 +3779,7 @@ extension WorkResponse.Result: @unsafe ProtobufCBacked {
 extension WorkResponse.Results: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(176) }
+  public static var rules: MessageRules { MessageRules(181) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -3559,7 +3821,7 @@ extension WorkResponse.Results: @unsafe ProtobufCBacked {
 extension WorkResponse.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(177) }
+  public static var rules: MessageRules { MessageRules(182) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -3606,7 +3868,7 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
 extension WorkResponse.Drain: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(178) }
+  public static var rules: MessageRules { MessageRules(183) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -3650,7 +3912,7 @@ extension WorkResponse.Drain: @unsafe ProtobufCBacked {
 extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(179) }
+  public static var rules: MessageRules { MessageRules(184) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -3699,7 +3961,7 @@ extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
 extension OpenSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(180) }
+  public static var rules: MessageRules { MessageRules(185) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -3740,7 +4002,7 @@ extension OpenSessionRequest: @unsafe ProtobufCBacked {
 extension OpenSessionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(181) }
+  public static var rules: MessageRules { MessageRules(186) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -3781,7 +4043,7 @@ extension OpenSessionResponse: @unsafe ProtobufCBacked {
 extension KeepAliveRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(182) }
+  public static var rules: MessageRules { MessageRules(187) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -3831,7 +4093,7 @@ extension KeepAliveRequest: @unsafe ProtobufCBacked {
 extension KeepAliveResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(183) }
+  public static var rules: MessageRules { MessageRules(188) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -3885,7 +4147,7 @@ extension KeepAliveResponse: @unsafe ProtobufCBacked {
 extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(184) }
+  public static var rules: MessageRules { MessageRules(189) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -3943,7 +4205,7 @@ extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
 extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(185) }
+  public static var rules: MessageRules { MessageRules(190) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -4000,7 +4262,7 @@ extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
 extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(186) }
+  public static var rules: MessageRules { MessageRules(191) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -4049,7 +4311,7 @@ extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
 extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(187) }
+  public static var rules: MessageRules { MessageRules(192) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -4088,7 +4350,7 @@ extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
 extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(188) }
+  public static var rules: MessageRules { MessageRules(193) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -4138,7 +4400,7 @@ extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
 extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(189) }
+  public static var rules: MessageRules { MessageRules(194) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -4183,7 +4445,7 @@ extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
 extension FailExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(190) }
+  public static var rules: MessageRules { MessageRules(195) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -4232,7 +4494,7 @@ extension FailExecutionRequest: @unsafe ProtobufCBacked {
 extension FailExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(191) }
+  public static var rules: MessageRules { MessageRules(196) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -4274,7 +4536,7 @@ extension FailExecutionResponse: @unsafe ProtobufCBacked {
 extension AppendLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(192) }
+  public static var rules: MessageRules { MessageRules(197) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -4323,7 +4585,7 @@ extension AppendLogsRequest: @unsafe ProtobufCBacked {
 extension AppendLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(193) }
+  public static var rules: MessageRules { MessageRules(198) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -4363,7 +4625,7 @@ extension AppendLogsResponse: @unsafe ProtobufCBacked {
 extension ReportProgressRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(194) }
+  public static var rules: MessageRules { MessageRules(199) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -4412,7 +4674,7 @@ extension ReportProgressRequest: @unsafe ProtobufCBacked {
 extension ReportProgressResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(195) }
+  public static var rules: MessageRules { MessageRules(200) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -4449,7 +4711,7 @@ extension ReportProgressResponse: @unsafe ProtobufCBacked {
 extension CloseSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(196) }
+  public static var rules: MessageRules { MessageRules(201) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -4511,7 +4773,7 @@ extension CloseSessionRequest: @unsafe ProtobufCBacked {
 extension CrashReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CrashReport
   public static var typeName: String { "carillon.v1.CrashReport" }
-  public static var rules: MessageRules { MessageRules(197) }
+  public static var rules: MessageRules { MessageRules(202) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__crash_report()
   }
@@ -4569,7 +4831,7 @@ extension CrashReport: @unsafe ProtobufCBacked {
 extension Worker: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(198) }
+  public static var rules: MessageRules { MessageRules(203) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4737,7 +4999,7 @@ extension Worker: @unsafe ProtobufCBacked {
 extension ListWorkersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(199) }
+  public static var rules: MessageRules { MessageRules(204) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -4789,7 +5051,7 @@ extension ListWorkersRequest: @unsafe ProtobufCBacked {
 extension ListWorkersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(200) }
+  public static var rules: MessageRules { MessageRules(205) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -4851,7 +5113,7 @@ extension ListWorkersResponse: @unsafe ProtobufCBacked {
 extension GetWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(201) }
+  public static var rules: MessageRules { MessageRules(206) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -4890,7 +5152,7 @@ extension GetWorkerRequest: @unsafe ProtobufCBacked {
 extension DrainWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(202) }
+  public static var rules: MessageRules { MessageRules(207) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

@@ -157,6 +157,7 @@ extension Comments {
     carillon.v1.AttemptReport.log_bytes The size of the log, in bytes.
     carillon.v1.AttemptReport.log_dropped_bytes The number of bytes that were dropped from the log.
     carillon.v1.AttemptReport.no_output Whether the log contains only the worker's own messages, which do not cause an OUTPUT notification.
+    carillon.v1.AttemptReport.outputs The values that a step passes to later steps: at most 64, with 4 KiB of names and values in all. They are ignored unless the lease has `Launch.collect_outputs`.
     carillon.v1.AttemptReport.peak_memory_bytes The peak memory use of the attempt, in bytes.
     carillon.v1.AttemptReport.unenforced The limits that the host could not enforce.
     carillon.v1.AuditEvent A record of a change, or of rejected calls.
@@ -236,7 +237,7 @@ extension Comments {
     carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
     carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
     carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
-    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`.
     carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
     carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
     carillon.v1.CertificateTerm The validity period of a certificate.
@@ -261,10 +262,15 @@ extension Comments {
     carillon.v1.CheckConsistencyResponse.consistent Whether the states are equal.
     carillon.v1.CheckConsistencyResponse.digests The result for each node.
     carillon.v1.CheckConsistencyResponse.index The log index at which the states were compared.
+    carillon.v1.CheckWorkspacesRequest.runs Up to 1,000 values of `SharedWorkspace.run`.
+    carillon.v1.CheckWorkspacesRequest.session The ID of the worker's session.
+    carillon.v1.CheckWorkspacesResponse.completed_runs The requested runs that have completed, whose workspaces can be removed at once.
+    carillon.v1.CheckWorkspacesResponse.live_runs The requested runs that have not ended, or are still cleaning up.
     carillon.v1.ChildResult The outcome of a child or of a needed step. In a list, an entry that has a target or steps is followed by the entries of its hosts or steps.
     carillon.v1.ChildResult.content_type The media type of `result`. If it is empty, the result is JSON.
     carillon.v1.ChildResult.error The error, if the execution did not complete.
     carillon.v1.ChildResult.execution The ID of the execution.
+    carillon.v1.ChildResult.exit_code The exit code of the last attempt of an execution that did not complete. It is 0 if there is none.
     carillon.v1.ChildResult.host The name of the host, if the entry is the run on one host.
     carillon.v1.ChildResult.item_number The position of the item in its list, counting from 1, if the entry belongs to a step with `for_each`.
     carillon.v1.ChildResult.job The name of the job.
@@ -768,7 +774,7 @@ extension Comments {
     carillon.v1.Execution.attempts The execution's attempts.
     carillon.v1.Execution.bundle The hash of the bundle that contains the handler.
     carillon.v1.Execution.cancel_reason The reason that was given when the execution was cancelled.
-    carillon.v1.Execution.cancelling Whether the execution is still RUNNING but has been asked to stop.
+    carillon.v1.Execution.cancelling Whether the execution has been asked to stop, but is still RUNNING or waits for its cleanup steps.
     carillon.v1.Execution.causation The ID of the event or execution that caused this execution, such as the event that started a listener.
     carillon.v1.Execution.child_policy What happens when one of the execution's children does not complete.
     carillon.v1.Execution.children The number of the execution's children, steps or hosts.
@@ -802,6 +808,7 @@ extension Comments {
     carillon.v1.Execution.log_bytes The size of the last attempt's log, in bytes.
     carillon.v1.Execution.log_dropped_bytes The number of bytes that were dropped from the last attempt's log.
     carillon.v1.Execution.logs The log of the newest attempt as one string, or the last 256 KiB of a longer log. It is set only if the request has `include_logs`.
+    carillon.v1.Execution.lost_hosts The first ten hosts that the run has left because they became unavailable, oldest first.
     carillon.v1.Execution.max_attempts The maximum number of attempts: the first attempt plus the retries.
     carillon.v1.Execution.module The name of the job's module, if it has one.
     carillon.v1.Execution.not_before_time The time until which the execution is delayed.
@@ -822,6 +829,8 @@ extension Comments {
     carillon.v1.Execution.result_bytes The size of the result, in bytes.
     carillon.v1.Execution.result_content_type The media type of `result`. If it is empty, the result is JSON.
     carillon.v1.Execution.retry The retry policy that the request specified.
+    carillon.v1.Execution.run The ID of the top-level execution, if the execution is a part of a flow.
+    carillon.v1.Execution.run_host The host of the execution's command steps. It is empty until the first of them starts, and while the run is moving.
     carillon.v1.Execution.start_by_time The execution expires if it has not started by this time.
     carillon.v1.Execution.start_time When the current or last attempt started.
     carillon.v1.Execution.state The current state.
@@ -844,7 +853,7 @@ extension Comments {
     carillon.v1.ExecutionChanges.Change.before The value at the last success, as text.
     carillon.v1.ExecutionChanges.Change.job The job that the change belongs to. In a flow, this may be the job of a step.
     carillon.v1.ExecutionChanges.Change.kind The kind of thing that changed.
-    carillon.v1.ExecutionChanges.Change.subject The name of the field, module or secret.
+    carillon.v1.ExecutionChanges.Change.subject The name of the field, module, secret or parameter.
     carillon.v1.ExecutionChanges.Change.time When the change was made, if that is known.
     carillon.v1.ExecutionChanges.changes The differences.
     carillon.v1.ExecutionChanges.incomplete Whether some differences may be missing, because there are too many or a version is no longer kept.
@@ -859,7 +868,7 @@ extension Comments {
     carillon.v1.ExecutionService.AbandonExecution Ends the running attempt as LOST without waiting for its worker, and invalidates its lease. The process may still be running. The execution then continues as it would after any lost attempt.
     carillon.v1.ExecutionService.ApproveExecution Approves an execution that is waiting for approval.
     carillon.v1.ExecutionService.AwaitExecution Waits until an execution has ended, and returns it. At the call's deadline, it returns the execution in its current state.
-    carillon.v1.ExecutionService.CancelExecution Cancels an execution. A waiting execution ends immediately. A running one receives SIGTERM, and SIGKILL after its grace period.
+    carillon.v1.ExecutionService.CancelExecution Cancels an execution. A waiting execution ends immediately. A running one receives SIGTERM, and SIGKILL after its grace period. A flow with cleanup steps ends when they have ended.
     carillon.v1.ExecutionService.CancelExecutions Starts an operation that cancels the selected executions.
     carillon.v1.ExecutionService.DeleteExecution Deletes an execution that has ended.
     carillon.v1.ExecutionService.DiscardExecutions Starts an operation that removes executions from the list of dead letters. The executions remain until retention deletes them.
@@ -939,24 +948,34 @@ extension Comments {
     carillon.v1.FlowNode.label A short name for the node: the name of its step, host or job, or the beginning of its item.
     carillon.v1.FlowNode.more_children Whether the node has children that the response omits.
     carillon.v1.FlowNode.needs The names of the steps that this step needs.
+    carillon.v1.FlowNode.outputs The values that the step wrote to `$CARILLON_OUTPUT`.
     carillon.v1.FlowNode.parent The ID of the parent execution.
     carillon.v1.FlowNode.runs_always Whether the node is a step that runs whatever the outcome of the steps before it.
     carillon.v1.FlowNode.runs_on_failure Whether the node is a step that runs only after a failure.
-    carillon.v1.FlowNode.skipped Whether the node did not run, because the flow ended or its condition was not met. Its execution then has no ID and is CANCELLED.
+    carillon.v1.FlowNode.skipped Whether the node did not run, because the flow ended or its condition was not met. Its execution then has no ID and is CANCELLED. Its end reason is CONDITION_NOT_MET if the step's `condition` was false, and BRANCH_SKIPPED if conditions skipped the steps that it needs.
     carillon.v1.FlowNode.step The name of the step, if the node is one.
     carillon.v1.FlowNode.wave The number of the host's wave, counting from 1. It is 0 if `kept` is set.
     carillon.v1.FlowStep One step of a flow, which runs a command or another job.
     carillon.v1.FlowStep.allow_failure If true, a failure of this step counts as a success for the flow and for the steps that need it.
     carillon.v1.FlowStep.command A shell command line or a script, to run instead of another job. It uses the settings of the job that defines the step, such as its user, environment, secrets and placement.
+    carillon.v1.FlowStep.condition A filter of at most 1 KiB over `params.NAME`, `payload.PATH`, `results.STEP.PATH`, `outputs.STEP.NAME` and `backfill`. If it does not match when the step is ready, the step is skipped.
+    carillon.v1.FlowStep.environment Environment variables for the step's command. They are added to the job's, and take precedence.
     carillon.v1.FlowStep.for_each A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step.
     carillon.v1.FlowStep.job The name of the job to run. The default is the name of the step, unless the step has a `command`.
+    carillon.v1.FlowStep.launcher The launcher that runs the step's command. It replaces the job's launcher and all its options.
+    carillon.v1.FlowStep.launcher_options The options of the step's launcher. If the step uses the job's launcher, they are added to the job's options, and take precedence.
     carillon.v1.FlowStep.name The name of the step, which must be unique within the job.
     carillon.v1.FlowStep.needs The names of the steps that must complete first. This step receives their results in its lease.
     carillon.v1.FlowStep.on A label selector for the workers that run this step. It replaces the flow's placement. In a flow that runs host by host, the step then runs on such a worker on behalf of the current host.
     carillon.v1.FlowStep.parallel The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
     carillon.v1.FlowStep.payload The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
     carillon.v1.FlowStep.retries The number of retries. The default is the number of the job that the step runs.
+    carillon.v1.FlowStep.retry_delay The delay before the step's first retry. The default is the delay of the job that the step runs.
+    carillon.v1.FlowStep.secrets Secrets that only this step's command receives, in addition to those of the job.
     carillon.v1.FlowStep.timeout The time limit for each attempt of the step. The default is the limit of the job that the step runs.
+    carillon.v1.FlowStep.undoes The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. By default, a requeue assumes that a cleanup step undoes every step that it depends on.
+    carillon.v1.FlowStep.undoes_nothing If true, this cleanup step undoes no work, for example because it only sends a message.
+    carillon.v1.FlowStep.user The user that the step's command runs as. The default is the job's user.
     carillon.v1.FlowStep.when The outcomes under which the step runs. A step that runs on FAILURE or ALWAYS and has no `needs` waits for the flow's other steps.
     carillon.v1.FollowExecutionRequest.children If true, the stream also includes the states of the executions below this one. When the stream resumes from a `position`, each of these states is sent again.
     carillon.v1.FollowExecutionRequest.execution The ID of the execution.
@@ -1211,6 +1230,7 @@ extension Comments {
     carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
     carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.Job.warnings Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
+    carillon.v1.Job.workspace Give each run a directory that its command steps and their items share. The run then stays on one host.	The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job shares it if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
     carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
     carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     carillon.v1.JobHealth The health of a job. If the job has several problems, this message describes the most urgent one.
@@ -1250,7 +1270,7 @@ extension Comments {
     carillon.v1.JobNotice.message_id The ID of the message that contains the notification.
     carillon.v1.JobNotice.module The name of the job's module, if it has one.
     carillon.v1.JobNotice.next_try_time When the next delivery attempt is made.
-    carillon.v1.JobNotice.reason A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is the same as for FAILED if the run failed, and otherwise empty.
+    carillon.v1.JobNotice.reason A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST, POISONED or CLEANUP_FAILED. For DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is the same as for FAILED if the run failed, and otherwise empty.
     carillon.v1.JobNotice.recipient An email address, or the name of a channel.
     carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before. See `NotifyPolicy.remind_every`.
     carillon.v1.JobNotice.shortened Whether the log, the error and the command were omitted because the receiver rejected the full message.
@@ -1316,9 +1336,11 @@ extension Comments {
     carillon.v1.KeepAliveResponse.drain Set if the worker is being drained.
     carillon.v1.KeepAliveResponse.ttl The session's time to live, counted from when the request was sent.
     carillon.v1.Launch Describes how to start the process of an attempt. Each field has the same meaning as the field of that name in `Job`.
+    carillon.v1.Launch.collect_outputs Whether the execution is a step that can report `AttemptReport.outputs`. A worker with the feature `outputs` reads them from the file `$CARILLON_OUTPUT`.
     carillon.v1.Launch.flow_parameter_schemas The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job. The payload must satisfy them too.
     carillon.v1.Launch.job_id The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
     carillon.v1.Launch.parameter_schema The job's payload schema, if it has parameters. The worker validates the payload against it, and sets a variable for each top-level property that has `"x-variable": true`.
+    carillon.v1.Launch.shared_workspace The workspace of the attempt's run. If it is absent although `workspace` is set, the attempt gets an empty directory of its own.
     carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.
     carillon.v1.Lease.attempt The number of this attempt, counting from 1.
     carillon.v1.Lease.bundle The hash of the bundle that contains the handler.
@@ -1355,6 +1377,8 @@ extension Comments {
     carillon.v1.Lease.queue The name of the execution's queue.
     carillon.v1.Lease.requeued_from The ID of the execution that this one repeats.
     carillon.v1.Lease.resources The resource limits that the worker should enforce.
+    carillon.v1.Lease.run The ID of the top-level execution, if the execution belongs to a flow.
+    carillon.v1.Lease.run_outcome For a cleanup step and its parts, the outcome of the step's flow so far: COMPLETED, FAILED, TIMEOUT or CANCELLED.
     carillon.v1.Lease.schedule The name of the schedule that created the execution, if there is one.
     carillon.v1.Lease.secrets The secrets that the attempt receives. ResolveSecrets returns their values.
     carillon.v1.Lease.step The name of the step, if the execution is a step of a flow.
@@ -1433,6 +1457,7 @@ extension Comments {
     carillon.v1.ListExecutionsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListExecutionsRequest.include_payloads If true, the response includes the payloads.
     carillon.v1.ListExecutionsRequest.job Lists only the executions of this job, given by name or ID.
+    carillon.v1.ListExecutionsRequest.omit_parts If true, each run is listed once, without the executions of its hosts, items and command steps.
     carillon.v1.ListExecutionsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
     carillon.v1.ListExecutionsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
     carillon.v1.ListExecutionsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
@@ -2007,6 +2032,8 @@ extension Comments {
     carillon.v1.RequeueDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.RequeueExecutionsRequest.content_type The media type of `payload`. The default is `application/json`.
     carillon.v1.RequeueExecutionsRequest.failed_only If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued, and flows that completed although a part failed.
+    carillon.v1.RequeueExecutionsRequest.fingerprints The `fingerprint` of each plan that a dry run returned. If any are given, the call fails unless the plan of every selected flow is among them. They require a selection by ID.
+    carillon.v1.RequeueExecutionsRequest.from_step A step that runs again even if it completed, together with the steps that follow it. A step of a nested flow is written as `OUTER/INNER`. It requires a selection by ID.
     carillon.v1.RequeueExecutionsRequest.keep_definition If true, each new execution uses the job definition and bundle of the original, instead of the newest ones.
     carillon.v1.RequeueExecutionsRequest.payload A payload that replaces the original one.
     carillon.v1.RequeueExecutionsRequest.selection The executions to run again. If both IDs and a filter are given, only the IDs that match the filter are requeued.
@@ -2016,12 +2043,23 @@ extension Comments {
     carillon.v1.RequeueExecutionsResponse.Item.execution The ID of the original execution.
     carillon.v1.RequeueExecutionsResponse.Item.new_job_version The version of the job that the new execution runs.
     carillon.v1.RequeueExecutionsResponse.Item.old_job_version The version of the job that the original execution ran.
+    carillon.v1.RequeueExecutionsResponse.Item.plan The parts that run and the parts that are kept, if the execution is a flow.
     carillon.v1.RequeueExecutionsResponse.Item.requeued_as The ID of the new execution.
     carillon.v1.RequeueExecutionsResponse.Item.requeued_before The ID of the execution that an earlier requeue created, if there was one.
     carillon.v1.RequeueExecutionsResponse.items The result for each execution, if the request selected by ID.
     carillon.v1.RequeueExecutionsResponse.operation The operation that does the work, if the request selected by filter.
     carillon.v1.RequeueExecutionsResponse.warnings Human-readable warnings about the request.
     carillon.v1.RequeueExecutionsResponse.would_touch The number of executions that would be requeued. It is set only with `validate_only`.
+    carillon.v1.RequeuePlan The parts of a flow that a requeue runs, and the parts that it keeps.
+    carillon.v1.RequeuePlan.Part A step, a host, an item or a child.
+    carillon.v1.RequeuePlan.Part.cause The name of the step that `reason` refers to, if there is one.
+    carillon.v1.RequeuePlan.Part.path The names that lead to the part, such as `web1/restart`. Items and children are numbered, as in `resize/#2`. The name `*` stands for hosts that are selected when their turn comes.
+    carillon.v1.RequeuePlan.Part.reason Why the part runs or is kept.
+    carillon.v1.RequeuePlan.Part.repeats_work Whether running the part repeats work that had completed. It is not set for cleanup steps.
+    carillon.v1.RequeuePlan.Part.runs Whether the part runs. A step is still subject to its `when` and its condition.
+    carillon.v1.RequeuePlan.fingerprint Identifies the execution and the parts that run, including omitted ones.
+    carillon.v1.RequeuePlan.omitted_parts The number of parts that are omitted because a response lists at most 1,000. Kept parts are omitted first, and parts that repeat work last.
+    carillon.v1.RequeuePlan.parts The parts, each followed by its own parts. Those are omitted if the part is kept, or if it runs from its beginning.
     carillon.v1.ResolveSecretsRequest.execution The ID of the execution.
     carillon.v1.ResolveSecretsRequest.names The names of the secrets to return, from `Lease.secrets`. An empty list means all of them.
     carillon.v1.ResolveSecretsRequest.session The ID of the worker's session.
@@ -2104,6 +2142,7 @@ extension Comments {
     carillon.v1.RunPlan.Part.allow_failure Whether the part is a step that is allowed to fail.
     carillon.v1.RunPlan.Part.bundle The hash of the bundle that the part runs.
     carillon.v1.RunPlan.Part.command The command that the part runs, if it runs one.
+    carillon.v1.RunPlan.Part.condition The condition under which the step runs, if it has one.
     carillon.v1.RunPlan.Part.for_each The pointer to the list that the step fans out over.
     carillon.v1.RunPlan.Part.handler The handler that the part runs, if it runs one.
     carillon.v1.RunPlan.Part.host_count The number of hosts that the part runs on, or that could run a part without a target.
@@ -2325,6 +2364,11 @@ extension Comments {
     carillon.v1.SettingsService.GetSettings Returns the current settings.
     carillon.v1.SettingsService.ListSettingsHistory Lists the current settings and up to 100 earlier versions.
     carillon.v1.SettingsService.UpdateSettings Updates the settings.
+    carillon.v1.SharedWorkspace A directory on a worker that the parts of a run share.
+    carillon.v1.SharedWorkspace.id The name of the workspace, made of letters, digits and hyphens. A requeued run keeps it.
+    carillon.v1.SharedWorkspace.is_cleanup Whether the attempt cleans up. If the workspace is missing, it then gets an empty directory of its own instead of failing.
+    carillon.v1.SharedWorkspace.must_exist Whether a step has completed in the workspace. If so, the worker must not replace a missing directory with an empty one.
+    carillon.v1.SharedWorkspace.run The ID of the run that uses the workspace now.
     carillon.v1.SignInOptions The ways in which a browser can sign in.
     carillon.v1.SignInOptions.authorization_url The URL that begins the code flow at the requested issuer. The client appends `redirect_uri`, `state`, `nonce`, `code_challenge` and `code_challenge_method` to its query.
     carillon.v1.SignInOptions.issuers The names of the issuers that have a client ID.
@@ -2642,6 +2686,7 @@ extension Comments {
     carillon.v1.Worker.version The version of this record.
     carillon.v1.WorkerService Gives work to workers and receives their reports. A worker uses either the Work stream or the equivalent unary methods. The service also lets operators inspect and drain workers.
     carillon.v1.WorkerService.AppendLogs Appends a chunk of lines to an attempt's log.
+    carillon.v1.WorkerService.CheckWorkspaces Returns which runs still need their workspaces, so that a worker can remove the others.
     carillon.v1.WorkerService.CloseSession Closes a session, and returns all its leases to the cluster.
     carillon.v1.WorkerService.CompleteExecution Reports that an attempt succeeded.
     carillon.v1.WorkerService.DrainWorker Drains a worker, so that it finishes its running attempts and receives no new ones. It can also undo a drain.

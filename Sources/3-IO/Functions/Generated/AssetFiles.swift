@@ -59,6 +59,8 @@ declare module "carillon-handler" {
     itemNumber: number;
     state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
     error: string;
+    /** The exit code if the execution failed with one. Otherwise 0. */
+    exitCode: number;
     /** The parsed result: `null` if there is no result, or a `Buffer` if it is not JSON. */
     result: any;
   }
@@ -85,6 +87,8 @@ declare module "carillon-handler" {
     host: string;
     /** The item of a step with `forEach`. Undefined for other executions. */
     item: any;
+    /** In a cleanup step, the outcome of its flow so far. */
+    outcome: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | null;
     /** The outcomes of the steps that this execution needs, followed by those of its children. */
     children: Child[];
     /**
@@ -239,6 +243,8 @@ class Child:
     result: Any
     #: The position of the item in the list of `forEach`, counting from 1. Otherwise 0.
     item_number: int = 0
+    #: The exit code if the execution failed with one. Otherwise 0.
+    exit_code: int = 0
 
 
 _outlines = {name: globals().pop(name) for name in ("Event", "Child")}
@@ -270,6 +276,8 @@ class Context(Generic[Payload, Config]):
         self.host = env["CARILLON_HOST"]
         #: The item of a step with `forEach`. None for other executions.
         self.item: Any = _loads(os.environb.get(b"CARILLON_ITEM_JSON", b"null"))
+        #: In a cleanup step, the outcome of its flow so far, such as FAILED. Otherwise None.
+        self.outcome = env.get("CARILLON_OUTCOME")
         self._children = _children()
         #: The result of each needed step, by name. A step that ran on many hosts has a dict with a
         #: result for each host, and a step with `forEach` has a list.
@@ -577,7 +585,9 @@ def _result(entries: list[dict[str, Any]]) -> Any:
 
 
 def _event(payload: Any) -> dict[str, Any] | None:
-    # When a listener's execution is requeued, the event is available only in its payload.
+    # The execution records its event, but a requeue may have replaced the payload.
+    if not os.environ.get("CARILLON_EVENT"):
+        return None
     if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
         return None
     keys = {"event", "id", "offset", "time", "source"}
@@ -1660,8 +1670,9 @@ function readInput() {
   const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
   if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
   const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
-  // When a listener's execution is requeued, the event is available only in its payload.
+  // The execution records its event, but a requeue may have replaced the payload.
   const isEvent =
+    env.CARILLON_EVENT &&
     ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
     ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
   if (!isEvent) return { payload };
@@ -1674,9 +1685,10 @@ function readInput() {
 
 function readFlow() {
   const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
-  const children = items.map(({ result_base64: base64, item_number: itemNumber = 0, ...child }) => ({
+  const children = items.map(({ result_base64: base64, item_number, exit_code, ...child }) => ({
     ...child,
-    itemNumber,
+    itemNumber: item_number ?? 0,
+    exitCode: exit_code ?? 0,
     result: base64 === undefined ? child.result : Buffer.from(base64, "base64"),
   }));
   const results = mapGroups(children, "step", (entries) =>
@@ -1687,6 +1699,7 @@ function readFlow() {
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,
     item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),
+    outcome: env.CARILLON_OUTCOME ?? null,
     children,
     results,
   };

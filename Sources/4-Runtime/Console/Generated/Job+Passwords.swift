@@ -23,6 +23,8 @@ extension FlowStep {
     var shown = self
     shown.payload = Passwords().hiding(in: payload)
     shown.command = Passwords.hiding(inText: command)
+    shown.environment = Passwords.hiding(inVariables: environment)
+    shown.launcherOptions = Passwords.hiding(inVariables: launcherOptions)
     return shown
   }
 }

@@ -105,6 +105,7 @@ extension FormRow<Job> {
     case "launcher": text(for: info, \.launcher)
     case "launcher_options": labels(for: info, \.launcherOptions)
     case "reuse": checkbox(for: info, \.reuse)
+    case "workspace": checkbox(for: info, \.workspace)
     default: nil
     }
   }

@@ -1100,6 +1100,9 @@ class Execution(_Message):
     item: _b.bytes
     command: _b.str
     failed_part: _api.FailedPart
+    run: _b.str
+    run_host: _b.str
+    lost_hosts: _containers.RepeatedScalarFieldContainer[_b.str]
     stop_error: _b.str
     parameters: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
@@ -1172,6 +1175,9 @@ class Execution(_Message):
         item: _b.bytes | None = ...,
         command: _b.str | None = ...,
         failed_part: _api.FailedPart | _b.dict[_b.str, _t.Any] | None = ...,
+        run: _b.str | None = ...,
+        run_host: _b.str | None = ...,
+        lost_hosts: _t.Iterable[_b.str] | None = ...,
         stop_error: _b.str | None = ...,
         parameters: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
@@ -1445,6 +1451,7 @@ class ListExecutionsRequest(_Message):
     dead_letters_only: _b.bool
     queue: _b.str
     schedule: _b.str
+    omit_parts: _b.bool
     def __init__(_self, *,
         page_size: _b.int | None = ...,
         page_token: _b.str | None = ...,
@@ -1456,6 +1463,7 @@ class ListExecutionsRequest(_Message):
         dead_letters_only: _b.bool | None = ...,
         queue: _b.str | None = ...,
         schedule: _b.str | None = ...,
+        omit_parts: _b.bool | None = ...,
     ) -> None: ...
 class ListExecutionsResponse(_Message):
     executions: _containers.RepeatedCompositeFieldContainer[_api.Execution]
@@ -1507,6 +1515,8 @@ class RequeueExecutionsRequest(_Message):
     payload: _b.bytes
     content_type: _b.str
     validate_only: _b.bool
+    from_step: _b.str
+    fingerprints: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         selection: _api.Selection | _b.dict[_b.str, _t.Any] | None = ...,
         keep_definition: _b.bool | None = ...,
@@ -1514,6 +1524,45 @@ class RequeueExecutionsRequest(_Message):
         payload: _b.bytes | None = ...,
         content_type: _b.str | None = ...,
         validate_only: _b.bool | None = ...,
+        from_step: _b.str | None = ...,
+        fingerprints: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class RequeuePlan(_Message):
+    Reason: _Enum
+    REASON_UNSPECIFIED: _b.int
+    KEPT: _b.int
+    STILL_SKIPPED: _b.int
+    UNFINISHED: _b.int
+    NOT_RUN: _b.int
+    REQUESTED: _b.int
+    FOLLOWS: _b.int
+    UNDONE: _b.int
+    POSSIBLY_UNDONE: _b.int
+    CHANGED: _b.int
+    LIST_NEEDED: _b.int
+    WORKSPACE_GONE: _b.int
+    PAYLOAD_CHANGED: _b.int
+    ALL_COMPLETED: _b.int
+    class Part(_Message):
+        path: _b.str
+        runs: _b.bool
+        reason: _b.int
+        cause: _b.str
+        repeats_work: _b.bool
+        def __init__(_self, *,
+            path: _b.str | None = ...,
+            runs: _b.bool | None = ...,
+            reason: _b.int | _b.str | None = ...,
+            cause: _b.str | None = ...,
+            repeats_work: _b.bool | None = ...,
+        ) -> None: ...
+    parts: _containers.RepeatedCompositeFieldContainer[_api.RequeuePlan.Part]
+    omitted_parts: _b.int
+    fingerprint: _b.str
+    def __init__(_self, *,
+        parts: _t.Iterable[_api.RequeuePlan.Part | _b.dict[_b.str, _t.Any]] | None = ...,
+        omitted_parts: _b.int | None = ...,
+        fingerprint: _b.str | None = ...,
     ) -> None: ...
 class RequeueExecutionsResponse(_Message):
     class Item(_Message):
@@ -1523,6 +1572,7 @@ class RequeueExecutionsResponse(_Message):
         old_job_version: _b.int
         new_job_version: _b.int
         requeued_before: _b.str
+        plan: _api.RequeuePlan
         def __init__(_self, *,
             execution: _b.str | None = ...,
             requeued_as: _b.str | None = ...,
@@ -1530,6 +1580,7 @@ class RequeueExecutionsResponse(_Message):
             old_job_version: _b.int | None = ...,
             new_job_version: _b.int | None = ...,
             requeued_before: _b.str | None = ...,
+            plan: _api.RequeuePlan | _b.dict[_b.str, _t.Any] | None = ...,
         ) -> None: ...
     items: _containers.RepeatedCompositeFieldContainer[_api.RequeueExecutionsResponse.Item]
     operation: _api.Operation
@@ -1699,6 +1750,7 @@ class FlowNode(_Message):
     item_number: _b.int
     label: _b.str
     canary: _b.bool
+    outputs: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
         execution: _api.Execution | _b.dict[_b.str, _t.Any] | None = ...,
         parent: _b.str | None = ...,
@@ -1717,6 +1769,7 @@ class FlowNode(_Message):
         item_number: _b.int | None = ...,
         label: _b.str | None = ...,
         canary: _b.bool | None = ...,
+        outputs: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
 class GetFlowResponse(_Message):
     nodes: _containers.RepeatedCompositeFieldContainer[_api.FlowNode]
@@ -1787,6 +1840,7 @@ class RunPlan(_Message):
         for_each: _b.str
         needs_approval: _b.bool
         job_missing: _b.bool
+        condition: _b.str
         def __init__(_self, *,
             path: _b.str | None = ...,
             job: _b.str | None = ...,
@@ -1807,6 +1861,7 @@ class RunPlan(_Message):
             for_each: _b.str | None = ...,
             needs_approval: _b.bool | None = ...,
             job_missing: _b.bool | None = ...,
+            condition: _b.str | None = ...,
         ) -> None: ...
     parts: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Part]
     truncated: _b.bool
@@ -1860,6 +1915,7 @@ class ExecutionChanges(_Message):
         BUNDLE: _b.int
         SECRET: _b.int
         HOST: _b.int
+        PARAMETER: _b.int
         kind: _b.int
         job: _b.str
         subject: _b.str
@@ -2439,6 +2495,9 @@ class Launch(_Message):
     job_id: _b.str
     parameter_schema: _b.bytes
     flow_parameter_schemas: _containers.RepeatedScalarFieldContainer[_b.str]
+    workspace: _b.bool
+    shared_workspace: _api.SharedWorkspace
+    collect_outputs: _b.bool
     def __init__(_self, *,
         command: _b.str | None = ...,
         shell: _b.str | None = ...,
@@ -2457,6 +2516,34 @@ class Launch(_Message):
         job_id: _b.str | None = ...,
         parameter_schema: _b.bytes | None = ...,
         flow_parameter_schemas: _t.Iterable[_b.str] | None = ...,
+        workspace: _b.bool | None = ...,
+        shared_workspace: _api.SharedWorkspace | _b.dict[_b.str, _t.Any] | None = ...,
+        collect_outputs: _b.bool | None = ...,
+    ) -> None: ...
+class SharedWorkspace(_Message):
+    id: _b.str
+    run: _b.str
+    must_exist: _b.bool
+    is_cleanup: _b.bool
+    def __init__(_self, *,
+        id: _b.str | None = ...,
+        run: _b.str | None = ...,
+        must_exist: _b.bool | None = ...,
+        is_cleanup: _b.bool | None = ...,
+    ) -> None: ...
+class CheckWorkspacesRequest(_Message):
+    session: _b.str
+    runs: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        session: _b.str | None = ...,
+        runs: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class CheckWorkspacesResponse(_Message):
+    live_runs: _containers.RepeatedScalarFieldContainer[_b.str]
+    completed_runs: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        live_runs: _t.Iterable[_b.str] | None = ...,
+        completed_runs: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class Welcome(_Message):
     session: _b.str
@@ -2523,6 +2610,8 @@ class Lease(_Message):
     step: _b.str
     host: _b.str
     item: _b.bytes
+    run_outcome: _b.int
+    run: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2565,6 +2654,8 @@ class Lease(_Message):
         step: _b.str | None = ...,
         host: _b.str | None = ...,
         item: _b.bytes | None = ...,
+        run_outcome: _b.int | _b.str | None = ...,
+        run: _b.str | None = ...,
     ) -> None: ...
 class ChildResult(_Message):
     execution: _b.str
@@ -2577,6 +2668,7 @@ class ChildResult(_Message):
     step: _b.str
     host: _b.str
     item_number: _b.int
+    exit_code: _b.int
     def __init__(_self, *,
         execution: _b.str | None = ...,
         job: _b.str | None = ...,
@@ -2588,6 +2680,7 @@ class ChildResult(_Message):
         step: _b.str | None = ...,
         host: _b.str | None = ...,
         item_number: _b.int | None = ...,
+        exit_code: _b.int | None = ...,
     ) -> None: ...
 class ListChildResultsRequest(_Message):
     session: _b.str
@@ -2682,6 +2775,7 @@ class AttemptReport(_Message):
     log_bytes: _b.int
     log_dropped_bytes: _b.int
     no_output: _b.bool
+    outputs: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
         duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         cpu_time: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
@@ -2690,6 +2784,7 @@ class AttemptReport(_Message):
         log_bytes: _b.int | None = ...,
         log_dropped_bytes: _b.int | None = ...,
         no_output: _b.bool | None = ...,
+        outputs: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
 class LogChunk(_Message):
     Compression: _Enum
@@ -4695,6 +4790,7 @@ class Job(_Message):
     launcher: _b.str
     launcher_options: _t.MutableMapping[_b.str, _b.str]
     reuse: _b.bool
+    workspace: _b.bool
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -4766,6 +4862,7 @@ class Job(_Message):
         launcher: _b.str | None = ...,
         launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
         reuse: _b.bool | None = ...,
+        workspace: _b.bool | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,
@@ -4802,6 +4899,15 @@ class FlowStep(_Message):
     timeout: _duration.Duration
     retries: _b.int
     parallel: _b.int
+    undoes: _containers.RepeatedScalarFieldContainer[_b.str]
+    undoes_nothing: _b.bool
+    condition: _b.str
+    secrets: _containers.RepeatedCompositeFieldContainer[_api.SecretReference]
+    user: _b.str
+    environment: _t.MutableMapping[_b.str, _b.str]
+    launcher: _b.str
+    launcher_options: _t.MutableMapping[_b.str, _b.str]
+    retry_delay: _duration.Duration
     def __init__(_self, *,
         name: _b.str | None = ...,
         job: _b.str | None = ...,
@@ -4815,6 +4921,15 @@ class FlowStep(_Message):
         timeout: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         retries: _b.int | None = ...,
         parallel: _b.int | None = ...,
+        undoes: _t.Iterable[_b.str] | None = ...,
+        undoes_nothing: _b.bool | None = ...,
+        condition: _b.str | None = ...,
+        secrets: _t.Iterable[_api.SecretReference | _b.dict[_b.str, _t.Any]] | None = ...,
+        user: _b.str | None = ...,
+        environment: _t.Mapping[_b.str, _b.str] | None = ...,
+        launcher: _b.str | None = ...,
+        launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
+        retry_delay: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class JobRevision(_Message):
     Cause: _Enum
@@ -6429,6 +6544,7 @@ class WorkerService:
     AppendLogs: _Method[AppendLogsRequest, AppendLogsResponse]
     ReportProgress: _Method[ReportProgressRequest, ReportProgressResponse]
     ListChildResults: _Method[ListChildResultsRequest, ListChildResultsResponse]
+    CheckWorkspaces: _Method[CheckWorkspacesRequest, CheckWorkspacesResponse]
     CloseSession: _Method[CloseSessionRequest, _empty.Empty]
     ListWorkers: _Method[ListWorkersRequest, ListWorkersResponse]
     GetWorker: _Method[GetWorkerRequest, Worker]

@@ -58,6 +58,7 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "launcher": "str | None",
     "launcher_options": "_t.Mapping[str, str] | None",
     "reuse": "bool | None",
+    "workspace": "bool | None",
 }, total=False)
 ConsumerKeywords = _t.TypedDict("ConsumerKeywords", {
     "mode": "int | str | None",
@@ -119,6 +120,7 @@ ListExecutionsRequestKeywords = _t.TypedDict("ListExecutionsRequestKeywords", {
     "dead_letters_only": "bool | None",
     "queue": "str | None",
     "schedule": "str | None",
+    "omit_parts": "bool | None",
 }, total=False)
 RetryPolicyFields = _t.TypedDict("RetryPolicyFields", {
     "retries": "int | None",
@@ -240,6 +242,15 @@ FlowStepFields = _t.TypedDict("FlowStepFields", {
     "timeout": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
     "retries": "int | None",
     "parallel": "int | None",
+    "undoes": "_t.Iterable[str] | None",
+    "undoes_nothing": "bool | None",
+    "condition": "str | None",
+    "secrets": "_t.Iterable[_api.SecretReference | str | SecretReferenceFields] | None",
+    "user": "str | None",
+    "environment": "_t.Mapping[str, str] | None",
+    "launcher": "str | None",
+    "launcher_options": "_t.Mapping[str, str] | None",
+    "retry_delay": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
 }, total=False)
 EventFilterFields = _t.TypedDict("EventFilterFields", {
     "names": "_t.Iterable[str] | None",

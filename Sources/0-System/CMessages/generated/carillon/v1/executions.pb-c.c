@@ -139,6 +139,18 @@ void   carillon__v1__requeue_executions_request__init
   static const Carillon__V1__RequeueExecutionsRequest init_value = CARILLON__V1__REQUEUE_EXECUTIONS_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__requeue_plan__part__init
+                     (Carillon__V1__RequeuePlan__Part         *message)
+{
+  static const Carillon__V1__RequeuePlan__Part init_value = CARILLON__V1__REQUEUE_PLAN__PART__INIT;
+  *message = init_value;
+}
+void   carillon__v1__requeue_plan__init
+                     (Carillon__V1__RequeuePlan         *message)
+{
+  static const Carillon__V1__RequeuePlan init_value = CARILLON__V1__REQUEUE_PLAN__INIT;
+  *message = init_value;
+}
 void   carillon__v1__requeue_executions_response__item__init
                      (Carillon__V1__RequeueExecutionsResponse__Item         *message)
 {
@@ -215,6 +227,12 @@ void   carillon__v1__get_flow_request__init
                      (Carillon__V1__GetFlowRequest         *message)
 {
   static const Carillon__V1__GetFlowRequest init_value = CARILLON__V1__GET_FLOW_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__flow_node__outputs_entry__init
+                     (Carillon__V1__FlowNode__OutputsEntry         *message)
+{
+  static const Carillon__V1__FlowNode__OutputsEntry init_value = CARILLON__V1__FLOW_NODE__OUTPUTS_ENTRY__INIT;
   *message = init_value;
 }
 void   carillon__v1__flow_node__init
@@ -531,7 +549,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[74] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[77] =
 {
   {
     "id",
@@ -1421,6 +1439,42 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "run",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, run),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "run_host",
+    101,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, run_host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lost_hosts",
+    102,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Execution, n_lost_hosts),
+    offsetof(Carillon__V1__Execution, lost_hosts),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1462,6 +1516,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   49,   /* field[49] = log_bytes */
   50,   /* field[50] = log_dropped_bytes */
   62,   /* field[62] = logs */
+  76,   /* field[76] = lost_hosts */
   7,   /* field[7] = max_attempts */
   33,   /* field[33] = module */
   48,   /* field[48] = not_before_time */
@@ -1482,6 +1537,8 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   58,   /* field[58] = result_bytes */
   11,   /* field[11] = result_content_type */
   60,   /* field[60] = retry */
+  74,   /* field[74] = run */
+  75,   /* field[75] = run_host */
   46,   /* field[46] = start_by_time */
   21,   /* field[21] = start_time */
   1,   /* field[1] = state */
@@ -1498,14 +1555,15 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   67,   /* field[67] = worker_host */
   68,   /* field[68] = worker_lost_time */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[5 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
   { 75, 66 },
   { 85, 72 },
   { 89, 73 },
-  { 0, 74 }
+  { 100, 74 },
+  { 0, 77 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1515,10 +1573,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  74,
+  77,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  5,  carillon__v1__execution__number_ranges,
+  6,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3294,7 +3352,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_execution_request__descriptor
   (ProtobufCMessageInit) carillon__v1__get_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_executions_request__field_descriptors[10] =
+static const ProtobufCFieldDescriptor carillon__v1__list_executions_request__field_descriptors[11] =
 {
   {
     "page_size",
@@ -3416,12 +3474,25 @@ static const ProtobufCFieldDescriptor carillon__v1__list_executions_request__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "omit_parts",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListExecutionsRequest, omit_parts),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_executions_request__field_indices_by_name[] = {
   7,   /* field[7] = dead_letters_only */
   2,   /* field[2] = filter */
   6,   /* field[6] = include_payloads */
   4,   /* field[4] = job */
+  10,   /* field[10] = omit_parts */
   3,   /* field[3] = order_by */
   0,   /* field[0] = page_size */
   1,   /* field[1] = page_token */
@@ -3432,7 +3503,7 @@ static const unsigned carillon__v1__list_executions_request__field_indices_by_na
 static const ProtobufCIntRange carillon__v1__list_executions_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_executions_request__descriptor =
 {
@@ -3442,7 +3513,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_executions_request__descript
   "Carillon__V1__ListExecutionsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ListExecutionsRequest),
-  10,
+  11,
   carillon__v1__list_executions_request__field_descriptors,
   carillon__v1__list_executions_request__field_indices_by_name,
   1,  carillon__v1__list_executions_request__number_ranges,
@@ -3782,7 +3853,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_execution_request__descrip
   (ProtobufCMessageInit) carillon__v1__delete_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_request__field_descriptors[8] =
 {
   {
     "selection",
@@ -3856,10 +3927,36 @@ static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_request__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "from_step",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeueExecutionsRequest, from_step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fingerprints",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RequeueExecutionsRequest, n_fingerprints),
+    offsetof(Carillon__V1__RequeueExecutionsRequest, fingerprints),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__requeue_executions_request__field_indices_by_name[] = {
   4,   /* field[4] = content_type */
   2,   /* field[2] = failed_only */
+  7,   /* field[7] = fingerprints */
+  6,   /* field[6] = from_step */
   1,   /* field[1] = keep_definition */
   3,   /* field[3] = payload */
   0,   /* field[0] = selection */
@@ -3868,7 +3965,7 @@ static const unsigned carillon__v1__requeue_executions_request__field_indices_by
 static const ProtobufCIntRange carillon__v1__requeue_executions_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__requeue_executions_request__descriptor =
 {
@@ -3878,14 +3975,220 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_executions_request__descr
   "Carillon__V1__RequeueExecutionsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__RequeueExecutionsRequest),
-  6,
+  8,
   carillon__v1__requeue_executions_request__field_descriptors,
   carillon__v1__requeue_executions_request__field_indices_by_name,
   1,  carillon__v1__requeue_executions_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__requeue_executions_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_response__item__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__part__field_descriptors[5] =
+{
+  {
+    "path",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, path),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, runs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, reason),
+    &carillon__v1__requeue_plan__reason__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cause",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, cause),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "repeats_work",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, repeats_work),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__requeue_plan__part__field_indices_by_name[] = {
+  3,   /* field[3] = cause */
+  0,   /* field[0] = path */
+  2,   /* field[2] = reason */
+  4,   /* field[4] = repeats_work */
+  1,   /* field[1] = runs */
+};
+static const ProtobufCIntRange carillon__v1__requeue_plan__part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__requeue_plan__part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RequeuePlan.Part",
+  "Part",
+  "Carillon__V1__RequeuePlan__Part",
+  "carillon.v1",
+  sizeof(Carillon__V1__RequeuePlan__Part),
+  5,
+  carillon__v1__requeue_plan__part__field_descriptors,
+  carillon__v1__requeue_plan__part__field_indices_by_name,
+  1,  carillon__v1__requeue_plan__part__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__requeue_plan__part__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__requeue_plan__reason__enum_values_by_number[14] =
+{
+  { "REASON_UNSPECIFIED", "CARILLON__V1__REQUEUE_PLAN__REASON__REASON_UNSPECIFIED", 0 },
+  { "KEPT", "CARILLON__V1__REQUEUE_PLAN__REASON__KEPT", 1 },
+  { "STILL_SKIPPED", "CARILLON__V1__REQUEUE_PLAN__REASON__STILL_SKIPPED", 2 },
+  { "UNFINISHED", "CARILLON__V1__REQUEUE_PLAN__REASON__UNFINISHED", 3 },
+  { "NOT_RUN", "CARILLON__V1__REQUEUE_PLAN__REASON__NOT_RUN", 4 },
+  { "REQUESTED", "CARILLON__V1__REQUEUE_PLAN__REASON__REQUESTED", 5 },
+  { "FOLLOWS", "CARILLON__V1__REQUEUE_PLAN__REASON__FOLLOWS", 6 },
+  { "UNDONE", "CARILLON__V1__REQUEUE_PLAN__REASON__UNDONE", 7 },
+  { "POSSIBLY_UNDONE", "CARILLON__V1__REQUEUE_PLAN__REASON__POSSIBLY_UNDONE", 8 },
+  { "CHANGED", "CARILLON__V1__REQUEUE_PLAN__REASON__CHANGED", 9 },
+  { "LIST_NEEDED", "CARILLON__V1__REQUEUE_PLAN__REASON__LIST_NEEDED", 10 },
+  { "WORKSPACE_GONE", "CARILLON__V1__REQUEUE_PLAN__REASON__WORKSPACE_GONE", 11 },
+  { "PAYLOAD_CHANGED", "CARILLON__V1__REQUEUE_PLAN__REASON__PAYLOAD_CHANGED", 12 },
+  { "ALL_COMPLETED", "CARILLON__V1__REQUEUE_PLAN__REASON__ALL_COMPLETED", 13 },
+};
+static const ProtobufCIntRange carillon__v1__requeue_plan__reason__value_ranges[] = {
+{0, 0},{0, 14}
+};
+static const ProtobufCEnumValueIndex carillon__v1__requeue_plan__reason__enum_values_by_name[14] =
+{
+  { "ALL_COMPLETED", 13 },
+  { "CHANGED", 9 },
+  { "FOLLOWS", 6 },
+  { "KEPT", 1 },
+  { "LIST_NEEDED", 10 },
+  { "NOT_RUN", 4 },
+  { "PAYLOAD_CHANGED", 12 },
+  { "POSSIBLY_UNDONE", 8 },
+  { "REASON_UNSPECIFIED", 0 },
+  { "REQUESTED", 5 },
+  { "STILL_SKIPPED", 2 },
+  { "UNDONE", 7 },
+  { "UNFINISHED", 3 },
+  { "WORKSPACE_GONE", 11 },
+};
+const ProtobufCEnumDescriptor carillon__v1__requeue_plan__reason__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.RequeuePlan.Reason",
+  "Reason",
+  "Carillon__V1__RequeuePlan__Reason",
+  "carillon.v1",
+  14,
+  carillon__v1__requeue_plan__reason__enum_values_by_number,
+  14,
+  carillon__v1__requeue_plan__reason__enum_values_by_name,
+  1,
+  carillon__v1__requeue_plan__reason__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__field_descriptors[3] =
+{
+  {
+    "parts",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RequeuePlan, n_parts),
+    offsetof(Carillon__V1__RequeuePlan, parts),
+    &carillon__v1__requeue_plan__part__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "omitted_parts",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan, omitted_parts),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fingerprint",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan, fingerprint),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__requeue_plan__field_indices_by_name[] = {
+  2,   /* field[2] = fingerprint */
+  1,   /* field[1] = omitted_parts */
+  0,   /* field[0] = parts */
+};
+static const ProtobufCIntRange carillon__v1__requeue_plan__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__requeue_plan__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RequeuePlan",
+  "RequeuePlan",
+  "Carillon__V1__RequeuePlan",
+  "carillon.v1",
+  sizeof(Carillon__V1__RequeuePlan),
+  3,
+  carillon__v1__requeue_plan__field_descriptors,
+  carillon__v1__requeue_plan__field_indices_by_name,
+  1,  carillon__v1__requeue_plan__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__requeue_plan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_response__item__field_descriptors[7] =
 {
   {
     "execution",
@@ -3959,19 +4262,32 @@ static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_response_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "plan",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeueExecutionsResponse__Item, plan),
+    &carillon__v1__requeue_plan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__requeue_executions_response__item__field_indices_by_name[] = {
   2,   /* field[2] = error */
   0,   /* field[0] = execution */
   4,   /* field[4] = new_job_version */
   3,   /* field[3] = old_job_version */
+  6,   /* field[6] = plan */
   1,   /* field[1] = requeued_as */
   5,   /* field[5] = requeued_before */
 };
 static const ProtobufCIntRange carillon__v1__requeue_executions_response__item__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__item__descriptor =
 {
@@ -3981,7 +4297,7 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__item
   "Carillon__V1__RequeueExecutionsResponse__Item",
   "carillon.v1",
   sizeof(Carillon__V1__RequeueExecutionsResponse__Item),
-  6,
+  7,
   carillon__v1__requeue_executions_response__item__field_descriptors,
   carillon__v1__requeue_executions_response__item__field_indices_by_name,
   1,  carillon__v1__requeue_executions_response__item__number_ranges,
@@ -5048,7 +5364,58 @@ const ProtobufCMessageDescriptor carillon__v1__get_flow_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_flow_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[17] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_node__outputs_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode__OutputsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode__OutputsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__flow_node__outputs_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__flow_node__outputs_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__flow_node__outputs_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowNode.OutputsEntry",
+  "OutputsEntry",
+  "Carillon__V1__FlowNode__OutputsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__FlowNode__OutputsEntry),
+  2,
+  carillon__v1__flow_node__outputs_entry__field_descriptors,
+  carillon__v1__flow_node__outputs_entry__field_indices_by_name,
+  1,  carillon__v1__flow_node__outputs_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__flow_node__outputs_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[18] =
 {
   {
     "execution",
@@ -5254,6 +5621,18 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outputs",
+    30,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__FlowNode, n_outputs),
+    offsetof(Carillon__V1__FlowNode, outputs),
+    &carillon__v1__flow_node__outputs_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
   13,   /* field[13] = allow_failure */
@@ -5267,6 +5646,7 @@ static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
   15,   /* field[15] = label */
   3,   /* field[3] = more_children */
   5,   /* field[5] = needs */
+  17,   /* field[17] = outputs */
   1,   /* field[1] = parent */
   12,   /* field[12] = runs_always */
   11,   /* field[11] = runs_on_failure */
@@ -5274,10 +5654,11 @@ static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
   4,   /* field[4] = step */
   7,   /* field[7] = wave */
 };
-static const ProtobufCIntRange carillon__v1__flow_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__flow_node__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 17 }
+  { 30, 17 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
 {
@@ -5287,10 +5668,10 @@ const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
   "Carillon__V1__FlowNode",
   "carillon.v1",
   sizeof(Carillon__V1__FlowNode),
-  17,
+  18,
   carillon__v1__flow_node__field_descriptors,
   carillon__v1__flow_node__field_indices_by_name,
-  1,  carillon__v1__flow_node__number_ranges,
+  2,  carillon__v1__flow_node__number_ranges,
   (ProtobufCMessageInit) carillon__v1__flow_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5639,7 +6020,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__host__descriptor =
   (ProtobufCMessageInit) carillon__v1__run_plan__host__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descriptors[19] =
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descriptors[20] =
 {
   {
     "path",
@@ -5869,11 +6250,24 @@ static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "condition",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Part, condition),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__run_plan__part__field_indices_by_name[] = {
   15,   /* field[15] = allow_failure */
   6,   /* field[6] = bundle */
   3,   /* field[3] = command */
+  19,   /* field[19] = condition */
   16,   /* field[16] = for_each */
   4,   /* field[4] = handler */
   11,   /* field[11] = host_count */
@@ -5891,10 +6285,11 @@ static const unsigned carillon__v1__run_plan__part__field_indices_by_name[] = {
   9,   /* field[9] = target */
   7,   /* field[7] = user */
 };
-static const ProtobufCIntRange carillon__v1__run_plan__part__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__run_plan__part__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 19 }
+  { 30, 19 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor =
 {
@@ -5904,10 +6299,10 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor =
   "Carillon__V1__RunPlan__Part",
   "carillon.v1",
   sizeof(Carillon__V1__RunPlan__Part),
-  19,
+  20,
   carillon__v1__run_plan__part__field_descriptors,
   carillon__v1__run_plan__part__field_indices_by_name,
-  1,  carillon__v1__run_plan__part__number_ranges,
+  2,  carillon__v1__run_plan__part__number_ranges,
   (ProtobufCMessageInit) carillon__v1__run_plan__part__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6322,23 +6717,25 @@ const ProtobufCMessageDescriptor carillon__v1__get_execution_changes_request__de
   (ProtobufCMessageInit) carillon__v1__get_execution_changes_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__execution_changes__change__kind__enum_values_by_number[5] =
+static const ProtobufCEnumValue carillon__v1__execution_changes__change__kind__enum_values_by_number[6] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__KIND_UNSPECIFIED", 0 },
   { "DEFINITION", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__DEFINITION", 1 },
   { "BUNDLE", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__BUNDLE", 2 },
   { "SECRET", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__SECRET", 3 },
   { "HOST", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__HOST", 4 },
+  { "PARAMETER", "CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__PARAMETER", 5 },
 };
 static const ProtobufCIntRange carillon__v1__execution_changes__change__kind__value_ranges[] = {
-{0, 0},{0, 5}
+{0, 0},{0, 6}
 };
-static const ProtobufCEnumValueIndex carillon__v1__execution_changes__change__kind__enum_values_by_name[5] =
+static const ProtobufCEnumValueIndex carillon__v1__execution_changes__change__kind__enum_values_by_name[6] =
 {
   { "BUNDLE", 2 },
   { "DEFINITION", 1 },
   { "HOST", 4 },
   { "KIND_UNSPECIFIED", 0 },
+  { "PARAMETER", 5 },
   { "SECRET", 3 },
 };
 const ProtobufCEnumDescriptor carillon__v1__execution_changes__change__kind__descriptor =
@@ -6348,9 +6745,9 @@ const ProtobufCEnumDescriptor carillon__v1__execution_changes__change__kind__des
   "Kind",
   "Carillon__V1__ExecutionChanges__Change__Kind",
   "carillon.v1",
-  5,
+  6,
   carillon__v1__execution_changes__change__kind__enum_values_by_number,
-  5,
+  6,
   carillon__v1__execution_changes__change__kind__enum_values_by_name,
   1,
   carillon__v1__execution_changes__change__kind__value_ranges,

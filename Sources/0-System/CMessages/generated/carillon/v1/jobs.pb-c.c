@@ -31,6 +31,18 @@ void   carillon__v1__job__init
   static const Carillon__V1__Job init_value = CARILLON__V1__JOB__INIT;
   *message = init_value;
 }
+void   carillon__v1__flow_step__environment_entry__init
+                     (Carillon__V1__FlowStep__EnvironmentEntry         *message)
+{
+  static const Carillon__V1__FlowStep__EnvironmentEntry init_value = CARILLON__V1__FLOW_STEP__ENVIRONMENT_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__flow_step__launcher_options_entry__init
+                     (Carillon__V1__FlowStep__LauncherOptionsEntry         *message)
+{
+  static const Carillon__V1__FlowStep__LauncherOptionsEntry init_value = CARILLON__V1__FLOW_STEP__LAUNCHER_OPTIONS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__flow_step__init
                      (Carillon__V1__FlowStep         *message)
 {
@@ -352,7 +364,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__desc
   (ProtobufCMessageInit) carillon__v1__job__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[70] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[71] =
 {
   {
     "name",
@@ -1194,6 +1206,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[70] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "workspace",
+    75,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, workspace),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1264,6 +1288,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   54,   /* field[54] = wait_for_background */
   65,   /* field[65] = warning_details */
   46,   /* field[46] = warnings */
+  70,   /* field[70] = workspace */
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
@@ -1271,7 +1296,7 @@ static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
-  { 0, 70 }
+  { 0, 71 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1281,11 +1306,113 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  70,
+  71,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   2,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__environment_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep__EnvironmentEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep__EnvironmentEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__flow_step__environment_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__flow_step__environment_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__flow_step__environment_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowStep.EnvironmentEntry",
+  "EnvironmentEntry",
+  "Carillon__V1__FlowStep__EnvironmentEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__FlowStep__EnvironmentEntry),
+  2,
+  carillon__v1__flow_step__environment_entry__field_descriptors,
+  carillon__v1__flow_step__environment_entry__field_indices_by_name,
+  1,  carillon__v1__flow_step__environment_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__flow_step__environment_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__launcher_options_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep__LauncherOptionsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep__LauncherOptionsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__flow_step__launcher_options_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__flow_step__launcher_options_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__flow_step__launcher_options_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowStep.LauncherOptionsEntry",
+  "LauncherOptionsEntry",
+  "Carillon__V1__FlowStep__LauncherOptionsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__FlowStep__LauncherOptionsEntry),
+  2,
+  carillon__v1__flow_step__launcher_options_entry__field_descriptors,
+  carillon__v1__flow_step__launcher_options_entry__field_indices_by_name,
+  1,  carillon__v1__flow_step__launcher_options_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__flow_step__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__flow_step__when__enum_values_by_number[4] =
@@ -1320,7 +1447,7 @@ const ProtobufCEnumDescriptor carillon__v1__flow_step__when__descriptor =
   carillon__v1__flow_step__when__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[21] =
 {
   {
     "name",
@@ -1466,25 +1593,142 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "undoes",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__FlowStep, n_undoes),
+    offsetof(Carillon__V1__FlowStep, undoes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "undoes_nothing",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, undoes_nothing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "condition",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, condition),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secrets",
+    16,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__FlowStep, n_secrets),
+    offsetof(Carillon__V1__FlowStep, secrets),
+    &carillon__v1__secret_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, user),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    18,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__FlowStep, n_environment),
+    offsetof(Carillon__V1__FlowStep, environment),
+    &carillon__v1__flow_step__environment_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "launcher",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, launcher),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "launcher_options",
+    20,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__FlowStep, n_launcher_options),
+    offsetof(Carillon__V1__FlowStep, launcher_options),
+    &carillon__v1__flow_step__launcher_options_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "retry_delay",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, retry_delay),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   6,   /* field[6] = allow_failure */
   4,   /* field[4] = command */
+  14,   /* field[14] = condition */
+  17,   /* field[17] = environment */
   7,   /* field[7] = for_each */
   1,   /* field[1] = job */
+  18,   /* field[18] = launcher */
+  19,   /* field[19] = launcher_options */
   0,   /* field[0] = name */
   2,   /* field[2] = needs */
   8,   /* field[8] = on */
   11,   /* field[11] = parallel */
   3,   /* field[3] = payload */
   10,   /* field[10] = retries */
+  20,   /* field[20] = retry_delay */
+  15,   /* field[15] = secrets */
   9,   /* field[9] = timeout */
+  12,   /* field[12] = undoes */
+  13,   /* field[13] = undoes_nothing */
+  16,   /* field[16] = user */
   5,   /* field[5] = when */
 };
 static const ProtobufCIntRange carillon__v1__flow_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
 {
@@ -1494,7 +1738,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
   "Carillon__V1__FlowStep",
   "carillon.v1",
   sizeof(Carillon__V1__FlowStep),
-  12,
+  21,
   carillon__v1__flow_step__field_descriptors,
   carillon__v1__flow_step__field_indices_by_name,
   1,  carillon__v1__flow_step__number_ranges,

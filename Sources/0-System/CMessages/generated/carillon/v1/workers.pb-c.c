@@ -55,6 +55,24 @@ void   carillon__v1__launch__init
   static const Carillon__V1__Launch init_value = CARILLON__V1__LAUNCH__INIT;
   *message = init_value;
 }
+void   carillon__v1__shared_workspace__init
+                     (Carillon__V1__SharedWorkspace         *message)
+{
+  static const Carillon__V1__SharedWorkspace init_value = CARILLON__V1__SHARED_WORKSPACE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__check_workspaces_request__init
+                     (Carillon__V1__CheckWorkspacesRequest         *message)
+{
+  static const Carillon__V1__CheckWorkspacesRequest init_value = CARILLON__V1__CHECK_WORKSPACES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__check_workspaces_response__init
+                     (Carillon__V1__CheckWorkspacesResponse         *message)
+{
+  static const Carillon__V1__CheckWorkspacesResponse init_value = CARILLON__V1__CHECK_WORKSPACES_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__welcome__init
                      (Carillon__V1__Welcome         *message)
 {
@@ -107,6 +125,12 @@ void   carillon__v1__hold__init
                      (Carillon__V1__Hold         *message)
 {
   static const Carillon__V1__Hold init_value = CARILLON__V1__HOLD__INIT;
+  *message = init_value;
+}
+void   carillon__v1__attempt_report__outputs_entry__init
+                     (Carillon__V1__AttemptReport__OutputsEntry         *message)
+{
+  static const Carillon__V1__AttemptReport__OutputsEntry init_value = CARILLON__V1__ATTEMPT_REPORT__OUTPUTS_ENTRY__INIT;
   *message = init_value;
 }
 void   carillon__v1__attempt_report__init
@@ -966,7 +990,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__d
   (ProtobufCMessageInit) carillon__v1__launch__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[17] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[20] =
 {
   {
     "command",
@@ -1172,8 +1196,45 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[17
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "workspace",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, workspace),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "shared_workspace",
+    31,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, shared_workspace),
+    &carillon__v1__shared_workspace__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "collect_outputs",
+    35,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, collect_outputs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__launch__field_indices_by_name[] = {
+  19,   /* field[19] = collect_outputs */
   0,   /* field[0] = command */
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
@@ -1186,18 +1247,22 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   12,   /* field[12] = launcher_options */
   15,   /* field[15] = parameter_schema */
   13,   /* field[13] = reuse */
+  18,   /* field[18] = shared_workspace */
   1,   /* field[1] = shell */
   10,   /* field[10] = success_exit_codes */
   5,   /* field[5] = user */
   6,   /* field[6] = wait_for_background */
+  17,   /* field[17] = workspace */
   8,   /* field[8] = writable_paths */
 };
-static const ProtobufCIntRange carillon__v1__launch__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__launch__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 14, 11 },
   { 20, 15 },
-  { 0, 17 }
+  { 30, 17 },
+  { 35, 19 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1207,11 +1272,190 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  17,
+  20,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
-  3,  carillon__v1__launch__number_ranges,
+  5,  carillon__v1__launch__number_ranges,
   (ProtobufCMessageInit) carillon__v1__launch__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__shared_workspace__field_descriptors[4] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SharedWorkspace, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "run",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SharedWorkspace, run),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "must_exist",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SharedWorkspace, must_exist),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_cleanup",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SharedWorkspace, is_cleanup),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__shared_workspace__field_indices_by_name[] = {
+  0,   /* field[0] = id */
+  3,   /* field[3] = is_cleanup */
+  2,   /* field[2] = must_exist */
+  1,   /* field[1] = run */
+};
+static const ProtobufCIntRange carillon__v1__shared_workspace__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__shared_workspace__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SharedWorkspace",
+  "SharedWorkspace",
+  "Carillon__V1__SharedWorkspace",
+  "carillon.v1",
+  sizeof(Carillon__V1__SharedWorkspace),
+  4,
+  carillon__v1__shared_workspace__field_descriptors,
+  carillon__v1__shared_workspace__field_indices_by_name,
+  1,  carillon__v1__shared_workspace__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__shared_workspace__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__check_workspaces_request__field_descriptors[2] =
+{
+  {
+    "session",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckWorkspacesRequest, session),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__CheckWorkspacesRequest, n_runs),
+    offsetof(Carillon__V1__CheckWorkspacesRequest, runs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__check_workspaces_request__field_indices_by_name[] = {
+  1,   /* field[1] = runs */
+  0,   /* field[0] = session */
+};
+static const ProtobufCIntRange carillon__v1__check_workspaces_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__check_workspaces_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CheckWorkspacesRequest",
+  "CheckWorkspacesRequest",
+  "Carillon__V1__CheckWorkspacesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CheckWorkspacesRequest),
+  2,
+  carillon__v1__check_workspaces_request__field_descriptors,
+  carillon__v1__check_workspaces_request__field_indices_by_name,
+  1,  carillon__v1__check_workspaces_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__check_workspaces_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__check_workspaces_response__field_descriptors[2] =
+{
+  {
+    "live_runs",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__CheckWorkspacesResponse, n_live_runs),
+    offsetof(Carillon__V1__CheckWorkspacesResponse, live_runs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "completed_runs",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__CheckWorkspacesResponse, n_completed_runs),
+    offsetof(Carillon__V1__CheckWorkspacesResponse, completed_runs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__check_workspaces_response__field_indices_by_name[] = {
+  1,   /* field[1] = completed_runs */
+  0,   /* field[0] = live_runs */
+};
+static const ProtobufCIntRange carillon__v1__check_workspaces_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__check_workspaces_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CheckWorkspacesResponse",
+  "CheckWorkspacesResponse",
+  "Carillon__V1__CheckWorkspacesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__CheckWorkspacesResponse),
+  2,
+  carillon__v1__check_workspaces_response__field_descriptors,
+  carillon__v1__check_workspaces_response__field_indices_by_name,
+  1,  carillon__v1__check_workspaces_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__check_workspaces_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[12] =
@@ -1446,7 +1690,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[42] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[44] =
 {
   {
     "execution",
@@ -1952,6 +2196,30 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[42]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "run",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, run),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "run_outcome",
+    70,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, run_outcome),
+    &carillon__v1__execution__state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -1989,6 +2257,8 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   19,   /* field[19] = queue */
   26,   /* field[26] = requeued_from */
   17,   /* field[17] = resources */
+  42,   /* field[42] = run */
+  43,   /* field[43] = run_outcome */
   33,   /* field[33] = schedule */
   16,   /* field[16] = secrets */
   39,   /* field[39] = step */
@@ -1997,11 +2267,13 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   18,   /* field[18] = trace */
   35,   /* field[35] = without_contact */
 };
-static const ProtobufCIntRange carillon__v1__lease__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__lease__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 45, 38 },
-  { 0, 42 }
+  { 60, 42 },
+  { 70, 43 },
+  { 0, 44 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -2011,14 +2283,14 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  42,
+  44,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
-  2,  carillon__v1__lease__number_ranges,
+  4,  carillon__v1__lease__number_ranges,
   (ProtobufCMessageInit) carillon__v1__lease__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descriptors[10] =
+static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descriptors[11] =
 {
   {
     "execution",
@@ -2140,11 +2412,24 @@ static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "exit_code",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ChildResult, exit_code),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__child_result__field_indices_by_name[] = {
   6,   /* field[6] = content_type */
   4,   /* field[4] = error */
   0,   /* field[0] = execution */
+  10,   /* field[10] = exit_code */
   8,   /* field[8] = host */
   9,   /* field[9] = item_number */
   1,   /* field[1] = job */
@@ -2153,10 +2438,11 @@ static const unsigned carillon__v1__child_result__field_indices_by_name[] = {
   2,   /* field[2] = state */
   7,   /* field[7] = step */
 };
-static const ProtobufCIntRange carillon__v1__child_result__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__child_result__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 20, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor =
 {
@@ -2166,10 +2452,10 @@ const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor =
   "Carillon__V1__ChildResult",
   "carillon.v1",
   sizeof(Carillon__V1__ChildResult),
-  10,
+  11,
   carillon__v1__child_result__field_descriptors,
   carillon__v1__child_result__field_indices_by_name,
-  1,  carillon__v1__child_result__number_ranges,
+  2,  carillon__v1__child_result__number_ranges,
   (ProtobufCMessageInit) carillon__v1__child_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2748,7 +3034,58 @@ const ProtobufCMessageDescriptor carillon__v1__hold__descriptor =
   (ProtobufCMessageInit) carillon__v1__hold__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__attempt_report__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__attempt_report__outputs_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AttemptReport__OutputsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AttemptReport__OutputsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__attempt_report__outputs_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__attempt_report__outputs_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__attempt_report__outputs_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AttemptReport.OutputsEntry",
+  "OutputsEntry",
+  "Carillon__V1__AttemptReport__OutputsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__AttemptReport__OutputsEntry),
+  2,
+  carillon__v1__attempt_report__outputs_entry__field_descriptors,
+  carillon__v1__attempt_report__outputs_entry__field_indices_by_name,
+  1,  carillon__v1__attempt_report__outputs_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__attempt_report__outputs_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__attempt_report__field_descriptors[8] =
 {
   {
     "duration",
@@ -2834,6 +3171,18 @@ static const ProtobufCFieldDescriptor carillon__v1__attempt_report__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outputs",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__AttemptReport, n_outputs),
+    offsetof(Carillon__V1__AttemptReport, outputs),
+    &carillon__v1__attempt_report__outputs_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__attempt_report__field_indices_by_name[] = {
   1,   /* field[1] = cpu_time */
@@ -2841,13 +3190,14 @@ static const unsigned carillon__v1__attempt_report__field_indices_by_name[] = {
   4,   /* field[4] = log_bytes */
   5,   /* field[5] = log_dropped_bytes */
   6,   /* field[6] = no_output */
+  7,   /* field[7] = outputs */
   2,   /* field[2] = peak_memory_bytes */
   3,   /* field[3] = unenforced */
 };
 static const ProtobufCIntRange carillon__v1__attempt_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__attempt_report__descriptor =
 {
@@ -2857,7 +3207,7 @@ const ProtobufCMessageDescriptor carillon__v1__attempt_report__descriptor =
   "Carillon__V1__AttemptReport",
   "carillon.v1",
   sizeof(Carillon__V1__AttemptReport),
-  7,
+  8,
   carillon__v1__attempt_report__field_descriptors,
   carillon__v1__attempt_report__field_indices_by_name,
   1,  carillon__v1__attempt_report__number_ranges,

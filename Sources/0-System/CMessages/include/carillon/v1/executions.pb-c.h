@@ -43,6 +43,8 @@ typedef struct Carillon__V1__CancelExecutionRequest Carillon__V1__CancelExecutio
 typedef struct Carillon__V1__AbandonExecutionRequest Carillon__V1__AbandonExecutionRequest;
 typedef struct Carillon__V1__DeleteExecutionRequest Carillon__V1__DeleteExecutionRequest;
 typedef struct Carillon__V1__RequeueExecutionsRequest Carillon__V1__RequeueExecutionsRequest;
+typedef struct Carillon__V1__RequeuePlan Carillon__V1__RequeuePlan;
+typedef struct Carillon__V1__RequeuePlan__Part Carillon__V1__RequeuePlan__Part;
 typedef struct Carillon__V1__RequeueExecutionsResponse Carillon__V1__RequeueExecutionsResponse;
 typedef struct Carillon__V1__RequeueExecutionsResponse__Item Carillon__V1__RequeueExecutionsResponse__Item;
 typedef struct Carillon__V1__DiscardExecutionsRequest Carillon__V1__DiscardExecutionsRequest;
@@ -57,6 +59,7 @@ typedef struct Carillon__V1__ListOutcomesResponse Carillon__V1__ListOutcomesResp
 typedef struct Carillon__V1__ListOutcomesResponse__Minute Carillon__V1__ListOutcomesResponse__Minute;
 typedef struct Carillon__V1__GetFlowRequest Carillon__V1__GetFlowRequest;
 typedef struct Carillon__V1__FlowNode Carillon__V1__FlowNode;
+typedef struct Carillon__V1__FlowNode__OutputsEntry Carillon__V1__FlowNode__OutputsEntry;
 typedef struct Carillon__V1__GetFlowResponse Carillon__V1__GetFlowResponse;
 typedef struct Carillon__V1__ApproveExecutionRequest Carillon__V1__ApproveExecutionRequest;
 typedef struct Carillon__V1__RefuseExecutionRequest Carillon__V1__RefuseExecutionRequest;
@@ -169,6 +172,23 @@ typedef enum _Carillon__V1__EnqueueResponse__Disposition {
   CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DEBOUNCED = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION)
 } Carillon__V1__EnqueueResponse__Disposition;
+typedef enum _Carillon__V1__RequeuePlan__Reason {
+  CARILLON__V1__REQUEUE_PLAN__REASON__REASON_UNSPECIFIED = 0,
+  CARILLON__V1__REQUEUE_PLAN__REASON__KEPT = 1,
+  CARILLON__V1__REQUEUE_PLAN__REASON__STILL_SKIPPED = 2,
+  CARILLON__V1__REQUEUE_PLAN__REASON__UNFINISHED = 3,
+  CARILLON__V1__REQUEUE_PLAN__REASON__NOT_RUN = 4,
+  CARILLON__V1__REQUEUE_PLAN__REASON__REQUESTED = 5,
+  CARILLON__V1__REQUEUE_PLAN__REASON__FOLLOWS = 6,
+  CARILLON__V1__REQUEUE_PLAN__REASON__UNDONE = 7,
+  CARILLON__V1__REQUEUE_PLAN__REASON__POSSIBLY_UNDONE = 8,
+  CARILLON__V1__REQUEUE_PLAN__REASON__CHANGED = 9,
+  CARILLON__V1__REQUEUE_PLAN__REASON__LIST_NEEDED = 10,
+  CARILLON__V1__REQUEUE_PLAN__REASON__WORKSPACE_GONE = 11,
+  CARILLON__V1__REQUEUE_PLAN__REASON__PAYLOAD_CHANGED = 12,
+  CARILLON__V1__REQUEUE_PLAN__REASON__ALL_COMPLETED = 13
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__REQUEUE_PLAN__REASON)
+} Carillon__V1__RequeuePlan__Reason;
 typedef enum _Carillon__V1__LogLine__Stream {
   CARILLON__V1__LOG_LINE__STREAM__STREAM_UNSPECIFIED = 0,
   CARILLON__V1__LOG_LINE__STREAM__STDOUT = 1,
@@ -181,7 +201,8 @@ typedef enum _Carillon__V1__ExecutionChanges__Change__Kind {
   CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__DEFINITION = 1,
   CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__BUNDLE = 2,
   CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__SECRET = 3,
-  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__HOST = 4
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__HOST = 4,
+  CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__PARAMETER = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND)
 } Carillon__V1__ExecutionChanges__Change__Kind;
 
@@ -289,13 +310,17 @@ struct  Carillon__V1__Execution
   ProtobufCBinaryData item;
   ProtobufCBinaryData command;
   Carillon__V1__FailedPart *failed_part;
+  ProtobufCBinaryData run;
+  ProtobufCBinaryData run_host;
+  size_t n_lost_hosts;
+  ProtobufCBinaryData *lost_hosts;
   ProtobufCBinaryData stop_error;
   size_t n_parameters;
   Carillon__V1__Execution__ParametersEntry **parameters;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, 0,NULL }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__FailedPart
@@ -535,10 +560,11 @@ struct  Carillon__V1__ListExecutionsRequest
   protobuf_c_boolean dead_letters_only;
   ProtobufCBinaryData queue;
   ProtobufCBinaryData schedule;
+  protobuf_c_boolean omit_parts;
 };
 #define CARILLON__V1__LIST_EXECUTIONS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_executions_request__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ListExecutionsResponse
@@ -613,10 +639,40 @@ struct  Carillon__V1__RequeueExecutionsRequest
   ProtobufCBinaryData payload;
   ProtobufCBinaryData content_type;
   protobuf_c_boolean validate_only;
+  ProtobufCBinaryData from_step;
+  size_t n_fingerprints;
+  ProtobufCBinaryData *fingerprints;
 };
 #define CARILLON__V1__REQUEUE_EXECUTIONS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_executions_request__descriptor) \
-    , NULL, 0, 0, {0,NULL}, {0,NULL}, 0 }
+    , NULL, 0, 0, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL }
+
+
+struct  Carillon__V1__RequeuePlan__Part
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData path;
+  protobuf_c_boolean runs;
+  Carillon__V1__RequeuePlan__Reason reason;
+  ProtobufCBinaryData cause;
+  protobuf_c_boolean repeats_work;
+};
+#define CARILLON__V1__REQUEUE_PLAN__PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_plan__part__descriptor) \
+    , {0,NULL}, 0, CARILLON__V1__REQUEUE_PLAN__REASON__REASON_UNSPECIFIED, {0,NULL}, 0 }
+
+
+struct  Carillon__V1__RequeuePlan
+{
+  ProtobufCMessage base;
+  size_t n_parts;
+  Carillon__V1__RequeuePlan__Part **parts;
+  uint32_t omitted_parts;
+  ProtobufCBinaryData fingerprint;
+};
+#define CARILLON__V1__REQUEUE_PLAN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_plan__descriptor) \
+    , 0,NULL, 0, {0,NULL} }
 
 
 struct  Carillon__V1__RequeueExecutionsResponse__Item
@@ -628,10 +684,11 @@ struct  Carillon__V1__RequeueExecutionsResponse__Item
   uint64_t old_job_version;
   uint64_t new_job_version;
   ProtobufCBinaryData requeued_before;
+  Carillon__V1__RequeuePlan *plan;
 };
 #define CARILLON__V1__REQUEUE_EXECUTIONS_RESPONSE__ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_executions_response__item__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, 0, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, NULL, 0, 0, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__RequeueExecutionsResponse
@@ -814,6 +871,17 @@ struct  Carillon__V1__GetFlowRequest
     , {0,NULL}, 0, 0, {0,NULL} }
 
 
+struct  Carillon__V1__FlowNode__OutputsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__FLOW_NODE__OUTPUTS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_node__outputs_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__V1__FlowNode
 {
   ProtobufCMessage base;
@@ -835,10 +903,12 @@ struct  Carillon__V1__FlowNode
   uint32_t item_number;
   ProtobufCBinaryData label;
   protobuf_c_boolean canary;
+  size_t n_outputs;
+  Carillon__V1__FlowNode__OutputsEntry **outputs;
 };
 #define CARILLON__V1__FLOW_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_node__descriptor) \
-    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0 }
+    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0,NULL }
 
 
 struct  Carillon__V1__GetFlowResponse
@@ -936,10 +1006,11 @@ struct  Carillon__V1__RunPlan__Part
   ProtobufCBinaryData for_each;
   protobuf_c_boolean needs_approval;
   protobuf_c_boolean job_missing;
+  ProtobufCBinaryData condition;
 };
 #define CARILLON__V1__RUN_PLAN__PART__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__part__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, {0,NULL}, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL} }
 
 
 struct  Carillon__V1__RunPlan
@@ -1111,6 +1182,12 @@ void   carillon__v1__delete_execution_request__init
 /* Carillon__V1__RequeueExecutionsRequest methods */
 void   carillon__v1__requeue_executions_request__init
                      (Carillon__V1__RequeueExecutionsRequest         *message);
+/* Carillon__V1__RequeuePlan__Part methods */
+void   carillon__v1__requeue_plan__part__init
+                     (Carillon__V1__RequeuePlan__Part         *message);
+/* Carillon__V1__RequeuePlan methods */
+void   carillon__v1__requeue_plan__init
+                     (Carillon__V1__RequeuePlan         *message);
 /* Carillon__V1__RequeueExecutionsResponse__Item methods */
 void   carillon__v1__requeue_executions_response__item__init
                      (Carillon__V1__RequeueExecutionsResponse__Item         *message);
@@ -1150,6 +1227,9 @@ void   carillon__v1__list_outcomes_response__init
 /* Carillon__V1__GetFlowRequest methods */
 void   carillon__v1__get_flow_request__init
                      (Carillon__V1__GetFlowRequest         *message);
+/* Carillon__V1__FlowNode__OutputsEntry methods */
+void   carillon__v1__flow_node__outputs_entry__init
+                     (Carillon__V1__FlowNode__OutputsEntry         *message);
 /* Carillon__V1__FlowNode methods */
 void   carillon__v1__flow_node__init
                      (Carillon__V1__FlowNode         *message);
@@ -1263,6 +1343,12 @@ typedef void (*Carillon__V1__DeleteExecutionRequest_Closure)
 typedef void (*Carillon__V1__RequeueExecutionsRequest_Closure)
                  (const Carillon__V1__RequeueExecutionsRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__RequeuePlan__Part_Closure)
+                 (const Carillon__V1__RequeuePlan__Part *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RequeuePlan_Closure)
+                 (const Carillon__V1__RequeuePlan *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__RequeueExecutionsResponse__Item_Closure)
                  (const Carillon__V1__RequeueExecutionsResponse__Item *message,
                   void *closure_data);
@@ -1301,6 +1387,9 @@ typedef void (*Carillon__V1__ListOutcomesResponse_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__GetFlowRequest_Closure)
                  (const Carillon__V1__GetFlowRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__FlowNode__OutputsEntry_Closure)
+                 (const Carillon__V1__FlowNode__OutputsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__FlowNode_Closure)
                  (const Carillon__V1__FlowNode *message,
@@ -1383,6 +1472,9 @@ extern const ProtobufCMessageDescriptor carillon__v1__cancel_execution_request__
 extern const ProtobufCMessageDescriptor carillon__v1__abandon_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__requeue_executions_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__requeue_plan__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__requeue_plan__part__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__requeue_plan__reason__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__item__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__discard_executions_request__descriptor;
@@ -1398,6 +1490,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_outcomes_response__de
 extern const ProtobufCMessageDescriptor carillon__v1__list_outcomes_response__minute__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_flow_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__flow_node__outputs_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_flow_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__approve_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__refuse_execution_request__descriptor;

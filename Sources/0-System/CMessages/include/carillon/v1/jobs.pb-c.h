@@ -28,6 +28,8 @@ typedef struct Carillon__V1__Job__LabelsEntry Carillon__V1__Job__LabelsEntry;
 typedef struct Carillon__V1__Job__EnvironmentEntry Carillon__V1__Job__EnvironmentEntry;
 typedef struct Carillon__V1__Job__LauncherOptionsEntry Carillon__V1__Job__LauncherOptionsEntry;
 typedef struct Carillon__V1__FlowStep Carillon__V1__FlowStep;
+typedef struct Carillon__V1__FlowStep__EnvironmentEntry Carillon__V1__FlowStep__EnvironmentEntry;
+typedef struct Carillon__V1__FlowStep__LauncherOptionsEntry Carillon__V1__FlowStep__LauncherOptionsEntry;
 typedef struct Carillon__V1__JobRevision Carillon__V1__JobRevision;
 typedef struct Carillon__V1__ListJobVersionsRequest Carillon__V1__ListJobVersionsRequest;
 typedef struct Carillon__V1__ListJobVersionsResponse Carillon__V1__ListJobVersionsResponse;
@@ -198,6 +200,7 @@ struct  Carillon__V1__Job
   size_t n_launcher_options;
   Carillon__V1__Job__LauncherOptionsEntry **launcher_options;
   protobuf_c_boolean reuse;
+  protobuf_c_boolean workspace;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -226,7 +229,29 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+
+
+struct  Carillon__V1__FlowStep__EnvironmentEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__FLOW_STEP__ENVIRONMENT_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__environment_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__FlowStep__LauncherOptionsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__FLOW_STEP__LAUNCHER_OPTIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__launcher_options_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
 
 
 typedef enum {
@@ -250,6 +275,19 @@ struct  Carillon__V1__FlowStep
   ProtobufCBinaryData on;
   Google__Protobuf__Duration *timeout;
   uint32_t parallel;
+  size_t n_undoes;
+  ProtobufCBinaryData *undoes;
+  protobuf_c_boolean undoes_nothing;
+  ProtobufCBinaryData condition;
+  size_t n_secrets;
+  Carillon__V1__SecretReference **secrets;
+  ProtobufCBinaryData user;
+  size_t n_environment;
+  Carillon__V1__FlowStep__EnvironmentEntry **environment;
+  ProtobufCBinaryData launcher;
+  size_t n_launcher_options;
+  Carillon__V1__FlowStep__LauncherOptionsEntry **launcher_options;
+  Google__Protobuf__Duration *retry_delay;
   Carillon__V1__FlowStep__RetriesPresenceCase retries_presence_case;
   union {
     uint32_t retries;
@@ -257,7 +295,7 @@ struct  Carillon__V1__FlowStep
 };
 #define CARILLON__V1__FLOW_STEP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, 0,NULL, 0, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, NULL, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__JobRevision
@@ -661,6 +699,12 @@ void   carillon__v1__job__launcher_options_entry__init
 /* Carillon__V1__Job methods */
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message);
+/* Carillon__V1__FlowStep__EnvironmentEntry methods */
+void   carillon__v1__flow_step__environment_entry__init
+                     (Carillon__V1__FlowStep__EnvironmentEntry         *message);
+/* Carillon__V1__FlowStep__LauncherOptionsEntry methods */
+void   carillon__v1__flow_step__launcher_options_entry__init
+                     (Carillon__V1__FlowStep__LauncherOptionsEntry         *message);
 /* Carillon__V1__FlowStep methods */
 void   carillon__v1__flow_step__init
                      (Carillon__V1__FlowStep         *message);
@@ -759,6 +803,12 @@ typedef void (*Carillon__V1__Job__LauncherOptionsEntry_Closure)
 typedef void (*Carillon__V1__Job_Closure)
                  (const Carillon__V1__Job *message,
                   void *closure_data);
+typedef void (*Carillon__V1__FlowStep__EnvironmentEntry_Closure)
+                 (const Carillon__V1__FlowStep__EnvironmentEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__FlowStep__LauncherOptionsEntry_Closure)
+                 (const Carillon__V1__FlowStep__LauncherOptionsEntry *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__FlowStep_Closure)
                  (const Carillon__V1__FlowStep *message,
                   void *closure_data);
@@ -854,6 +904,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descrip
 extern const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__flow_step__environment_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__flow_step__launcher_options_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__flow_step__when__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__job_revision__cause__descriptor;

@@ -29,6 +29,9 @@ typedef struct Carillon__V1__Capabilities Carillon__V1__Capabilities;
 typedef struct Carillon__V1__Launch Carillon__V1__Launch;
 typedef struct Carillon__V1__Launch__EnvironmentEntry Carillon__V1__Launch__EnvironmentEntry;
 typedef struct Carillon__V1__Launch__LauncherOptionsEntry Carillon__V1__Launch__LauncherOptionsEntry;
+typedef struct Carillon__V1__SharedWorkspace Carillon__V1__SharedWorkspace;
+typedef struct Carillon__V1__CheckWorkspacesRequest Carillon__V1__CheckWorkspacesRequest;
+typedef struct Carillon__V1__CheckWorkspacesResponse Carillon__V1__CheckWorkspacesResponse;
 typedef struct Carillon__V1__Welcome Carillon__V1__Welcome;
 typedef struct Carillon__V1__Lease Carillon__V1__Lease;
 typedef struct Carillon__V1__Lease__LabelsEntry Carillon__V1__Lease__LabelsEntry;
@@ -39,6 +42,7 @@ typedef struct Carillon__V1__Complete Carillon__V1__Complete;
 typedef struct Carillon__V1__Fail Carillon__V1__Fail;
 typedef struct Carillon__V1__Hold Carillon__V1__Hold;
 typedef struct Carillon__V1__AttemptReport Carillon__V1__AttemptReport;
+typedef struct Carillon__V1__AttemptReport__OutputsEntry Carillon__V1__AttemptReport__OutputsEntry;
 typedef struct Carillon__V1__LogChunk Carillon__V1__LogChunk;
 typedef struct Carillon__V1__LogLines Carillon__V1__LogLines;
 typedef struct Carillon__V1__Extend Carillon__V1__Extend;
@@ -245,10 +249,51 @@ struct  Carillon__V1__Launch
   ProtobufCBinaryData parameter_schema;
   size_t n_flow_parameter_schemas;
   ProtobufCBinaryData *flow_parameter_schemas;
+  protobuf_c_boolean workspace;
+  Carillon__V1__SharedWorkspace *shared_workspace;
+  protobuf_c_boolean collect_outputs;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0 }
+
+
+struct  Carillon__V1__SharedWorkspace
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  ProtobufCBinaryData run;
+  protobuf_c_boolean must_exist;
+  protobuf_c_boolean is_cleanup;
+};
+#define CARILLON__V1__SHARED_WORKSPACE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__shared_workspace__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__CheckWorkspacesRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData session;
+  size_t n_runs;
+  ProtobufCBinaryData *runs;
+};
+#define CARILLON__V1__CHECK_WORKSPACES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__check_workspaces_request__descriptor) \
+    , {0,NULL}, 0,NULL }
+
+
+struct  Carillon__V1__CheckWorkspacesResponse
+{
+  ProtobufCMessage base;
+  size_t n_live_runs;
+  ProtobufCBinaryData *live_runs;
+  size_t n_completed_runs;
+  ProtobufCBinaryData *completed_runs;
+};
+#define CARILLON__V1__CHECK_WORKSPACES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__check_workspaces_response__descriptor) \
+    , 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__Welcome
@@ -333,10 +378,12 @@ struct  Carillon__V1__Lease
   ProtobufCBinaryData step;
   ProtobufCBinaryData host;
   ProtobufCBinaryData item;
+  Carillon__V1__Execution__State run_outcome;
+  ProtobufCBinaryData run;
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL} }
 
 
 struct  Carillon__V1__ChildResult
@@ -352,10 +399,11 @@ struct  Carillon__V1__ChildResult
   ProtobufCBinaryData step;
   ProtobufCBinaryData host;
   uint32_t item_number;
+  int32_t exit_code;
 };
 #define CARILLON__V1__CHILD_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__child_result__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0 }
 
 
 struct  Carillon__V1__ListChildResultsRequest
@@ -460,6 +508,17 @@ struct  Carillon__V1__Hold
     , CARILLON__V1__HOLD__SCOPE__SCOPE_UNSPECIFIED, {0,NULL}, NULL }
 
 
+struct  Carillon__V1__AttemptReport__OutputsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__ATTEMPT_REPORT__OUTPUTS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__attempt_report__outputs_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__V1__AttemptReport
 {
   ProtobufCMessage base;
@@ -471,10 +530,12 @@ struct  Carillon__V1__AttemptReport
   uint64_t log_bytes;
   uint64_t log_dropped_bytes;
   protobuf_c_boolean no_output;
+  size_t n_outputs;
+  Carillon__V1__AttemptReport__OutputsEntry **outputs;
 };
 #define CARILLON__V1__ATTEMPT_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__attempt_report__descriptor) \
-    , NULL, NULL, 0, 0,NULL, 0, 0, 0 }
+    , NULL, NULL, 0, 0,NULL, 0, 0, 0, 0,NULL }
 
 
 struct  Carillon__V1__LogChunk
@@ -1056,6 +1117,15 @@ void   carillon__v1__launch__launcher_options_entry__init
 /* Carillon__V1__Launch methods */
 void   carillon__v1__launch__init
                      (Carillon__V1__Launch         *message);
+/* Carillon__V1__SharedWorkspace methods */
+void   carillon__v1__shared_workspace__init
+                     (Carillon__V1__SharedWorkspace         *message);
+/* Carillon__V1__CheckWorkspacesRequest methods */
+void   carillon__v1__check_workspaces_request__init
+                     (Carillon__V1__CheckWorkspacesRequest         *message);
+/* Carillon__V1__CheckWorkspacesResponse methods */
+void   carillon__v1__check_workspaces_response__init
+                     (Carillon__V1__CheckWorkspacesResponse         *message);
 /* Carillon__V1__Welcome methods */
 void   carillon__v1__welcome__init
                      (Carillon__V1__Welcome         *message);
@@ -1083,6 +1153,9 @@ void   carillon__v1__fail__init
 /* Carillon__V1__Hold methods */
 void   carillon__v1__hold__init
                      (Carillon__V1__Hold         *message);
+/* Carillon__V1__AttemptReport__OutputsEntry methods */
+void   carillon__v1__attempt_report__outputs_entry__init
+                     (Carillon__V1__AttemptReport__OutputsEntry         *message);
 /* Carillon__V1__AttemptReport methods */
 void   carillon__v1__attempt_report__init
                      (Carillon__V1__AttemptReport         *message);
@@ -1229,6 +1302,15 @@ typedef void (*Carillon__V1__Launch__LauncherOptionsEntry_Closure)
 typedef void (*Carillon__V1__Launch_Closure)
                  (const Carillon__V1__Launch *message,
                   void *closure_data);
+typedef void (*Carillon__V1__SharedWorkspace_Closure)
+                 (const Carillon__V1__SharedWorkspace *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CheckWorkspacesRequest_Closure)
+                 (const Carillon__V1__CheckWorkspacesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CheckWorkspacesResponse_Closure)
+                 (const Carillon__V1__CheckWorkspacesResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Welcome_Closure)
                  (const Carillon__V1__Welcome *message,
                   void *closure_data);
@@ -1255,6 +1337,9 @@ typedef void (*Carillon__V1__Fail_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Hold_Closure)
                  (const Carillon__V1__Hold *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AttemptReport__OutputsEntry_Closure)
+                 (const Carillon__V1__AttemptReport__OutputsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__AttemptReport_Closure)
                  (const Carillon__V1__AttemptReport *message,
@@ -1390,6 +1475,9 @@ extern const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__shared_workspace__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__check_workspaces_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__check_workspaces_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor;
@@ -1401,6 +1489,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__fail__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__hold__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__hold__scope__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__attempt_report__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__attempt_report__outputs_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__log_chunk__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__log_chunk__compression__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__log_lines__descriptor;

@@ -32,7 +32,7 @@ extension Job {
     code.writablePaths = writablePaths
     code.launcher = launcher
     code.launcherOptions = launcherOptions
-    if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on }) {
+    if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions }) {
       code.steps = steps
       code.target.orEmpty.mode = target.orEmpty.mode
       code.target.orEmpty.count = target.orEmpty.count
@@ -49,6 +49,7 @@ extension Job {
     code.handler = handler
     code.placement.orEmpty.required = placement.orEmpty.required
     code.placement.orEmpty.preferred = placement.orEmpty.preferred
+    code.workspace = workspace
     return code.encoded()
   }
 }
