@@ -62,6 +62,28 @@ copy_to() {
   printf '} >"$1"/%s\n' "$(quote "$1")"
 }
 
+# A step's outputs come back as marked lines at the end of its standard output. Looking for them delays
+# incomplete lines, so it is done only for a command that mentions the file.
+has_outputs() { [[ -n ${CARILLON_OUTPUT:-} && $CARILLON_COMMAND == *CARILLON_OUTPUT* ]]; }
+
+# Prints the function `send_outputs DIRECTORY`, which the other side calls after the command has ended.
+define_send_outputs() {
+  printf '%s\n' 'send_outputs() {
+    [ ! -f "$1/outputs" ] || while IFS= read -r line || [ -n "$line" ]; do
+      printf "outputs-%s %s\n" '"$CARILLON_LAUNCH_ID"' "$line"
+    done <"$1/outputs"
+  }'
+}
+
+# Copies standard input, and moves the marked lines to $CARILLON_OUTPUT. Does not return.
+receive_outputs() {
+  # The brackets keep the mark itself out of process lists.
+  local mark="outputs[-]$CARILLON_LAUNCH_ID "
+  trap '' TERM
+  has_outputs || exec cat
+  exec stdbuf -oL sed -e "/$mark/!b" -e "h; s/.*$mark//w $CARILLON_OUTPUT" -e "g; s/$mark.*//; /./!d"
+}
+
 # start_script [VARIABLE]: prints a script that recreates the job's input, files and variables in another
 # place, and then becomes the command. The script's argument is an existing private directory. It uses no
 # variables of its own, and handles values only with builtins, so that none appears in a process list.
@@ -96,6 +118,7 @@ start_script() {
       quote export "$name=${!source}" && echo
     fi
   done
+  ! has_outputs || echo 'export CARILLON_OUTPUT="$1/outputs"; : >"$CARILLON_OUTPUT"'
   # This marks the command's processes. The launcher, which may be on the same host, does not have it.
   quote export "CARILLON_LAUNCHED=$CARILLON_LAUNCH_ID" && echo
   [ -z "$CARILLON_DIRECTORY" ] || { quote cd "$CARILLON_DIRECTORY" && echo; }

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2016,SC2154
-# The part of the ssh launcher that runs on the remote host. The launcher sets $id before it.
+# The part of the ssh launcher that runs on the remote host. The launcher defines $id and send_outputs.
 
 base=${TMPDIR:-/dev/shm}
 [ -w "$base" ] || base=/tmp
@@ -71,6 +71,7 @@ run() {
     echo "$(cat /proc/sys/kernel/random/boot_id) $$ $(cut -d" " -f22 /proc/$$/stat)" >"$1/session" &&
       [ ! -e "$1.stopped" ] && . "$1/start"' sh "$folder"
   status=$?
+  send_outputs "$folder"
   kill $!
   # After status 255, the launcher does not assume that everything has ended.
   end_all 2>&4 || status=255

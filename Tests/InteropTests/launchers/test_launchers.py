@@ -103,6 +103,12 @@ class Case(unittest.TestCase):
 class Commands:
     """The rules that hold both in a container and on a remote host."""
 
+    def test_outputs_of_a_failed_step_reach_its_cleanup_as_data(self):
+        write = """a -- echo 'vm=$(echo no) "x' >"$CARILLON_OUTPUT"; printf unfinished; exit 3"""
+        run = Run("", "--step", write, "--step", 'b when=always -- echo "[$vm]"', *self.via())
+        run.end("FAILED")
+        self.assertRegex(run.log(), r'(?s)unfinished\n.*\[\$\(echo no\) "x\]')
+
     def test_parameters_secrets_input_logs_and_the_exit_code_pass_through(self):
         script = f"""#!/bin/sh -e
             printf %s "$host" >{SHARED}/$CARILLON_JOB
