@@ -33,7 +33,8 @@ extension Masker {
     func shown(_ value: String) -> String {
       for map in Job.passwordMaps {
         // A step has maps of the same names.
-        guard !change.field.hasSuffix(".payload"), let found = change.field.firstRange(of: map.path + "."),
+        guard !change.field.hasSuffix(".payload"),
+          let found = change.field.firstRange(of: map.path + "."),
           found.lowerBound == change.field.startIndex || change.field.hasPrefix("steps.")
         else { continue }
         return mask(value, named: String(change.field[found.upperBound...]))

@@ -56,6 +56,8 @@ public struct HandlerStart: Hashable, Sendable {
   public var isUnconfined = false
   /// Whether the program starts and runs even without a lease, because it is not a job.
   public var ignoresLease = false
+  /// Whether the handler's end reports the contents of `outputFile(in:)`.
+  public var collectsOutputs = false
   /// If positive, the program speaks the protocol of `CallChannel`. After each successful attempt, it
   /// waits this long for a `HandlerCall`.
   public var maxIdleTime = TimeSpan.zero
@@ -91,6 +93,8 @@ public struct HandlerStart: Hashable, Sendable {
 
   /// Returns the directory in which a handler finds its `secretFiles`. The supervisor creates it.
   public static func secretsDirectory(in scratch: String) -> String { scratch + "/secrets" }
+
+  public static func outputFile(in scratch: String) -> String { scratch + "/outputs" }
 
   public init(
     attempt: UInt64, arguments: [String], environment: [String], directory: String,

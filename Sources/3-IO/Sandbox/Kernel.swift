@@ -104,14 +104,14 @@ enum Kernel {
     Files.prefix(of: path, limit: limit)
   }
 
-  /// Returns the first 8 KiB of a regular file that this user owns. For anything else, it returns
-  /// no bytes and does not block.
-  static func contents(ofOwnFile path: String) -> Bytes {
+  /// Returns the first 8 KiB of a regular file of `owner`, or else of this user. For anything else,
+  /// it returns no bytes and does not block.
+  static func contents(ofOwnFile path: String, owner: UInt32? = nil) -> Bytes {
     let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW)
     defer { close(descriptor) }
     var (status, bytes) = (stat(), Bytes())
     guard unsafe fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-      status.st_uid == geteuid()
+      status.st_uid == owner ?? geteuid()
     else { return [] }
     _ = read(descriptor, limit: 8_192, into: &bytes)
     return bytes

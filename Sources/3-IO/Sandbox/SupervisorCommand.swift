@@ -127,6 +127,7 @@ extension HandlerStart {
     writer.flag(isCommand)
     writer.flag(isUnconfined)
     writer.flag(ignoresLease)
+    writer.flag(collectsOutputs)
     writer.flag(directoryIsHome)
     writer.text(programRole)
     writer.flag(sandbox != nil)
@@ -161,6 +162,7 @@ extension HandlerStart {
     isCommand = try reader.flag()
     isUnconfined = try reader.flag()
     ignoresLease = try reader.flag()
+    collectsOutputs = try reader.flag()
     directoryIsHome = try reader.flag()
     programRole = try reader.text()
     if try reader.flag() {

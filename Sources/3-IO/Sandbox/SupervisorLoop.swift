@@ -333,6 +333,12 @@ struct SupervisorLoop {
       return report(.refused(attempt: attempt.start.attempt, message: refusal))
     }
     reportTails(of: attempt)
+    var outputs = Bytes()
+    if attempt.start.collectsOutputs {
+      // The handler may have replaced the file with a link to one that only the worker can read.
+      let path = HandlerStart.outputFile(in: attempt.start.scratchDirectory)
+      outputs = Kernel.contents(ofOwnFile: path, owner: attempt.start.user?.id)
+    }
     let end = attempt.end
     let memoryKills = groups.memoryKills(attempt.start.attempt)
     report(
@@ -347,7 +353,8 @@ struct SupervisorLoop {
           droppedOutput: attempt.dropped([.output, .error]),
           droppedResult: attempt.dropped([.result]),
           droppedEvents: attempt.dropped([.events]),
-          survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept)))
+          survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept,
+          outputs: outputs)))
   }
 
   /// Frees the resources of a finished attempt, and kills its keeper unless that has become a

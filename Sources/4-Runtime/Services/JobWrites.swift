@@ -144,7 +144,7 @@ struct JobWrites {
     var jobs = jobs
     for case let (index, job?) in jobs.enumerated() {
       jobs[index]?.codedWarnings += context.node.warnings(
-        aboutSecrets: job.secrets.map(\.name), module: job.module, isJob: true)
+        aboutSecrets: job.allSecrets.map(\.name), module: job.module, isJob: true)
     }
     var places: [ContentHash: [Int]] = [:]
     for case let (index, job?) in jobs.enumerated() where !job.handler.isEmpty {

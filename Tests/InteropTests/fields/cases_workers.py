@@ -120,6 +120,7 @@ REPORT = {
     "unenforced": Acts(["memory"]),
     "log_bytes": Acts(7),
     "log_dropped_bytes": Acts(7),
+    "outputs": Tested("StateMachineTests/StepValueTests.swift:outputsReachEveryLaterStep"),
     "no_output": Tested("WorkerTests/CommandOutcomeTests.swift:messagesOfTheWorkerAreNoOutput"),
 }
 

@@ -63,7 +63,7 @@ final class NoticeDetails {
         }
       }
       let jobs = current + [versions[execution.job]?.job].compactMap { $0 }
-      let secrets = jobs.flatMap(\.secrets).compactMap { try? node.openSecret(named: $0.name) }
+      let secrets = jobs.flatMap(\.allSecrets).compactMap { try? node.openSecret(named: $0.name) }
       let rules = jobs.flatMap { $0.masking?.rules ?? [] }
       node.runInBackground { [found] in
         Masker(secrets: secrets, rules: rules).mask(found, maxBytes: NoticeDetails.maxChangedBytes)
@@ -142,7 +142,7 @@ final class NoticeDetails {
     job.zone = current.zone
     var detail = planned
     detail.isEdited = ran.map { $0.job == nil && $0.number != current.version } ?? false
-    let secrets = job.secrets.compactMap { try? node.openSecret(named: $0.name) }
+    let secrets = job.allSecrets.compactMap { try? node.openSecret(named: $0.name) }
     return Definition(detail: detail, job: job, secrets: secrets)
   }
 

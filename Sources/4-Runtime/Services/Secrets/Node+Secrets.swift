@@ -56,7 +56,8 @@ extension Node {
     ]
     return lists.flatMap(items).flatMap { item -> [Warning] in
       let signing = item["secret"]?.text
-      let names = items(of: item["secrets"]).compactMap { $0["name"]?.text ?? $0.text }
+      let secrets = ([item] + items(of: item["steps"])).flatMap { items(of: $0["secrets"]) }
+      let names = secrets.compactMap { $0["name"]?.text ?? $0.text }
       let user = (item["name"] ?? item["handler"])?.text ?? ""
       return warnings(
         aboutSecrets: signing.map { [$0] } ?? names, module: root["name"]?.text ?? "",

@@ -8,6 +8,30 @@ extension FlowRefusal {
       "dependency cycle: \(names.joined(separator: " -> ")); remove one of these dependencies"
     case .unknownStep:
       "unknown step '\(first)': the steps are \(names.dropFirst().joined(separator: ", "))"
+    case .badCondition: "invalid condition '\(first)': \(Self.problem(ofCondition: first))"
+    case .unknownParameter where names.count == 1:
+      "unknown parameter '\(first)': the job has no parameters, so use payload.\(first) instead"
+    case .unknownParameter:
+      "unknown parameter '\(first)': the parameters are \(names.dropFirst().joined(separator: ", "))"
+    case .laterStep:
+      """
+      step '\(first)' does not run before step '\(names.last ?? "")': a condition can name only the \
+      steps that its step needs, directly or indirectly
+      """
+    case .valueOfFanOut:
+      """
+      step '\(first)' runs once for each item, so it has no outputs and no single result: add a step \
+      that collects the results of its items
+      """
+    case .tooManyResults:
+      "a condition can test the results of at most \(limit) steps: add a step that combines them"
+    case .needsCommand:
+      "only a step with a command can have this setting: set it on job '\(first)' instead"
+    case .outputsTooLarge:
+      """
+      the run's outputs and items exceed \(limit >> 20) MiB, or the memory for flows is full: pass \
+      large values in files
+      """
     case .tooDeep:
       """
       the flow is nested more than \(limit) levels deep at '\(first)': flatten it, or raise the \

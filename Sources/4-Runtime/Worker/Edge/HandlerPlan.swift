@@ -116,6 +116,11 @@ struct HandlerPlan: Sendable {
     if let launcherCall {
       variables = handOver(to: launcherCall, &start, job: variables, host: host, in: scratch)
     }
+    if launch.collectOutputs, !launch.reuse {
+      let file = HandlerStart.outputFile(in: scratch)
+      try HostFiles.write([], to: file, mode: 0o600)
+      (variables[FlowStep.outputVariable], start.collectsOutputs) = (file, true)
+    }
     start.environment = variables.map { "\($0)=\($1)" }.sorted()
     let isBlind = usesUserNamespace && start.sandbox == nil && launcherCall == nil
     let blindTool =

@@ -78,6 +78,7 @@ public struct LocalAttempt {
     if let failure {
       report.failure?.error = attempt.handlerReport.masker.secrets.mask(failure.error)
     }
+    report.outputs = attempt.handlerReport.outputs
     report.usage = AttemptUsage(exit, of: plan.grant, unenforcedByHost: unenforced)
     (report.usage.logBytes, report.usage.logDropped) = (attempt.log.kept, attempt.log.dropped)
     switch report.message {

@@ -37,7 +37,7 @@ extension EndReport {
     let report = AttemptReport(
       duration: usage.wall, cpuTime: usage.cpu, peakMemoryBytes: usage.peakMemory.rawValue,
       unenforced: usage.unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped,
-      noOutput: usage.hasNoOutput)
+      noOutput: usage.hasNoOutput, outputs: outputs)
     let drafts = events.map {
       EventDraft(name: $0.name, payload: $0.payload, key: $0.key, notBeforeTime: $0.notBefore)
     }

@@ -5,6 +5,7 @@ extension EndReport {
   /// more can be omitted.
   func reduced(after refusal: WorkerInput.Refusal) -> EndReport? {
     var next = EndReport(execution: execution, token: token, usage: usage)
+    if !refusal.field.hasSuffix(".outputs") { next.outputs = outputs }
     guard let failure else {
       // The attempt completed, but fails because it reported something invalid, such as an
       // oversized result or an undeclared event.
@@ -27,7 +28,7 @@ extension EndReport {
     next.failure = failure
     next.failure?.retryRequest = nil
     if next != self { return next }
-    next.usage = AttemptUsage()
+    (next.usage, next.outputs) = (AttemptUsage(), [])
     next.failure = Failure(
       outcome: .failed, error: "the cluster rejected the worker's report for this attempt")
     return next == self ? nil : next

@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// The parts of a lease that `WorkerState` needs for its decisions. `WorkerLoop` keeps the whole
@@ -95,6 +96,7 @@ struct EndReport: Hashable, Sendable {
   var usage = AttemptUsage()
   /// The exit code of a completed attempt: 0 or one of the job's success exit codes.
   var exitCode: Int32 = 0
+  var outputs: [Label] = []
 
   struct Failure: Hashable, Sendable {
     var outcome: Outcome

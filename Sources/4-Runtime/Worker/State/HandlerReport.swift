@@ -9,6 +9,7 @@ struct HandlerReport: Sendable {
   /// The result, which is empty until `close` has validated and masked it.
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
+  private(set) var outputs: [Label] = []
   private(set) var retryRequest: RetryRequest?
   /// The error message that the handler reported itself.
   private(set) var error: String?
@@ -58,6 +59,40 @@ struct HandlerReport: Sendable {
         result = []
       }
     }
+  }
+
+  /// Reads a step's output file. The valid lines count even if others fail the attempt, because a
+  /// cleanup step may need them.
+  /// - Parameter isCut: whether the handler was killed, so that its last line may be incomplete.
+  mutating func addOutputs(_ file: Bytes, isCut: Bool) {
+    let (limit, name) = (FlowStep.maxOutputs, "$" + FlowStep.outputVariable)
+    let isTooLarge = file.count > limit.bytes
+    if isTooLarge { refuse("\(name) exceeds \(limit.bytes) bytes: pass large values in files") }
+    let lines = file.prefix(limit.bytes).split(separator: 0x0A, omittingEmptySubsequences: false)
+    for (index, line) in lines.dropLast(isCut || isTooLarge ? 1 : 0).enumerated()
+    where line.contains(where: { $0 > 0x20 }) {
+      if let problem = addOutput(line.last == 0x0D ? line.dropLast() : line) {
+        refuse("line \(index + 1) of \(name): \(problem)")
+      }
+    }
+  }
+
+  /// Returns the reason why the line is invalid, or nil if it was added.
+  private mutating func addOutput(_ line: ArraySlice<UInt8>) -> String? {
+    guard let sign = line.firstIndex(of: UInt8(ascii: "=")), !line.contains(0),
+      let text = String(validating: line, as: UTF8.self)
+    else { return "expected name=value in UTF-8, on one line" }
+    // A masked value would be wrong without anybody noticing, and the real one must not be stored.
+    guard masker.secrets.mask(text) == text else {
+      return "an output must not contain a secret: give the secret to the step that needs it"
+    }
+    let name = String(decoding: line[..<sign], as: UTF8.self)
+    if let problem = VariableName.problem(of: name, kind: "output") { return problem }
+    guard outputs.count(where: { $0.key != name }) < FlowStep.maxOutputs.count else {
+      return "a step can have at most \(FlowStep.maxOutputs.count) outputs"
+    }
+    outputs.override(with: [Label(name, String(decoding: line[(sign + 1)...], as: UTF8.self))])
+    return nil
   }
 
   private mutating func refuse(_ problem: String) {

@@ -9,6 +9,7 @@ public struct JobPolicy: Hashable, Sendable {
   /// Whether an interrupted attempt fails its execution instead of being retried.
   public var failsOnLost = false
   public var retention: Retention?
+  /// The secrets of the job and of all its steps.
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
@@ -16,6 +17,7 @@ public struct JobPolicy: Hashable, Sendable {
   /// added the import record.
   var isImported = false
   var usesLauncher = false
+  var hasStepLaunchers = false
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
   var requests: Boxed<RequestRules>?
@@ -26,11 +28,12 @@ public struct JobPolicy: Hashable, Sendable {
     withoutContact = job.timeouts?.withoutContact ?? .zero
     failsOnLost = job.retry?.onLost == .fail
     retention = job.retention
-    secrets = job.secrets
+    secrets = job.allSecrets
     notify = job.notify
     masking = job.masking
     isImported = !job.importRecord.isEmpty
     usesLauncher = !job.launcher.isEmpty
+    hasStepLaunchers = job.steps.contains { !$0.launcher.isEmpty }
     flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
     requests = RequestRules(job).map(Boxed.init)

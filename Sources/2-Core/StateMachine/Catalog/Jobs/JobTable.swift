@@ -63,9 +63,7 @@ struct JobVersion: Sendable {
 
   private func requirements(under other: Placement) -> Requirements? {
     if other.hasSameBytes(as: placement) { return definedRequirements }
-    var job = definition.message
-    job.placement = other
-    return Requirements.of(job)
+    return Requirements.of(definition.message, under: other)
   }
 
   struct Destination: Hashable, Sendable {

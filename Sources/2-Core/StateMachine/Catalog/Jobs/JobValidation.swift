@@ -26,6 +26,7 @@ enum JobValidation {
     if version.follows(.parameters) {
       try LaunchCheck.parameters(of: job, "\(path).payload_schema")
     }
+    if version.follows(.wholeRuns) { try FlowCheck.stepSettings(of: job, "\(path).steps") }
     return JobDefinition(job, at: version)
   }
 

@@ -49,7 +49,7 @@ enum LauncherCheck {
     }
   }
 
-  private static func isIdentifier(_ name: String, allowsCapitals: Bool) -> Bool {
+  static func isIdentifier(_ name: String, allowsCapitals: Bool) -> Bool {
     guard let first = name.utf8.first, first > UInt8(ascii: "9") else { return false }
     let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
     return name.utf8.allSatisfy {

@@ -67,6 +67,7 @@ extension Manifest {
     if version.follows(.parameters) {
       try LaunchCheck.parameters(of: job, item.field("payloadSchema"))
     }
+    if version.follows(.wholeRuns) { try FlowCheck.stepSettings(of: job, item.field("steps")) }
     return job
   }
 

@@ -25,7 +25,8 @@ extension StateMachine {
       throw .secret(SecretRefusal(.leaseNotHeld))
     }
     let job = jobs[version: executions[slot].version].definition
-    let indexes = try secretIndexes(request.names, for: job)
+    let step = job.commandStep(of: executions[slot].options)
+    let indexes = try secretIndexes(request.names, for: job, step)
     guard entry.audit.hasRoom(for: indexes.count) else { throw .entryFull }
     var response = ResolveSecretsResponse()
     for index in indexes {
@@ -49,11 +50,13 @@ extension StateMachine {
     return answer(output) { response.encoded() }
   }
 
-  private func secretIndexes(_ names: [String], for job: JobDefinition) throws(Refusal) -> [Int] {
+  private func secretIndexes(_ names: [String], for job: JobDefinition, _ step: FlowStep?)
+    throws(Refusal) -> [Int]
+  {
     guard names.count <= LaunchCheck.maxSecrets else {
       throw .tooMany("names", count: names.count, maximum: LaunchCheck.maxSecrets)
     }
-    let declared = job.policy.secrets.map(\.name)
+    let declared = (step?.secrets(over: job.message.secrets) ?? job.policy.secrets).map(\.name)
     var indexes: [Int] = []
     for name in names.isEmpty ? declared : names {
       guard declared.contains(name) else {

@@ -16,8 +16,9 @@ final class Requirements: Sendable, Hashable {
     var features: [WorkerFeature] = []
     /// The resource limits that the worker must enforce, for a job with strict limits.
     var limits: [WorkerFeature] = []
-    var user = ""
-    var launcher = ""
+    /// The names of users and launchers are ASCII, so they can be compared as strings.
+    var users: [String] = []
+    var launchers: [String] = []
     /// The job's placement rule, followed by the execution's.
     var rules: [PlacementRule] = []
   }
@@ -33,11 +34,22 @@ final class Requirements: Sendable, Hashable {
   }
 
   /// Returns the job's requirements, or nil if any worker that has the handler can run it.
-  static func of(_ job: Job) -> Requirements? {
-    var parts = Parts(user: job.user, launcher: job.launcher)
+  ///
+  /// Command steps that are placed alike share a host, so each requires what any of them needs.
+  /// - Parameter other: a placement that replaces the job's, such as the `on` of a step.
+  static func of(_ job: Job, under other: Placement? = nil) -> Requirements? {
+    let selector = (other ?? job.placement)?.required ?? ""
+    var steps = job.steps.filter { !$0.runsJob && $0.on.utf8.elementsEqual(selector.utf8) }
+    if other == nil || steps.isEmpty { steps += job.steps.filter { !$0.runsJob && $0.on.isEmpty } }
+    func values(_ own: (FlowStep) -> String, or shared: String) -> [String] {
+      let all = steps.isEmpty ? [shared] : steps.map(own).map { $0.isEmpty ? shared : $0 }
+      return Set(all).filter { !$0.isEmpty }.sorted()
+    }
+    var parts = Parts(
+      users: values(\.user, or: job.user), launchers: values(\.launcher, or: job.launcher))
     if job.runsCommands { parts.features.append(.commands) }
-    if !job.environment.isEmpty || !job.directory.isEmpty || !job.user.isEmpty
-      || job.waitForBackground
+    if !job.environment.isEmpty || !job.directory.isEmpty || !parts.users.isEmpty
+      || job.waitForBackground || steps.contains(where: { !$0.environment.isEmpty })
     {
       parts.features.append(.launch)
     }
@@ -46,7 +58,8 @@ final class Requirements: Sendable, Hashable {
     if job.reuse { parts.features.append(.reuse) }
     if job.parameters != nil { parts.features.append(.parameters) }
     if job.isolation == .sandbox { parts.features.append(.sandbox) }
-    if !job.secrets.isEmpty { parts.features.append(.secrets) }
+    if !(job.secrets + steps.flatMap(\.secrets)).isEmpty { parts.features.append(.secrets) }
+    if steps.contains(where: \.mentionsOutputFile) { parts.features.append(.outputs) }
     if job.masking?.rules.isEmpty == false { parts.features.append(.masking) }
     if let limits = job.resources, limits.strict {
       if limits.memoryBytes > 0 { parts.limits.append(.memory) }
@@ -54,7 +67,7 @@ final class Requirements: Sendable, Hashable {
       if limits.cpuPermille > 0 { parts.limits.append(.cpu) }
       if limits.scratchBytes > 0 { parts.limits.append(.scratch) }
     }
-    if let rule = try? PlacementRule(job.placement) { parts.rules = [rule] }
+    if let rule = try? PlacementRule(other ?? job.placement) { parts.rules = [rule] }
     return parts == Parts() ? nil : Requirements(parts)
   }
 
@@ -76,11 +89,12 @@ final class Requirements: Sendable, Hashable {
     for selector in selectors where !selector.matches(session) { return .labels }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
+      if feature == .outputs, !version.follows(.wholeRuns) { continue }
       // Under earlier machine versions, the mark of a parameter is only an annotation.
       if feature != .parameters || version.follows(.parameters) { return .feature(feature) }
     }
-    if !parts.launcher.isEmpty, !features.hasBytes(of: LauncherName.feature(of: parts.launcher)) {
-      return .launcher(parts.launcher)
+    for name in parts.launchers where !features.hasBytes(of: LauncherName.feature(of: name)) {
+      return .launcher(name)
     }
     for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
       // A worker that declares no features decides for itself, as in earlier releases. The
@@ -90,13 +104,11 @@ final class Requirements: Sendable, Hashable {
       if !features.isEmpty || isRefused { return .feature(limit) }
     }
     let users = session.capabilities.users
-    let mayBecome = parts.user.isEmpty || users.hasBytes(of: parts.user) || users.hasBytes(of: "*")
-    return mayBecome ? nil : .user(parts.user)
+    return parts.users.first { !users.hasBytes(of: $0) && !users.hasBytes(of: "*") }.map(Gap.user)
   }
 
   static func == (left: Requirements, right: Requirements) -> Bool {
-    left === right
-      || left.parts == right.parts && left.parts.user.utf8.elementsEqual(right.parts.user.utf8)
+    left === right || left.parts == right.parts
   }
 
   func hash(into hasher: inout Hasher) { hasher.combine(parts) }

@@ -39,6 +39,7 @@ public struct Grant: Hashable, Sendable {
   /// The size limit of the attempt's log in bytes. Zero means the worker's own default.
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
+  var collectsOutputs = false
   /// The job's configuration, as JSON.
   public var config: Bytes
   /// The encoded `carillon.v1.Job`, or empty if the job has no settings for its process.

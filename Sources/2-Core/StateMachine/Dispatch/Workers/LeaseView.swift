@@ -73,6 +73,7 @@ extension Rendering {
       if let flow = creation.options.flow {
         (lease.parent, lease.step) = (text(flow.parent), flow.step)
         (lease.host, lease.item) = (flow.targetHost, flow.item)
+        if grant.collectsOutputs { lease.launch.orEmpty.collectOutputs = true }
         // Workers of release 0.3.0 know neither field, but they pass this environment on.
         for variable in lease.partVariables {
           lease.launch.orEmpty.environment.removeAll { $0.key == variable.key }

@@ -13,7 +13,11 @@ struct StopFailure: Hashable, Sendable {
 extension StateMachine {
   /// Always false before machine version 10, which added launchers.
   func usesLauncher(_ slot: Int32) -> Bool {
-    jobs[version: executions[slot].version].definition.policy.usesLauncher
+    let version = executions[slot].version
+    guard !jobs[version: version].definition.policy.usesLauncher else { return true }
+    guard jobs[version: version].definition.policy.hasStepLaunchers else { return false }
+    let step = jobs[version: version].definition.commandStep(of: executions[slot].options)
+    return step?.launcher.isEmpty == false
   }
 
   /// Returns how long the cluster keeps the attempt's lease after its session's time to live.

@@ -106,7 +106,10 @@ extension StateMachine {
     if let own = parameters(ofVersion: version) {
       grant.parameterSchemas = [own.source] + flowParameterSchemas(of: slot)
     }
-    if !flows.isEmpty { grant.results = resultPage(for: slot).map(Boxed.init) }
+    if !flows.isEmpty {
+      grant.results = resultPage(for: slot).map(Boxed.init)
+      addOutputs(for: slot, to: &grant)
+    }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact
     if settings.logLimit != StateMachine.defaultLogLimit { grant.logLimit = settings.logLimit }

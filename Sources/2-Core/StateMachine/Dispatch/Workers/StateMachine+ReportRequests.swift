@@ -27,7 +27,13 @@ extension StateMachine {
     report.token = lease.token
     report.result = message.result
     if version.follows(.successExitCodes) { report.exitCode = message.exitCode }
-    if let details = message.report { report.details = AttemptDetails(details) }
+    var outputs: StepOutputs?
+    if let details = message.report {
+      report.details = AttemptDetails(details)
+      if !details.outputs.isEmpty {
+        outputs = try self.outputs(details.outputs, of: lease, "complete.report.outputs")
+      }
+    }
     if !message.contentType.isEmpty {
       try Bounds.check(text: message.contentType, "complete.content_type", 255)
       report.contentType = message.contentType
@@ -42,6 +48,7 @@ extension StateMachine {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
     }
+    if let outputs { store(outputs, &output) }
     if output.wantsAnswers, result.state == .completed, result.created.isEmpty {
       return .success(StateMachine.plainCompletion)
     }
@@ -97,6 +104,8 @@ extension StateMachine {
     let session = try sessionID(command, request.session)
     report.result = try failureResult(of: message)
     let emitted = try failureEvents(of: message, lease, session)
+    let written = message.report?.outputs ?? []
+    let outputs = written.isEmpty ? nil : try outputs(written, of: lease, "fail.report.outputs")
     if case .hold(let asked) = message.next,
       let slot = self.lease(lease.execution, lease.token, session)
     {
@@ -107,6 +116,7 @@ extension StateMachine {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
     }
+    if let outputs { store(outputs, &output) }
     for (event, origin) in emitted { publish(event, origin, &output) }
     return answer(output) {
       FailExecutionResponse(state: Rendering.state(result.state), nextAttemptTime: result.next)

@@ -9,6 +9,8 @@ struct FlowDefinition: Sendable, Hashable {
   let wholeRunSteps: [FlowStep]
   /// The names of the cleanup steps that name no `needs`, and therefore wait for all other steps.
   let waitsForAll: [String]
+  /// The parsed conditions, by the names of their steps.
+  private(set) var conditions: [String: StepCondition] = [:]
   let hasCommands: Bool
   let target: Target?
   let policy: Execution.ChildPolicy
@@ -22,11 +24,20 @@ struct FlowDefinition: Sendable, Hashable {
     wholeRunSteps =
       waitsForAll.isEmpty ? steps : (try? FlowCheck.ordered(job.steps.withImpliedNeeds)) ?? []
     (hasCommands, target, policy) = (job.hasStepCommands, job.target, job.childPolicy)
+    for step in job.steps where !step.condition.isEmpty {
+      conditions[step.name] = try? StepCondition(parsing: step.condition)
+    }
   }
 }
 
 extension JobDefinition {
   var steps: [FlowStep] { policy.flow?.value.steps ?? [] }
+
+  /// Returns the step whose command an execution of this definition runs, if it runs one.
+  func commandStep(of options: ExecutionOptions) -> FlowStep? {
+    guard let flow = options.flow, flow.isCommandStep else { return nil }
+    return steps.first { $0.name == flow.step }
+  }
 }
 
 extension Target {

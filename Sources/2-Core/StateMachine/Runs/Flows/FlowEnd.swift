@@ -73,6 +73,9 @@ extension [FlowMember] {
 enum FlowReason {
   static let childFailed = "CHILD_FAILED"
   static let stopped = "STOPPED"
+  static let conditionNotMet = "CONDITION_NOT_MET"
+  /// Conditions have skipped all the steps that a step needs, or the step that has its list.
+  static let branchSkipped = "BRANCH_SKIPPED"
   static let noHosts = "NO_HOSTS"
   static let tooLarge = "FLOW_TOO_LARGE"
   static let hostAway = "HOST_AWAY"

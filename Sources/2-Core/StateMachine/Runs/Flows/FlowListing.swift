@@ -50,6 +50,7 @@ private struct FlowListing: Sendable {
       member.rule.when == .failure, member.rule.when == .always
     )
     node.allowFailure = member.rule.allowsFailure
+    if isShown { node.outputs = member.outputs }
     (node.wave, node.skipped) = (UInt32(clamping: member.wave), member.status == .skipped)
     node.away = member.awaySince != .epoch || member.reason == FlowReason.hostAway
     var execution = Execution(id: Rendering.text(member.execution), job: member.job)

@@ -10,6 +10,8 @@ struct StepRule: Sendable, Hashable {
   /// False for a cleanup step that waits for all other steps because it names none.
   var namesNeeds = true
   var forEach = ""
+  /// The ID of the step's `StepCondition`, or 0 if it has none.
+  var condition: UInt64 = 0
 
   var isCleanup: Bool { when != .success }
 }
@@ -19,6 +21,7 @@ extension StepRule {
     self.init(
       when: step.isCleanup ? step.when : .success, allowsFailure: step.allowFailure,
       isCommand: !step.runsJob, namesNeeds: namesNeeds, forEach: step.forEach)
+    condition = StepCondition.id(of: step.condition)
   }
 }
 
@@ -78,9 +81,14 @@ struct FlowMember: Sendable, Hashable {
   var ranOn = ""
   /// The workspace that the member has used, if any.
   var workspace = RecordID.none
+  /// The values that the step has written to `$CARILLON_OUTPUT`.
+  var outputs: [Label] = []
+  /// What the conditions of later steps have found in the step's result.
+  var matches: [StepCondition.Match] = []
 
   fileprivate var hasVersion11Fields: Bool {
-    !ranOn.isEmpty || workspace != .none
+    !ranOn.isEmpty || workspace != .none || rule.condition != 0 || !outputs.isEmpty
+      || !matches.isEmpty
   }
 
   fileprivate var isExtended: Bool {
@@ -88,6 +96,11 @@ struct FlowMember: Sendable, Hashable {
   }
 
   var isOver: Bool { status == .ended || status == .skipped }
+  /// Whether a condition has skipped the step, which is neither a failure nor an obstacle to a join.
+  var isBypassed: Bool {
+    status == .skipped
+      && (reason == FlowReason.conditionNotMet || reason == FlowReason.branchSkipped)
+  }
   var hasCompleted: Bool { status == .ended && state == .completed }
   var hasFailed: Bool { status == .ended && state != .completed }
   /// Whether the member has failed and was not allowed to.
@@ -95,6 +108,7 @@ struct FlowMember: Sendable, Hashable {
   var hasSucceeded: Bool { status == .ended && !isFailure }
   /// Whether a requeue keeps the member's outcome. A cancelled step has not had its chance to succeed.
   var isDone: Bool { hasSucceeded && state != .cancelled }
+  fileprivate var bytes: Int { input.count + outputs.textBytes }
   var label: String { kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name }
 
   /// The member as it is carried over into a requeued flow.
@@ -147,7 +161,7 @@ extension [FlowMember] {
   }
 
   var size: FlowSize {
-    reduce(FlowSize()) { $0 + FlowSize(members: 1, bytes: $1.input.count) + $1.inner.size }
+    reduce(FlowSize()) { $0 + FlowSize(members: 1, bytes: $1.bytes) + $1.inner.size }
   }
 }
 
@@ -204,6 +218,10 @@ extension RecordWriter {
     guard member.hasVersion11Fields else { return }
     text(member.ranOn)
     id(member.workspace)
+    number(rule.condition)
+    labels(member.outputs)
+    number(member.matches.count)
+    for value in member.matches.flatMap({ [$0.condition, $0.terms] }) { number(value) }
   }
 
   mutating func members(_ members: [FlowMember]) {
@@ -236,6 +254,8 @@ extension RecordReader {
     (member.isRejected, member.error) = (mask & 1 != 0, text())
     guard mask & 2 != 0 else { return member }
     (member.ranOn, member.workspace) = (text(), id())
+    (member.rule.condition, member.outputs) = (number(), Flow.Source.labels(from: &self))
+    member.matches = (0..<items()).map { _ in .init(condition: number(), terms: number()) }
     return member
   }
 

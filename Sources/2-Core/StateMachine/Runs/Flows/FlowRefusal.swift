@@ -24,6 +24,18 @@ public struct FlowRefusal: Hashable, Sendable {
     case listTooLong = 11
     /// `names` holds a step with `for_each` whose result another step fans out over.
     case listOfFanOut = 12
+    /// `names` holds the condition.
+    case badCondition = 30
+    /// `names` holds the unknown parameter, followed by the known ones.
+    case unknownParameter = 31
+    /// `names` holds the step that a condition names, and the step that has the condition.
+    case laterStep = 32
+    /// `names` holds a step with `for_each` that writes outputs, or that a condition names.
+    case valueOfFanOut = 33
+    case tooManyResults = 34
+    /// `names` holds the job of a step that has a setting of command steps.
+    case needsCommand = 35
+    case outputsTooLarge = 36
   }
 
   public let rule: Rule
@@ -48,6 +60,10 @@ public struct FlowRefusal: Hashable, Sendable {
 
   var status: (StatusCode, Reason) {
     switch rule {
+    case .badCondition: (.invalidArgument, .filterSyntax)
+    case .unknownParameter, .laterStep, .valueOfFanOut, .tooManyResults, .needsCommand,
+      .outputsTooLarge:
+      (.invalidArgument, .fieldInvalid)
     case .cycle: (.invalidArgument, .flowCycle)
     case .unknownStep, .tooDeep, .takesNoChildren, .notForChild, .badListPointer, .listOfFanOut,
       .notAList,

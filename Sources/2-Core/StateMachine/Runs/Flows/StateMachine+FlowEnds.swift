@@ -52,6 +52,9 @@ extension StateMachine {
     if version.follows(.fanOuts), source.kind == .steps, state == .completed {
       takeLists(from: result, ofStep: options.step, in: options.parent, &output)
     }
+    if source.kind == .steps {
+      takeMatches(from: result, ofStep: index, in: options.parent, &output)
+    }
     flows.wake(options.parent, at: time, &output)
   }
 
@@ -170,7 +173,7 @@ extension StateMachine {
       !options.isCommandStep,
       let outer = parentExecution(of: options.parent), let job = jobs.slot(of: flow.source.job)
     else { return false }
-    let skipped = members.filter { $0.status == .skipped }
+    let skipped = members.filter { $0.status == .skipped && !$0.isBypassed }
     var names = skipped.filter { $0.kind == .steps && !$0.rule.isCommand }.map(\.job)
     func addSteps(of version: Int32) {
       names += jobs[version: version].definition.steps.filter(\.runsJob).map(\.jobName)

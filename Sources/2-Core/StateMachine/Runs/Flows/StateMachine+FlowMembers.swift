@@ -142,9 +142,10 @@ extension StateMachine {
           requested = try? PlacementRule(elsewhere)
         }
       }
-      if step.timeout != nil || step.retries != nil {
+      if step.timeout != nil || step.retries != nil || step.retryDelay != nil {
         var attempts = new.options.attempts ?? AttemptOptions()
         if let timeout = step.timeout { attempts.timeouts.orEmpty.attempt = timeout }
+        if let delay = step.retryDelay { attempts.retry.orEmpty.delay = delay }
         if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
         new.options.attempts = attempts
       }

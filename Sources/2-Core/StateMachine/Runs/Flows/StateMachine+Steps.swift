@@ -62,7 +62,7 @@ extension StateMachine {
       switch verdict(on: index, flows[id]?.members ?? [], source, hasCleanup, remaining, isTimedOut)
       {
       case .wait: break
-      case .run: ready.append(index)
+      case .run: if !bypass(step: index, of: id, &output) { ready.append(index) }
       case .skip:
         flows.update(member: index, of: id, &output) { $0.status = .skipped }
         flows.wake(id, at: time, &output)
@@ -92,7 +92,10 @@ extension StateMachine {
     default:
       let isBlocked =
         before.contains(where: \.isRejected)
-        || needs.contains { $0.status == .skipped || source.policy != .ignore && $0.isFailure }
+        || needs.contains {
+          $0.status == .skipped && (!$0.isBypassed || $0.rule.when == .failure)
+            || source.policy != .ignore && $0.isFailure
+        }
       return isBlocked ? .skip : isDue ? .run : .wait
     }
   }

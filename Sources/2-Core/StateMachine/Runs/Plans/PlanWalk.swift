@@ -95,6 +95,7 @@ struct PlanWalk {
       (row.path, row.needs) = (step.name, member.rule.namesNeeds ? step.needs : [])
       (row.runsOnFailure, row.runsAlways) = (step.when == .failure, step.when == .always)
       (row.allowFailure, row.forEach) = (step.allowFailure, step.forEach)
+      row.condition = step.condition
       return (member, row)
     }
     return steps
@@ -131,7 +132,8 @@ struct PlanWalk {
     (row.job, row.jobVersion) = (definition.name, machine.jobs[version: live.version].number)
     (row.command, row.handler, row.user) = (facts.command, definition.handler, facts.user)
     if part.options.isCommandStep {
-      row.command = definition.steps.first { $0.name == part.options.step }?.command ?? ""
+      let step = definition.steps.first { $0.name == part.options.step } ?? FlowStep()
+      (row.command, row.user) = (step.command, step.user.isEmpty ? facts.user : step.user)
     }
     row.module = definition.module
     if definition.bundle != .zero { row.bundle = definition.bundle.description }
