@@ -90,7 +90,7 @@ struct StepCondition: Sendable, Hashable {
 extension PayloadTerm {
   /// Returns the key at an index of the path, or an empty string if there is no ASCII key.
   func key(at index: Int) -> String {
-    guard case .key(let key) = path.dropFirst(index).first, key.allSatisfy((1..<128).contains)
+    guard case .key(let key) = path.dropFirst(index).first, key.allSatisfy({ $0 > 0 && $0 < 128 })
     else { return "" }
     return String(decoding: key, as: UTF8.self)
   }
