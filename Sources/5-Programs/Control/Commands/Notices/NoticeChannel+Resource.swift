@@ -9,7 +9,7 @@ extension NoticeChannel: NamedResource {
     noun: "notification channel", details: "the recipients and subscriptions",
     deletion: "notifications to it wait until a channel with the same name is created",
     exampleName: "ops",
-    exampleFilter: "", exampleUpdates: ["--mail ana@example.org", "--all-jobs --on failed"])
+    exampleFilter: "", exampleUpdates: ["--mail ana@example.org", "--all-jobs"])
 
   var lines: [String] {
     ["\(name)   version \(version)   id \(id)"]
