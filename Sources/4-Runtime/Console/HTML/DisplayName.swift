@@ -19,6 +19,7 @@ enum DisplayName {
     "IN_FLIGHT_LIMIT": "In-flight limit", "WINDOW_FULL": "Too many unacknowledged events",
     // Why an execution ended
     "ATTEMPT_LOST": "Attempt lost and not retried", "CHILD_FAILED": "A step, host or child failed",
+    "CLEANUP_FAILED": "A cleanup step failed",
     "FINAL_EXIT_CODE": "Non-retryable exit code", "FLOW_ENDED": "Parent ended",
     "HOST_AWAY": "Host offline", "NOT_TO_BE_RETRIED": "Non-retryable error",
     "LIST_TOO_LONG": "List too long", "NOT_A_LIST": "Not a list",

@@ -73,11 +73,17 @@ struct JobState: Sendable {
     /// The job was deleted with its module. Waiting executions are cancelled in steps, and running
     /// ones are allowed to finish.
     case deletedWithModule = 5
+    /// These follow `cancelling` and `deletedWithModule` once only cleanup remains of the job.
+    case cleaningUp = 6
+    case cleaningUpWithModule = 7
+
+    var isCleaningUp: Bool { self == .cleaningUp || self == .cleaningUpWithModule }
+    var isWithModule: Bool { self == .deletedWithModule || self == .cleaningUpWithModule }
 
     /// Whether the job's executions may start.
     var allowsStarts: Bool {
       switch self {
-      case .none, .orphaning, .omitted: true
+      case .none, .orphaning, .omitted, .cleaningUp, .cleaningUpWithModule: true
       case .cancelling, .moduleDisabled, .deletedWithModule: false
       }
     }

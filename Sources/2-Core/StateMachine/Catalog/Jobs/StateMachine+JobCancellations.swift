@@ -27,7 +27,7 @@ extension StateMachine {
     var left: [RecordID] = []
     var index = executions.first(ofJob: job)
     while let slot = index, left.count < maximum {
-      if executions[slot].cancelling == nil, !isWaitingOnly || executions[slot].phase == .waiting {
+      if awaitsSweep(slot), !isWaitingOnly || executions[slot].phase == .waiting {
         left.append(executions[slot].id)
       }
       index = executions.next(after: slot)
@@ -35,9 +35,15 @@ extension StateMachine {
     return JobCancellation(job: jobs[job: job].id, left: left[...], isComplete: index == nil)
   }
 
+  /// Returns whether an execution of a deleted job has yet to be cancelled.
+  func awaitsSweep(_ slot: Int32) -> Bool {
+    executions[slot].cancelling == nil && !outlastsDeletion(slot)
+  }
+
   /// Schedules the cancellation of an execution that is new or has returned to its queue although
   /// its job is deleted.
   mutating func sweep(_ execution: Int32) {
+    if outlastsDeletion(execution) { return }
     let id = executions[execution].id
     let job = jobs[job: executions[execution].job].id
     let position = cancellationIndex(of: job)
@@ -94,8 +100,14 @@ extension StateMachine {
     var budget = StateMachine.sweptPerEntry
     while budget > 0, entry.room > 1_024, let id = jobCancellations.first?.left.first {
       jobCancellations[0].left.removeFirst()
-      if let slot = executions.slot(of: id), executions[slot].cancelling == nil {
-        cancel(slot, .jobDeleted, &output)
+      if let slot = executions.slot(of: id), awaitsSweep(slot) {
+        if jobs[job: executions[slot].job].deletion.isWithModule,
+          flows[id]?.source.isWholeRun == true
+        {
+          finish(slot, .cancelled, reason: FlowReason.moduleDeleted, &output)
+        } else {
+          cancel(slot, .jobDeleted, &output)
+        }
         budget -= 1
       }
       while !jobCancellations.isEmpty {
@@ -121,7 +133,7 @@ extension StateMachine {
       let index = cancellationIndex(of: job)
       guard index < jobCancellations.count, jobCancellations[index].job == job else { continue }
       while let id = jobCancellations[index].left.first {
-        if let slot = executions.slot(of: id), executions[slot].cancelling == nil { break }
+        if let slot = executions.slot(of: id), awaitsSweep(slot) { break }
         jobCancellations[index].left.removeFirst()
         refill(index)
       }

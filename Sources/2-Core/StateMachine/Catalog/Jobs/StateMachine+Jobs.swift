@@ -12,7 +12,7 @@ extension StateMachine {
     case .none: return slot
     case .moduleDisabled: throw .moduleDisabled(job: text, module: moduleName(of: slot))
     case .omitted where jobs[job: slot].live == 0: throw .notFound(.job, name: text)
-    case .omitted, .orphaning, .cancelling, .deletedWithModule:
+    case .omitted, .orphaning, .cancelling, .deletedWithModule, .cleaningUp, .cleaningUpWithModule:
       throw .jobDeleted(job: text, live: liveRuns(of: slot))
     }
   }
@@ -242,6 +242,7 @@ extension StateMachine {
     put(job: slot, &output)
     removeJobCancellation(of: jobs[job: slot].id)
     if !deletion.allowsRetries { insert(sweep(of: slot)) }
+    noteCleanup(ofJob: slot)
   }
 
   /// Deletes a job that has no live executions. Its ended executions stay until retention deletes

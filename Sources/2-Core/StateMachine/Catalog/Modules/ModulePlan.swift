@@ -142,7 +142,8 @@ extension StateMachine {
     switch job.deletion {
     case .none: change.change = isChanged ? "updated" : "unchanged"
     case .moduleDisabled: change.change = "enabled"
-    case .omitted, .orphaning, .cancelling, .deletedWithModule: break
+    case .omitted, .orphaning, .cancelling, .deletedWithModule, .cleaningUp, .cleaningUpWithModule:
+      break
     }
     if isChanged { change.changedFields = item.definition.differences(from: current, at: version) }
     change.keptFields = item.definition.differences(from: definition, at: version)

@@ -227,16 +227,17 @@ extension StateMachine {
         return .bufferFull
       }
       schedules[index].buffered.append(waiting)
-    case .cancelOther:
+    // The cleanup steps of an earlier run would undo the work of a run that started at once.
+    case .terminateOther where !schedules[index].live.contains(where: { owesCleanup($0) }):
+      endLive(index, .terminatedByOverlap, &output)
+      return start(index, waiting, &output)
+    case .cancelOther, .terminateOther:
       // The newest run replaces any buffered runs that were waiting for the other executions to
       // end.
       let older = schedules[index].buffered
       schedules[index].buffered = [waiting]
       for other in older { skip(index, other.dueTimes, .overlap, &output) }
       endLive(index, .requested, &output)
-    case .terminateOther:
-      endLive(index, .terminatedByOverlap, &output)
-      return start(index, waiting, &output)
     }
     return nil
   }

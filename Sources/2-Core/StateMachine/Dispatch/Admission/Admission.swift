@@ -46,7 +46,10 @@ enum Admission {
   ) -> WaitReason? {
     let current = table.jobs[Int(job)].current
     guard current >= 0 else { return .jobOutOfService }
-    if !table.versions[Int(current)].definition.isEnabled {
+    // Nobody can enable a deleted job, so its cleanup steps do not wait for that.
+    if !table.versions[Int(current)].definition.isEnabled,
+      !table.jobs[Int(job)].deletion.isCleaningUp
+    {
       // An imported job that was created disabled can still be run by hand, unless a user has also
       // disabled it explicitly.
       guard table.versions[Int(current)].definition.policy.isImported,

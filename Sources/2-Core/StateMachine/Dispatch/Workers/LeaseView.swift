@@ -74,6 +74,7 @@ extension Rendering {
         (lease.parent, lease.step) = (text(flow.parent), flow.step)
         (lease.host, lease.item) = (flow.targetHost, flow.item)
         if grant.collectsOutputs { lease.launch.orEmpty.collectOutputs = true }
+        if let outcome = grant.results?.value.outcome { lease.runOutcome = state(outcome) }
         // Workers of release 0.3.0 know neither field, but they pass this environment on.
         for variable in lease.partVariables {
           lease.launch.orEmpty.environment.removeAll { $0.key == variable.key }

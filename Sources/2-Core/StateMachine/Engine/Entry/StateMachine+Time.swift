@@ -128,10 +128,10 @@ extension StateMachine {
       guard executions.isDue(item) else { continue }
       let execution = executions[item.slot]
       if execution.phase == .waiting, version.follows(.startDeadlineEndsAtStart),
-        hasBegunFlow(execution.id),
-        hasBegunWork(execution.id)
+        hasBegunFlow(execution.id) && hasBegunWork(execution.id)
+          || isCleanupPart(execution.options.flow)
       {
-        // A parent has started in time if one of its children has.
+        // A parent has started in time if one of its children has, and a cleanup step never expires.
         changeWaiting(item.slot, &output) { $0.startBy = .epoch }
       } else if execution.phase == .waiting {
         finish(item.slot, .expired, &output)

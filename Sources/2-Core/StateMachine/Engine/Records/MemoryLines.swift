@@ -174,7 +174,7 @@ extension StateMachine {
     lines.append("wake \(soonestWakeUp.map { "\($0)" } ?? "never")")
     for sweep in jobCancellations {
       let left = sweep.left.filter {
-        executions.slot(of: $0).map { executions[$0].cancelling == nil } ?? false
+        executions.slot(of: $0).map(awaitsSweep) ?? false
       }
       // Compare only the first execution. For a very large job, a node that has just started may
       // have a longer list.

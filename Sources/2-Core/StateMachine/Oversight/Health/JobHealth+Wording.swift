@@ -21,7 +21,7 @@ extension JobHealth {
     let words = error.split(separator: " ").map(String.init)
     let parts = words.dropFirst().joined(separator: ", ")
     switch words.first {
-    case FlowReason.childFailed?, FlowReason.stopped?:
+    case FlowReason.childFailed?, FlowReason.stopped?, FlowReason.cleanupFailed?:
       return "the following did not complete: \(parts)"
     case FlowReason.noHosts?: return "too few hosts have a worker that can run the job"
     case "ABANDONED"?: return "an operator abandoned the attempt"
@@ -47,7 +47,12 @@ extension JobHealth {
         )
       }
       let end =
-        detail == "TIMEOUT" ? "timed out" : detail == "ATTEMPT_LOST" ? "lost its worker" : "failed"
+        switch detail {
+        case "TIMEOUT": "timed out"
+        case "ATTEMPT_LOST": "lost its worker"
+        case FlowReason.cleanupFailed: "did not complete its cleanup, and failed"
+        default: "failed"
+        }
       // A run without a host never had an attempt: it is a parent whose members could not run.
       let look =
         host.isEmpty
@@ -85,6 +90,14 @@ extension JobHealth {
         """
         Fix the cause; the worker keeps trying. Or make sure that the command has ended, and run \
         'clusterctl execution abandon \(execution)'.
+        """
+      )
+    case .noWorker where detail == JobProblem.cleanup:
+      return (
+        "The cleanup step '\(step)' is waiting for a worker\(onHost), so its run cannot end",
+        """
+        Start the worker. Or clean up by hand, and cancel the step with 'clusterctl execution cancel \
+        \(execution)'.
         """
       )
     case .noWorker:

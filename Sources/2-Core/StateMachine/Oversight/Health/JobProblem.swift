@@ -3,6 +3,9 @@ import Units
 
 /// One reason why a job is unhealthy, or will become unhealthy unless something changes.
 struct JobProblem: Sendable {
+  /// The `detail` of a cleanup step that has no worker.
+  static let cleanup = "CLEANUP"
+
   var reason: JobHealth.Reason
   /// When the failures, the run or the wait began.
   var since: Instant
@@ -38,7 +41,7 @@ struct JobProblem: Sendable {
   var rank: Int {
     switch reason {
     case .workerLost, .stopFailed: 0
-    case .noWorker: 1
+    case .noWorker: detail == Self.cleanup ? 0 : 1
     case .runningTooLong: 2
     case .waitingTooLong: 3
     case .hostLeftOut, .workSkipped: 6

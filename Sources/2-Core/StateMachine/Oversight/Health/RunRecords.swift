@@ -6,7 +6,7 @@ import Units
 struct LastFailure: Hashable, Sendable {
   private static let maxErrorBytes = 512
 
-  /// FAILED, TIMEOUT, EXPIRED, ATTEMPT_LOST or POISONED.
+  /// FAILED, TIMEOUT, EXPIRED, ATTEMPT_LOST, POISONED or CLEANUP_FAILED.
   var reason: String
   var error: String
   var exitCode: Int32

@@ -95,6 +95,14 @@ extension StateMachine {
         || watch.failedPart != nil
     else { return }
     var failure = ended.state.isFailure ? failure(of: execution, ended, watch.failedPart) : nil
+    if failure != nil, let flow = flows[execution.id] {
+      if flow.hasFailedCleanup {
+        failure?.reason = FlowReason.cleanupFailed
+      } else if flow.source.isWholeRun, failure?.reason == ExecutionState.expired.name {
+        // A part that expired has failed its run, which did start.
+        failure?.reason = ended.state.name
+      }
+    }
     // A job that is already failing by itself remains an incident of its own.
     let isOwnIncident = watch.failure != nil && watch.failure?.incident == nil
     failure?.incident = isOwnIncident ? nil : incident(of: execution)

@@ -45,7 +45,9 @@ extension StateMachine {
       let part = watch.failure?.part ?? .none
       let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
       let isHostAbsent = version.follows(.incidents) && watch.failure?.absentHost != nil
-      let isTolerated = max(statistics.history.failures, 1) < threshold
+      let isTolerated =
+        max(statistics.history.failures, 1) < threshold
+        && watch.failure?.reason != FlowReason.cleanupFailed
       found.append(
         JobProblem(
           reason: .lastRunFailed, since: since,
@@ -250,6 +252,12 @@ extension StateMachine {
     let limit = hasWorker ? policy.startWithin ?? StateMachine.usualWaitLimit : .zero
     (problem.reason, problem.limit) = hasWorker ? (.waitingTooLong, limit) : (.noWorker, nil)
     (problem.begins, problem.grace) = (problem.since + limit, policy.startLimit - limit)
+    if !hasWorker, let options = live.options.flow, isCleanupPart(options) {
+      (problem.detail, problem.grace) = (
+        JobProblem.cleanup, min(policy.startLimit, StateMachine.silenceGrace)
+      )
+      problem.host = options.staysOnHost ? options.targetHost : options.boundHost
+    }
     return problem
   }
 }

@@ -66,7 +66,7 @@ extension StateMachine {
       return DedupDecision(window: throttle)
     }
     // The holder has ended and only waits for its parts to stop, so it cannot stand in for the request.
-    if flows[newest]?.source.endedParent != nil {
+    if flows[newest]?.isEnding == true {
       return DedupDecision(disposition: .after, other: newest)
     }
     return DedupDecision(

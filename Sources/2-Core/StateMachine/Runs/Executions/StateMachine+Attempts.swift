@@ -240,7 +240,7 @@ extension StateMachine {
     }
     let used = Int(executions[slot].used)
     guard !isFinal, used < Int(rules.attempts),
-      jobs[job: executions[slot].job].deletion.allowsRetries
+      jobs[job: executions[slot].job].deletion.allowsRetries || outlastsDeletion(slot)
     else {
       finish(
         slot, attempt.outcome == .timeout ? .timeout : .failed,

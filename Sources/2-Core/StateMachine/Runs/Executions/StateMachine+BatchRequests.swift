@@ -103,7 +103,7 @@ extension StateMachine {
       tally.hasKeys = true
       guard let holder = dedup[dedupHash(job, item.dedupKey)] else { continue }
       // A flow that has ended and only waits for its parts to stop cannot stand in for the item.
-      guard flows[holder]?.source.endedParent == nil else {
+      guard flows[holder]?.isEnding != true else {
         tally.needsPlan = true
         continue
       }

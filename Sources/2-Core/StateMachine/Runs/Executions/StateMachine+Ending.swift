@@ -3,12 +3,13 @@ import Units
 
 extension StateMachine {
   /// Ends a live execution permanently: writes its record, publishes its event and releases
-  /// everything that it held.
+  /// everything that it held. A parent whose flow has yet to clean up stays live until it has.
   mutating func finish(
     _ slot: Int32, _ state: ExecutionState, reason: String = "",
     last: consuming AttemptRecord? = nil,
     result: Bytes = [], contentType: String = "", _ output: inout ApplyOutput
   ) {
+    if !flows.isEmpty, interceptEnd(slot, state, reason, last: last, &output) { return }
     entry.lastState = state
     let before = executions[slot]
     let job = jobs[job: before.job].id
@@ -129,6 +130,7 @@ extension StateMachine {
   /// Removes a deleted job once nothing uses it. If fixed runs still need it after its own executions
   /// have been cancelled, it stays for those runs.
   private mutating func settleDeletion(of job: Int32, _ output: inout ApplyOutput) {
+    noteCleanup(ofJob: job)
     if jobs[job: job].isRemovable {
       removeJob(job, &output)
     } else if jobs[job: job].deletion == .cancelling, jobs[job: job].live == 0 {

@@ -56,9 +56,10 @@ struct Flow: Sendable {
     // The remaining fields are set from machine version 11 on.
 
     var site = RunSite()
+    var stop: FlowStop?
 
     fileprivate var hasVersion11Fields: Bool {
-      site != RunSite()
+      site != RunSite() || stop != nil
     }
   }
 
@@ -138,6 +139,12 @@ extension Flow.Progress {
     if let obstacle { record.blob(obstacle.encoded()) }
     guard hasVersion11Fields else { return record.bytes }
     site.write(to: &record)
+    record.flag(stop != nil)
+    if let stop {
+      record.byte(stop.state.rawValue)
+      record.text(stop.reason)
+      record.byte(stop.outcome.rawValue)
+    }
     return record.bytes
   }
 
@@ -155,6 +162,9 @@ extension Flow.Progress {
     if record.flag() { obstacle = try? FailedPart(decoding: record.blob()) }
     if record.isAtEnd { return }
     site = RunSite(from: &record)
+    if record.flag() {
+      stop = FlowStop(state: record.value(), reason: record.text(), outcome: record.value())
+    }
   }
 }
 

@@ -51,7 +51,9 @@ extension [FlowMember] {
   /// they were usually cancelled as a consequence.
   fileprivate var causesOfFailure: [FlowMember] {
     let causes = filter {
-      $0.isFailure && ($0.state != .cancelled || $0.isRejected && $0.reason != FlowReason.flowEnded)
+      $0.hasFailedCleanup
+        || $0.isFailure
+          && ($0.state != .cancelled || $0.isRejected && $0.reason != FlowReason.flowEnded)
     }
     return causes.isEmpty ? filter(\.isFailure) : causes
   }
@@ -76,6 +78,9 @@ enum FlowReason {
   static let conditionNotMet = "CONDITION_NOT_MET"
   /// Conditions have skipped all the steps that a step needs, or the step that has its list.
   static let branchSkipped = "BRANCH_SKIPPED"
+  /// A run was cancelled, but one of its cleanup steps did not complete.
+  static let cleanupFailed = "CLEANUP_FAILED"
+  static let moduleDeleted = "MODULE_DELETED"
   static let noHosts = "NO_HOSTS"
   static let tooLarge = "FLOW_TOO_LARGE"
   static let hostAway = "HOST_AWAY"
@@ -88,6 +93,6 @@ enum FlowReason {
   static let listTooLong = "LIST_TOO_LONG"
 
   static func isCausedByPart(_ reason: String) -> Bool {
-    reason == childFailed || reason == stopped
+    reason == childFailed || reason == stopped || reason == cleanupFailed
   }
 }

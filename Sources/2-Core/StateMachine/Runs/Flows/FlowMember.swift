@@ -85,10 +85,14 @@ struct FlowMember: Sendable, Hashable {
   var outputs: [Label] = []
   /// What the conditions of later steps have found in the step's result.
   var matches: [StepCondition.Match] = []
+  /// Whether the ended member, or a part of it, had an attempt.
+  var hasStarted = false
+  /// Whether the member is or contains a cleanup step that failed and was not allowed to.
+  var hasFailedCleanup = false
 
   fileprivate var hasVersion11Fields: Bool {
     !ranOn.isEmpty || workspace != .none || rule.condition != 0 || !outputs.isEmpty
-      || !matches.isEmpty
+      || !matches.isEmpty || hasStarted || hasFailedCleanup
   }
 
   fileprivate var isExtended: Bool {
@@ -104,7 +108,7 @@ struct FlowMember: Sendable, Hashable {
   var hasCompleted: Bool { status == .ended && state == .completed }
   var hasFailed: Bool { status == .ended && state != .completed }
   /// Whether the member has failed and was not allowed to.
-  var isFailure: Bool { hasFailed && (!rule.allowsFailure || isRejected) }
+  var isFailure: Bool { hasFailed && (!rule.allowsFailure || isRejected || hasFailedCleanup) }
   var hasSucceeded: Bool { status == .ended && !isFailure }
   /// Whether a requeue keeps the member's outcome. A cancelled step has not had its chance to succeed.
   var isDone: Bool { hasSucceeded && state != .cancelled }
@@ -222,6 +226,7 @@ extension RecordWriter {
     labels(member.outputs)
     number(member.matches.count)
     for value in member.matches.flatMap({ [$0.condition, $0.terms] }) { number(value) }
+    for value in [member.hasStarted, member.hasFailedCleanup] { flag(value) }
   }
 
   mutating func members(_ members: [FlowMember]) {
@@ -256,6 +261,7 @@ extension RecordReader {
     (member.ranOn, member.workspace) = (text(), id())
     (member.rule.condition, member.outputs) = (number(), Flow.Source.labels(from: &self))
     member.matches = (0..<items()).map { _ in .init(condition: number(), terms: number()) }
+    (member.hasStarted, member.hasFailedCleanup) = (flag(), flag())
     return member
   }
 

@@ -33,6 +33,8 @@ struct FlowTable: Sendable {
   var results = ResultStores()
   var departed = DepartedHosts()
   var leftOut = LeftOutHosts()
+  /// The deleted jobs whose executions have changed in this entry. It is empty between entries.
+  var deletedJobs: Set<RecordID> = []
 
   @inline(__always) var isEmpty: Bool { all.isEmpty }
   var soonest: Instant? { agenda.soonest }

@@ -8,6 +8,9 @@ extension Rendering {
     execution.childrenOpen = UInt32(
       flow.members.count { !$0.isOver } + plan.count { !$0.hasCompleted })
     if flow.source.kind != .children { execution.startTime = time(flow.progress.began) }
+    if flow.progress.stop != nil {
+      (execution.cancelling, execution.cancelReason) = (true, flow.progress.cancelNote)
+    }
   }
 
   static func fill(_ execution: inout Execution, _ end: FlowEnd, _ ended: FinishedExecution) {
@@ -48,7 +51,7 @@ extension Rendering {
       return
         "the flow exceeds flow_width, flow_depth, \(FlowSize.max.members) members in all, or the "
         + "memory for flows"
-    case FlowReason.childFailed, FlowReason.stopped:
+    case FlowReason.childFailed, FlowReason.stopped, FlowReason.cleanupFailed:
       let names = list(end.failed + end.away.map { "\($0) (away)" }, of: end.failures)
       // A step without an execution has no other place for its error.
       let cause = end.failedPart.flatMap { $0.execution.isEmpty ? "; \(stopped($0))" : nil }

@@ -11,6 +11,8 @@ struct ResultPage: Sendable, Hashable {
   /// The store key for each item. If a member has no result body, there is no record under its key.
   private(set) var keys: [Bytes] = []
   private(set) var nextToken = ""
+  /// For a cleanup step and its parts, the outcome of the step's flow.
+  fileprivate(set) var outcome: ExecutionState?
   private let store: RecordID
   private let first: Int
   private let isLease: Bool
@@ -85,6 +87,7 @@ struct ResultPage: Sendable, Hashable {
       var item = item
       (item.result, item.contentType) = (body.result, body.contentType)
       item.resultBytes = UInt64(body.result.count)
+      item.exitCode = body.exitCode
       if !body.error.isEmpty { item.error = body.error }
       return item
     }
@@ -102,10 +105,19 @@ extension StateMachine {
     else { return nil }
     var page = ResultPage(store: store, first: first)
     var options = executions[slot].options.flow
+    if let cleaned = flow(cleanedUpBy: options), cleaned.source.isWholeRun {
+      page.outcome = cleaned.outcome
+    }
     while let index = options?.memberIndex, let flow = flows[options?.parent ?? .none],
       flow.source.kind != .children
     {
       for need in flow.members[index].needs { page.add(flow.members[need]) }
+      if flow.source.isWholeRun, flow.members[index].rule.isCleanup {
+        for earlier in flow.members.ancestors(of: index)
+        where flow.members[earlier].hasFailed && !flow.members[index].needs.contains(earlier) {
+          page.add(flow.members[earlier])
+        }
+      }
       options = flow.members[index].needs.isEmpty ? flow.source.options : nil
     }
     if let flow = flows[id] {
@@ -113,7 +125,7 @@ extension StateMachine {
         page.add(member)
       }
     }
-    return page.keys.isEmpty && page.nextToken.isEmpty ? nil : page
+    return page.keys.isEmpty && page.nextToken.isEmpty && page.outcome == nil ? nil : page
   }
 
   func listChildResults(_ request: ListChildResultsRequest, _ principal: String?) throws(Failure)

@@ -133,7 +133,8 @@ extension StateMachine {
 
   /// Returns the version of a job that a part of the flow `id` runs: the pinned version if the run is
   /// fixed, and otherwise the newest. Returns nil if the job is unavailable.
-  func version(ofPart name: String, in id: RecordID) -> Int32? {
+  /// - Parameter isCleanup: whether the part is a cleanup step, which outlasts its module.
+  func version(ofPart name: String, in id: RecordID, isCleanup: Bool = false) -> Int32? {
     var holder = flows[id]?.source
     while let source = holder, source.usesOuterPins {
       holder = flows[source.options.parent]?.source
@@ -141,7 +142,9 @@ extension StateMachine {
     guard let pins = holder?.pins, !pins.isEmpty, !mutations.contains(.usesNewestDefinitions) else {
       return newestVersion(ofPart: name)
     }
-    guard let job = jobs.slot(nameOrID: name), jobs[job: job].deletion != .deletedWithModule else {
+    guard let job = jobs.slot(nameOrID: name),
+      !jobs[job: job].deletion.isWithModule || isCleanup || isCleanupPart(flows[id]?.source.options)
+    else {
       return nil
     }
     let jobID = jobs[job: job].id

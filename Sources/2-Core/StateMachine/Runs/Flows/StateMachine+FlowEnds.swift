@@ -34,7 +34,8 @@ extension StateMachine {
     else { return }
     let copy = ChildResult(
       error: state == .completed ? "" : ended.last.error, result: result,
-      contentType: ended.resultType
+      contentType: ended.resultType,
+      exitCode: source.isWholeRun && state != .completed ? ended.last.exitCode : 0
     ).encoded()
     // A top-level fleet run needs no copies of its results, because nothing runs after its hosts.
     let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
@@ -48,9 +49,12 @@ extension StateMachine {
       ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
       ($0.result, $0.resultBytes, $0.awaySince) = (number, copy.count, .epoch)
       if keepsError { ($0.isRejected, $0.error) = (isRejected, error.prefix(bytes: 200)) }
+      if source.isWholeRun {
+        ($0.hasStarted, $0.hasFailedCleanup) = (live.attempt > 0, $0.rule.isCleanup && $0.isFailure)
+      }
     }
-    if version.follows(.fanOuts), source.kind == .steps, state == .completed {
-      takeLists(from: result, ofStep: options.step, in: options.parent, &output)
+    if version.follows(.fanOuts), source.kind == .steps, state == .completed || source.isWholeRun {
+      takeLists(from: result, ofStep: options.step, state, in: options.parent, &output)
     }
     if source.kind == .steps {
       takeMatches(from: result, ofStep: index, in: options.parent, &output)
@@ -153,9 +157,13 @@ extension StateMachine {
     }
     let options = flow.source.options
     if let index = options.memberIndex {
+      let isWholeRun = flows[options.parent]?.source.isWholeRun == true
       flows.update(member: index, of: options.parent, &output) {
         ($0.status, $0.inner) = (.ended, members)
         if $0.state != .completed, lacksApproval { $0.isRejected = true }
+        $0.hasStarted = $0.hasStarted || members.contains(where: \.hasStarted)
+        $0.hasFailedCleanup =
+          flow.hasFailedCleanup || isWholeRun && $0.rule.isCleanup && $0.isFailure
       }
       flows.wake(options.parent, at: time, &output)
     } else if flow.progress.isDeleted

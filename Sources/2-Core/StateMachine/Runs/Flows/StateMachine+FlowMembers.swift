@@ -129,7 +129,10 @@ extension StateMachine {
         new.payload = own.payload(ofStep: member.input, inRun: source.payload)
       }
       if !member.rule.isCommand {
-        guard let version = version(ofPart: member.job, in: parent.id) else { return nil }
+        let isCleanup = source.isWholeRun && member.rule.isCleanup
+        guard let version = version(ofPart: member.job, in: parent.id, isCleanup: isCleanup) else {
+          return nil
+        }
         (new.job, new.version, new.queue) = (jobs[version: version].job, version, nil)
         (new.options, fixed) = (ExecutionOptions(), jobs[version: version].placement)
       }
@@ -144,8 +147,13 @@ extension StateMachine {
       }
       if step.timeout != nil || step.retries != nil || step.retryDelay != nil {
         var attempts = new.options.attempts ?? AttemptOptions()
-        if let timeout = step.timeout { attempts.timeouts.orEmpty.attempt = timeout }
         if let delay = step.retryDelay { attempts.retry.orEmpty.delay = delay }
+        // The timeout of a step that runs a flow limits that flow as a whole. See `stepDeadline`.
+        let isFlow =
+          step.runsJob && new.version.map { jobs[version: $0].definition.steps.isEmpty } == false
+        if let timeout = step.timeout, !(isFlow && source.isWholeRun) {
+          attempts.timeouts.orEmpty.attempt = timeout
+        }
         if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
         new.options.attempts = attempts
       }

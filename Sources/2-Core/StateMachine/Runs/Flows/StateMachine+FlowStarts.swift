@@ -99,7 +99,9 @@ extension StateMachine {
   func pausedParent(of id: RecordID) -> Int32? {
     guard version.follows(.pausesStopFlows) else { return nil }
     var id = id
-    while let source = flows[id]?.source, let slot = executions.slot(of: id) {
+    while let source = flows[id]?.source, let slot = executions.slot(of: id),
+      flows[id]?.progress.stop == nil
+    {
       if source.kind != .children, pausesFlows(executions[slot].job) { return slot }
       id = source.options.parent
     }

@@ -15,12 +15,14 @@ extension StateMachine {
   mutating func advanceFlows(_ output: inout ApplyOutput) {
     if !flows.isEmpty {
       var budget = StateMachine.flowWorkPerEntry
+      admitCleanupOfDeletedJobs(&output)
       while let id = flows.firstDue(at: time), mayWork(budget) {
         flows.update(id, &output) { $0.wake = .distantFuture }
         advance(flow: id, &budget, &output)
         if !mayWork(budget) { flows.wake(id, at: time, &output) }
         budget -= 1 + (flows[id]?.members.count ?? 0) / 100
       }
+      admitCleanupOfDeletedJobs(&output)
       beginQueuedFlows(&output)
       if !flows.paused.isEmpty { resumePausedFlows(&output) }
     }
@@ -53,7 +55,15 @@ extension StateMachine {
     guard isRunning else { return }
     noteChange(below: id, &output)
     let failures = flows[id]?.members.count(where: \.isFailure) ?? 0
-    if failures > 0, source.policy == .failParent {
+    let isStopped = flows[id]?.progress.stop != nil
+    if !isStopped, let deadline = stepDeadline(of: id, source) {
+      guard time < deadline else {
+        return finish(slot, .timeout, reason: StateMachine.totalTimeoutReason, &output)
+      }
+      flows.wake(id, at: deadline, &output)
+    }
+    if isStopped || failures > 0 && source.policy == .failParent {
+      // For a stopped flow, `finish` uses the state of the stop instead.
       if windDown(id, &budget, &output), executions[slot].phase == .waiting {
         finish(slot, .failed, reason: FlowReason.childFailed, &output)
       }
@@ -79,7 +89,7 @@ extension StateMachine {
     // A handler that is still running has not seen the results. The end of its attempt wakes the
     // flow again.
     guard executions[slot].phase == .waiting else { return }
-    if source.kind == .children {
+    if source.kind == .children, flows[executions[slot].id]?.hasFailedCleanup != true {
       flows.update(executions[slot].id, &output) { $0.stage = .released }
       unblock(slot, from: .children, &output)
     } else if flows[executions[slot].id].map(hasFailed) == true {
@@ -92,7 +102,7 @@ extension StateMachine {
   /// Returns whether a flow whose members have all ended fails.
   private func hasFailed(_ flow: Flow) -> Bool {
     guard flow.members.contains(where: \.isFailure) else { return false }
-    guard flow.source.policy == .ignore else { return true }
+    guard flow.source.policy == .ignore, !flow.hasFailedCleanup else { return true }
     // No policy can ignore a missing approval, or a run that has succeeded on no host at all.
     return flow.members.contains(where: \.isRejected)
       || version.follows(.fleetRunsNeedOneSuccess) && flow.source.kind == .hosts
@@ -190,7 +200,13 @@ extension StateMachine {
       }
       if flows[id]?.members[index].status == .open {
         needsRoom = true
+        if let slot = (flows[id]?.members[index].execution).flatMap({ executions.slot(of: $0) }) {
+          noteCleanup(ofJob: executions[slot].job)
+        }
       } else {
+        if member.rule.isCleanup, flows[id]?.source.isWholeRun == true {
+          flows.update(member: index, of: id, &output) { $0.hasFailedCleanup = $0.isFailure }
+        }
         flows.wake(id, at: time, &output)
         if flows[id]?.source.policy == .failParent { return }
       }
@@ -203,15 +219,22 @@ extension StateMachine {
     -> Bool
   {
     let cleanup = flows[id].map { remainingCleanup(of: $0, after: $0.progress.parentState) } ?? []
+    let stop = flows[id]?.progress.stop
+    let spared = stop != nil && mutations.contains(.cancelsCleanup) ? [] : cleanup
+    let letsStepsFinish = stop?.letsStepsFinish == true
     let open = memberIndexes(in: id) {
-      ($0.status == .open || $0.status == .held) && !cleanup.contains($0.rule.when)
+      ($0.status == .open || $0.status == .held) && !spared.contains($0.rule.when)
     }
     let (note, grace) = (flows[id]?.progress.cancelNote ?? "", flows[id]?.progress.cancelGrace)
     for index in open where mayWork(budget) {
       guard let child = flows[id]?.members[index].execution, let slot = executions.slot(of: child)
       else { continue }
       let live = executions[slot]
-      if live.phase == .waiting {
+      if let own = flows[child]?.progress.stop, letsStepsFinish || !own.letsStepsFinish { continue }
+      if letsStepsFinish {
+        guard live.phase == .waiting else { continue }
+        finish(slot, .cancelled, reason: FlowReason.moduleDeleted, &output)
+      } else if live.phase == .waiting {
         if !note.isEmpty { executions[slot].cancelNote = note }
         passCancellation(to: child, note: note, grace: grace, &output)
         finish(slot, .cancelled, reason: FlowReason.flowEnded, &output)
@@ -238,6 +261,9 @@ extension StateMachine {
     to id: RecordID, note: String, grace: TimeSpan?, _ output: inout ApplyOutput
   ) {
     guard version.follows(.cancellationReachesParts), !flows.isEmpty else { return }
-    flows.update(id, &output) { ($0.cancelNote, $0.cancelGrace) = (note, grace) }
+    flows.update(id, &output) {
+      if $0.stop == nil || $0.cancelNote.isEmpty { $0.cancelNote = note }
+      $0.cancelGrace = grace
+    }
   }
 }

@@ -46,10 +46,11 @@ extension StateMachine {
     if let run = run(ofPart: executions[slot]) {
       if let parent = executions.slot(of: run) {
         if stopsRunning || !hasRunningPart(run) { target = parent }
-      } else if isCleanup(executions[slot].options.flow) {
+      } else if flow(cleanedUpBy: executions[slot].options.flow) != nil {
         return false
       }
     }
+    if isCleanupPart(executions[target].options.flow) { return false }
     cancel(target, because: spec.reason, grace: spec.grace, &output)
     return true
   }
@@ -102,13 +103,5 @@ extension StateMachine {
     if let slot = executions.slot(of: id), executions[slot].phase == .running { return true }
     return flows[id]?.members.contains { $0.status == .open && hasRunningPart($0.execution) }
       ?? false
-  }
-
-  /// Returns whether an execution is a cleanup step or a part of one.
-  private func isCleanup(_ options: FlowOptions?) -> Bool {
-    guard let options, let index = options.memberIndex, let flow = flows[options.parent] else {
-      return false
-    }
-    return flow.members[index].rule.isCleanup || isCleanup(flow.source.options)
   }
 }

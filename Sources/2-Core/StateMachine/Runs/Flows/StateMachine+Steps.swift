@@ -16,14 +16,17 @@ extension StateMachine {
     }
   }
 
-  /// Passes the result of a completed step to the steps that fan out over it.
+  /// Passes the result of a step to the steps that fan out over it. If the step did not complete, only
+  /// cleanup steps receive the list, so that they can remove what it has created.
   mutating func takeLists(
-    from result: Bytes, ofStep name: String, in id: RecordID, _ output: inout ApplyOutput
+    from result: Bytes, ofStep name: String, _ state: ExecutionState, in id: RecordID,
+    _ output: inout ApplyOutput
   ) {
     guard let top = flows[id]?.source.top else { return }
     for index in memberIndexes(in: id, where: { $0.status == .planned && !$0.rule.forEach.isEmpty })
     {
       guard var member = flows[id]?.members[index], !member.hasList,
+        state == .completed || member.rule.isCleanup,
         case .result(name, let path) = FlowStep(forEach: member.rule.forEach).listSource
       else { continue }
       setList(of: &member, at: path, in: result)
@@ -54,12 +57,14 @@ extension StateMachine {
     if let parallel = source.options.fanOut, parallel > 0 {
       limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
     }
-    let isTimedOut =
-      remaining != nil && flows[id].map { hasTimedOut($0, $0.progress.parentState) } == true
+    var outcome = hasCleanup && source.isWholeRun ? flows[id]?.outcome : nil
+    if remaining != nil, flows[id].map({ hasTimedOut($0, $0.progress.parentState) }) == true {
+      outcome = .timeout
+    }
     var ready: [Int] = []
     for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
       guard ready.count < limit else { break }
-      switch verdict(on: index, flows[id]?.members ?? [], source, hasCleanup, remaining, isTimedOut)
+      switch verdict(on: index, flows[id]?.members ?? [], source, hasCleanup, remaining, outcome)
       {
       case .wait: break
       case .run: if !bypass(step: index, of: id, &output) { ready.append(index) }
@@ -73,7 +78,7 @@ extension StateMachine {
 
   private func verdict(
     on index: Int, _ members: [FlowMember], _ source: Flow.Source, _ hasCleanup: Bool,
-    _ remaining: [FlowStep.When]?, _ isTimedOut: Bool
+    _ remaining: [FlowStep.When]?, _ outcome: ExecutionState?
   ) -> Verdict {
     let (rule, needs) = (members[index].rule, members[index].needs.map { members[$0] })
     let isDue = needs.allSatisfy(\.isOver)
@@ -82,14 +87,27 @@ extension StateMachine {
     if hasCleanup, !isDue { return .wait }
     if let remaining, !remaining.contains(rule.when) { return .skip }
     let before = hasCleanup ? members.ancestors(of: index).map { members[$0] } : needs
+    if source.isWholeRun, hasCleanup {
+      // A requeue can keep a step between two steps that run again.
+      if !before.allSatisfy(\.isOver) { return .wait }
+      if rule.isCleanup, hasNothingToClean(members[index], after: before, outcome) { return .skip }
+    }
     switch rule.when {
     case .always: return .run
     case .failure:
+      let failed = before.filter(\.isFailure) + needs.filter { rule.namesNeeds && $0.hasFailed }
       let hasFailed =
-        before.contains(where: \.isFailure) || rule.namesNeeds && needs.contains(where: \.hasFailed)
-        || isTimedOut && before.contains { !$0.isDone && !$0.rule.isCleanup }
+        failed.contains { outcome != .cancelled || $0.state != .cancelled }
+        || outcome == .timeout && before.contains { !$0.isDone && !$0.rule.isCleanup }
       return hasFailed ? .run : .skip
     default:
+      // The success of these steps says nothing about the steps before them.
+      for need in members[index].needs
+      where source.isWholeRun && source.policy != .ignore
+        && (members[need].rule.when == .always || members[need].isKept)
+      {
+        if members.ancestors(of: need).contains(where: { members[$0].isFailure }) { return .skip }
+      }
       let isBlocked =
         before.contains(where: \.isRejected)
         || needs.contains {
@@ -100,11 +118,24 @@ extension StateMachine {
     }
   }
 
+  /// Returns whether the run was cancelled before any of the steps `before` a cleanup step had started,
+  /// or the step that lists the cleanup step's items never started.
+  private func hasNothingToClean(
+    _ step: FlowMember, after before: [FlowMember], _ outcome: ExecutionState?
+  ) -> Bool {
+    let started = before.filter { $0.hasStarted || $0.isKept }
+    if case .result(let name, _) = FlowStep(forEach: step.rule.forEach).listSource {
+      return !started.contains { $0.name == name }
+    }
+    return outcome == .cancelled && started.isEmpty
+  }
+
   /// Returns the kinds of cleanup step that still run in a flow that is ending.
   /// - Parameter state: the state of the parent, which is `blocked` while it is live.
   func remainingCleanup(of flow: Flow, after state: ExecutionState) -> [FlowStep.When] {
     guard flow.source.kind == .steps, flow.members.hasCleanup,
-      let job = jobs.slot(of: flow.source.job), jobs[job: job].deletion != .deletedWithModule
+      let job = jobs.slot(of: flow.source.job),
+      flow.source.isWholeRun || !jobs[job: job].deletion.isWithModule
     else { return [] }
     if state == .blocked { return [.failure, .always] }
     guard flow.members.contains(where: { $0.execution != .none && !$0.isKept }) else { return [] }

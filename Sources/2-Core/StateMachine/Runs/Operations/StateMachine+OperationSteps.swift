@@ -71,6 +71,8 @@ extension StateMachine {
       if let slot,
         executions[slot].briefState & step.liveStates == 0
           || isPurge && isSparedByPurge(slot, known: &begun)
+          || operation.spec.kind == .cancel && !step.cancelsRuns
+            && isCleanupPart(executions[slot].options.flow)
       {
         operation.skipped += 1
       } else if let slot, version.follows(.operationsCoverWholeRuns), step.cancelsRuns,

@@ -8,7 +8,7 @@ enum CleanupReport {
       let nodes = try? await FlowFollower(cluster: cluster, id: run.id).read()
     else { return }
     let open = nodes.dropFirst().filter {
-      $0.runsAlways && !$0.parent.isEmpty
+      ($0.runsAlways || $0.runsOnFailure && $0.phase != .planned) && !$0.parent.isEmpty
         && [.running, .waiting, .paused, .planned].contains($0.phase)
     }
     guard !open.isEmpty else { return }

@@ -86,7 +86,10 @@ struct ExecutionCancel: ClusterCommand {
     }
     Printer(format: cluster.output).object(state, name: state.id) {
       state.cancelling
-        ? ["execution \(state.id) is being cancelled by \(state.worker)"]
+        ? [
+          "execution \(state.id) is being cancelled"
+            + (state.worker.isEmpty ? "" : " by \(state.worker)")
+        ]
         : ["execution \(state.id) \(state.state.protoName ?? "")"]
     }
     await CleanupReport.print(for: state, on: cluster)

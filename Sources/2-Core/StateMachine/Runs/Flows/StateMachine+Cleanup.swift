@@ -1,0 +1,120 @@
+import Messages
+import Units
+
+/// Keeps a run alive until its cleanup steps have ended, and protects those steps (decision 0068).
+extension StateMachine {
+  /// Postpones the end of a parent whose flow has yet to clean up, or corrects its final state. Every
+  /// end passes through `finish`, which calls this method first.
+  /// - Returns: true if `finish` has nothing left to do.
+  mutating func interceptEnd(
+    _ slot: Int32, _ state: ExecutionState, _ reason: String, last: AttemptRecord?,
+    _ output: inout ApplyOutput
+  ) -> Bool {
+    let id = executions[slot].id
+    guard let flow = flows[id] else { return false }
+    // If the handler of a parent fails, that parent becomes a dead letter whatever its children do.
+    let isRunning = executions[slot].phase == .running
+    if isRunning, state != .cancelled { return false }
+    var stop = flow.progress.stop ?? FlowStop(state: state, reason: reason, outcome: .cancelled)
+    let waitsForParts = flow.progress.stop != nil || stop.letsStepsFinish
+    if owesCleanup(id) || waitsForParts && flow.members.contains(where: { $0.status == .open }) {
+      if flow.progress.stop == nil {
+        let above = flows[flow.source.options.parent]?.progress.stop
+        if state != .cancelled || flow.outcome == .failed { stop.outcome = .failed }
+        if state == .timeout || above?.outcome == .timeout { stop.outcome = .timeout }
+      } else if stop.letsStepsFinish {
+        stop.reason = reason
+      }
+      flows.update(id, &output) { [time] in ($0.stop, $0.wake) = (stop, min($0.wake, time)) }
+      // The flow keeps the note until the parent ends.
+      executions[slot].cancelNote = nil
+      if isRunning {
+        if let last { output.insert(Keys.attempt(id, last.number), last.encoded()) }
+        returnToQueue(slot, notBefore: time, &output)
+      }
+      noteJobCancellation(of: flow.source.job)
+      noteCleanup(ofJob: executions[slot].job)
+      output.leaderEffects.append(.changed(execution: id))
+      return true
+    }
+    if flow.progress.stop != nil { executions[slot].cancelNote = flow.progress.cancelNote }
+    if flow.hasFailedCleanup, stop.state != .failed, stop.state != .timeout {
+      (stop.state, stop.reason) = (.failed, FlowReason.cleanupFailed)
+    }
+    guard stop.state != state || stop.reason != reason else { return false }
+    finish(slot, stop.state, reason: stop.reason, last: last, &output)
+    return true
+  }
+
+  /// Returns whether a cleanup step at any depth has yet to end, or to pass its failure up to this flow.
+  func owesCleanup(_ id: RecordID) -> Bool {
+    guard let flow = flows[id] else { return false }
+    return flow.members.contains { member in
+      if member.rule.isCleanup, flow.source.isWholeRun { return !member.isOver }
+      return member.status == .open
+        && (flows[member.execution]?.hasFailedCleanup == true || owesCleanup(member.execution))
+    }
+  }
+
+  /// Returns the flow of the nearest cleanup step that an execution is, or is a part of.
+  func flow(cleanedUpBy options: FlowOptions?) -> Flow? {
+    guard let options, let index = options.memberIndex, let above = flows[options.parent] else {
+      return nil
+    }
+    return above.members[index].rule.isCleanup ? above : flow(cleanedUpBy: above.source.options)
+  }
+
+  /// Returns whether an execution is a cleanup step of a whole run, or a part of one. Only its own
+  /// timeout, or a request that names it, ends such an execution early.
+  func isCleanupPart(_ options: FlowOptions?) -> Bool {
+    flow(cleanedUpBy: options)?.source.isWholeRun == true
+  }
+
+  /// Returns when a flow reaches the `timeout` of the step that runs it.
+  func stepDeadline(of id: RecordID, _ source: Flow.Source) -> Instant? {
+    let options = source.options
+    guard source.isWholeRun, source.hasSteps, !options.step.isEmpty,
+      let outer = options.itemNumber > 0
+        ? flows[options.parent]?.source.options.parent : options.parent,
+      let parent = parentExecution(of: outer), let began = flows[id]?.progress.began
+    else { return nil }
+    let step = jobs[version: parent.version].definition.steps.first { $0.name == options.step }
+    return step?.timeout.flatMap { $0 > .zero ? began + $0 : nil }
+  }
+
+  // MARK: Deleted jobs
+
+  /// Returns whether an execution outlasts the deletion of its job, because it cleans up or waits for
+  /// cleanup steps.
+  func outlastsDeletion(_ slot: Int32) -> Bool {
+    guard !flows.isEmpty else { return false }
+    return flows[executions[slot].id]?.progress.stop != nil
+      || isCleanupPart(executions[slot].options.flow)
+  }
+
+  /// Makes this entry check whether only cleanup remains of a job, if that job is deleted.
+  mutating func noteCleanup(ofJob job: Int32) {
+    if !flows.isEmpty, !jobs[job: job].deletion.allowsRetries {
+      flows.deletedJobs.insert(jobs[job: job].id)
+    }
+  }
+
+  /// Lets deleted jobs start executions again once only cleanup remains of them. Starts are allowed
+  /// for a job as a whole, so the cleanup has to wait until the job's other executions have ended.
+  mutating func admitCleanupOfDeletedJobs(_ output: inout ApplyOutput) {
+    guard !flows.deletedJobs.isEmpty else { return }
+    for id in flows.deletedJobs.sorted() {
+      guard let job = jobs.slot(of: id), !jobs[job: job].deletion.allowsRetries else { continue }
+      var (next, count) = (executions.first(ofJob: job), 0)
+      while let slot = next, outlastsDeletion(slot) {
+        (next, count) = (executions.next(after: slot), count + 1)
+      }
+      guard next == nil, count > 0, count == jobs[job: job].live else { continue }
+      let isWithModule = jobs[job: job].deletion.isWithModule
+      jobs[job: job].deletion = isWithModule ? .cleaningUpWithModule : .cleaningUp
+      put(job: job, &output)
+      removeJobCancellation(of: id)
+    }
+    flows.deletedJobs = []
+  }
+}
