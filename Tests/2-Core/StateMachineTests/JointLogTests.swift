@@ -196,9 +196,9 @@ struct JointLogTests {
     node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))
     write(["stopping"], grant)
     node.fail(grant, .cancelled)
-    #expect(try follow(id, from: .start).isOpen && node.finished(id)?.state == .cancelled)
+    #expect(try follow(id, from: .start).isOpen)
     try round("restored")
-    #expect(try !follow(id, from: .start).isOpen)
+    #expect(try !follow(id, from: .start).isOpen && node.finished(id)?.state == .cancelled)
     try check(id, ["a:stopping", "b:restored"])
   }
 

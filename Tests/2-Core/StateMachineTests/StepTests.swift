@@ -26,13 +26,18 @@ import Units
   @Test mutating func conditionsDecideWhichStepsRun() throws {
     let table: [(String, String, String, Execution.State)] = [
       ("a; b:a; undo failure; end always", "", "a | b | end", .completed),
-      ("a; b:a; undo failure; end always", "a", "a | end undo", .failed),
+      ("a; b:a; undo failure; end always", "a", "a | undo | end", .failed),
       ("a; end always", "end", "a | end", .failed),
       ("a optional; b:a; undo failure", "a", "a | b", .completed),
       ("a optional; repair:a failure", "a", "a | repair", .completed),
       ("a; b:a; undo:b failure", "a", "a | undo", .failed),
       ("a; undo:a failure; tell:undo", "", "a", .completed),
-      ("a; end always; tell:end; last always", "", "a | end last | tell", .completed),
+      ("a; end always; tell:end; last always", "", "a | end | tell | last", .completed),
+      (
+        "a; end:a always; b:end; last always; page failure", "b", "a | end | b | page | last",
+        .failed
+      ),
+      ("a; one always; b:one; two always; c:two", "", "a | one | b | two | c", .completed),
       ("a; end:a always; b:end", "a", "a | end", .failed),
     ]
     for (index, (steps, failing, rounds, state)) in table.enumerated() {

@@ -182,6 +182,7 @@ extension JobNotice {
     switch reason {
     case "TIMEOUT": return "the run hit a time limit\(reported)"
     case "ATTEMPT_LOST": return "the attempt was interrupted and will not be retried\(reported)"
+    case "CLEANUP_FAILED": return "the run failed, and its cleanup did not complete\(reported)"
     case "POISONED": return "too many attempts in a row were interrupted\(reported)"
     default:
       guard exitCode != 0 else { return error }

@@ -44,7 +44,7 @@ extension StateMachine {
   ) -> Bool {
     var target = slot
     if let run = run(ofPart: executions[slot]) {
-      if let parent = executions.slot(of: run) {
+      if let parent = executions.slot(of: run), flows[run]?.progress.stop == nil {
         if stopsRunning || !hasRunningPart(run) { target = parent }
       } else if flow(cleanedUpBy: executions[slot].options.flow) != nil {
         return false
@@ -55,12 +55,14 @@ extension StateMachine {
     return true
   }
 
-  /// Returns the execution itself if it is live, and otherwise a part that its flow still waits for.
+  /// Returns the execution itself, or if its flow is ending, a part that the flow still waits for.
   func firstLiveSlot(under id: RecordID) -> Int32? {
-    executions.slot(of: id)
-      ?? flows[id]?.members.first { $0.status == .open }.flatMap {
-        firstLiveSlot(under: $0.execution)
-      }
+    guard flows[id]?.progress.stop != nil || executions.slot(of: id) == nil else {
+      return executions.slot(of: id)
+    }
+    return flows[id]?.members.first { $0.status == .open }.flatMap {
+      firstLiveSlot(under: $0.execution)
+    }
   }
 
   /// Returns the number of a job's live executions, without the parts that their runs stand for.
