@@ -229,15 +229,15 @@ import Units
     _ = node.enqueue("f")
     _ = try start("a@h")
     node.disconnect(worker)
-    node.idle(for: .seconds(20))
+    for _ in 0..<5 { node.tick(after: .seconds(5)) }
     #expect(node.rolloutJob.health?.detail == "FAILED" && node.alerts == ["failing"])
   }
 
   @Test mutating func runFromBeforeTheUpgradeEndsBeforeItsCleanup() throws {
-    let newest = node.machine.version
-    node.machine.version = 10
+    node = SingleNode(version: 10)
+    node.worker(on: "h")
     let id = beginRun(["a", "end always"])
-    node.machine.version = newest
+    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
     let work = try start("a")
     node.cancel(id)
     #expect(node.finished(id)?.state == .cancelled)

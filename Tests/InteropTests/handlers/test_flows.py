@@ -215,7 +215,7 @@ class Steps(FlowCase):
                 echo hanging >> {trace}; sleep 60 & wait ;;
             esac
         """
-        alert = f"""jq -r '.[] | select(.error != "").error' "$CARILLON_CHILDREN" >> {trace}"""
+        alert = f"""jq -r '.[] | select(.exit_code == 1).error' "$CARILLON_CHILDREN" >> {trace}"""
         steps = [
             {"name": "work", "command": work},
             {"name": "next", "needs": ["work"], "command": f"echo next >> {trace}"},
@@ -224,15 +224,15 @@ class Steps(FlowCase):
                 "name": "tidy",
                 "when": "always",
                 "needs": ["alert"],
-                "command": f"echo tidy >> {trace}",
+                "command": f"echo tidy $CARILLON_OUTCOME >> {trace}",
             },
         ]
         self.apply([{"name": "flow", "steps": steps}])
         self.host("hv1")
         for payload, state, lines in [
-            ("pass", "COMPLETED", ["work", "next", "tidy"]),
-            ("fail", "FAILED", ["work", "disk full", "tidy"]),
-            ("hang", "CANCELLED", ["work", "hanging", "stopped", "tidy"]),
+            ("pass", "COMPLETED", ["work", "next"]),
+            ("fail", "FAILED", ["work", "disk full"]),
+            ("hang", "CANCELLED", ["work", "hanging", "stopped"]),
         ]:
             with self.subTest(payload):
                 trace.write_text("")
@@ -241,8 +241,7 @@ class Steps(FlowCase):
                     eventually("the first step", lambda: "hanging" in trace.read_text())
                     self.ctl("execution", "cancel", run)
                 self.assertEqual(self.ended(run)["state"], state)
-                eventually("the last step", lambda: "tidy" in trace.read_text())
-                self.assertEqual(trace.read_text().splitlines(), lines)
+                self.assertEqual(trace.read_text().splitlines(), [*lines, f"tidy {state}"])
 
 
 class Fleet(FlowCase):
