@@ -125,7 +125,8 @@ extension StateMachine {
   ) -> Bool {
     let started = before.filter { $0.hasStarted || $0.isKept }
     if case .result(let name, _) = FlowStep(forEach: step.rule.forEach).listSource {
-      return !started.contains { $0.name == name }
+      // If a condition has skipped that step, `bypass` skips this one without blocking later steps.
+      return !(started + before.filter(\.isBypassed)).contains { $0.name == name }
     }
     return outcome == .cancelled && started.isEmpty
   }
