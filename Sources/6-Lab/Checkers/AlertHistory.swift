@@ -15,6 +15,8 @@ public struct AlertHistory: Sendable {
   public var schedules: [Schedule] = []
   /// Windows, pauses and freezes. A stop is open if it has no end time and is not declared permanent.
   public var stops: [(jobs: [String], times: ClosedRange<Instant>, isOpen: Bool)] = []
+  /// The stops that were declared permanent. They also cancel the alerts that were not due yet.
+  public var retirements: [(job: String, times: ClosedRange<Instant>)] = []
   public var silences: [(subject: String, times: ClosedRange<Instant>)] = []
   /// When each incident was first acknowledged.
   public var acknowledgements: [String: Instant] = [:]
@@ -74,7 +76,7 @@ public struct AlertHistory: Sendable {
     where subjects.contains(silence.subject) && silence.times.overlaps(time...time + Self.grace) {
       time = silence.times.upperBound
     }
-    return time
+    return retirements.contains { $0.job == schedule.job && $0.times.contains(time) } ? nil : time
   }
 
   /// An earlier alert counts until its end is announced, but only for a day unless somebody has

@@ -86,4 +86,11 @@ import Units
     #expect(history.excessMessages(ofFaults: [(at(3), "other")]).count == 1)
     #expect(history.excessMessages(ofFaults: [(at(3), "incident")]).isEmpty)
   }
+
+  @Test(arguments: [(Int64(100), true), (200, false)])
+  mutating func permanentStopCancelsOnlyAnAlertThatWasNotDue(hour: Int64, isExcused: Bool) {
+    history.stops = [(["backup"], at(0)...at(300), true)]
+    history.retirements = [("backup", at(hour)...at(300))]
+    #expect(holds(until: 300) == isExcused)
+  }
 }

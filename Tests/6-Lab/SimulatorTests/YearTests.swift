@@ -1,7 +1,6 @@
 import Checkers
 import TestKit
 import Testing
-import Units
 
 @testable import Simulator
 
@@ -39,11 +38,5 @@ import Units
     (options.faults, options.without, options.days) = ([fault], [safeguard], 4)
     let found = Year(seed: 0, options: options).run()
     #expect(found.first?.hasPrefix(violation) == true, "\(found)")
-  }
-
-  @Test(arguments: [("report", Int64(13), Int64(3)), ("report", 20, 19), ("purge", 24, 22)])
-  func earlyRunCountsForATimeThatIsNotExcluded(name: String, hour: Int64, expected: Int64) throws {
-    let job = try #require(YearJob.ordinary.first { $0.name == name })
-    #expect(job.lastScheduledTime(upTo: Year.start + .hours(hour)) == Year.start + .hours(expected))
   }
 }

@@ -125,6 +125,9 @@ extension Year {
     let stopped = fault.freeze.isEmpty ? [fault.job] : jobs
     // A stop precedes the round, so it also affects a run that has just become due.
     history.stops.append((stopped.map(\.name), fault.start - .seconds(1)...now, !isPlanned))
+    if fault.kind == .permanentPause {
+      history.retirements.append((fault.job.name, fault.start...now))
+    }
   }
 
   /// An operator sometimes acknowledges or silences an alert, and then forgets about it.

@@ -108,7 +108,10 @@ extension Year {
       return
     }
     // A run that a wrong clock has started early counts for its scheduled time, and is not repeated.
-    history.successes.append((max(now, job.lastScheduledTime(upTo: machine.time)), job.name, host))
+    // The parts of a fleet run are due when they are created, so their time is rounded down.
+    let due = min(grant.due, machine.time)
+    let delay = (due.seconds - Year.start.seconds - job.hour * 3_600) % (job.period * 3_600)
+    history.successes.append((max(now, due - .seconds(delay)), job.name, host))
   }
 
   func connect(_ host: String) {

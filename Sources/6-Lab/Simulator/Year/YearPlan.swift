@@ -58,14 +58,6 @@ struct YearJob {
     window.map { [ExclusionWindow(cron: "0 \($0) * * *", span: .hours(3))] } ?? []
   }
 
-  /// A schedule's window omits its times, whereas a queue's window only delays them.
-  func lastScheduledTime(upTo time: Instant) -> Instant {
-    let elapsed = (time.seconds - Year.start.seconds) / 3_600
-    var last = elapsed - (elapsed - hour) % period
-    while queue.isEmpty, let window, (window..<window + 3).contains(last % 24) { last -= period }
-    return Year.start + .hours(last)
-  }
-
   /// Only one job has recipients of its own. The operators get the alerts of the others.
   var definition: Job {
     var job = Job(name: name, queue: queue, command: name)
