@@ -28,7 +28,7 @@ extension Waiting {
 
 extension Execution {
   var badge: HTML {
-    cancelling && state == .running
+    cancelling && !state.hasEnded
       ? Badge.html("CANCELLING", .waiting) : Badge.html(state: shownState)
   }
 
