@@ -72,13 +72,14 @@ struct JobVersion: Sendable {
     var claims: [PoolClaim]
     var hasKeys: Bool
     var isSuspect: Bool
+    var share: RunShare
 
     /// Returns nil for an execution that belongs in one of the job's common groups.
     @inline(__always)
     init?(_ live: LiveExecution) {
       guard live.hasOwnGroup else { return nil }
       (queue, rule, isSuspect) = (live.queue, live.placement, live.isSuspect)
-      (claims, hasKeys) = (live.options.limits?.pools ?? [], live.hasKeys)
+      (claims, hasKeys, share) = (live.options.limits?.pools ?? [], live.hasKeys, live.share)
     }
   }
 }
@@ -312,7 +313,7 @@ struct JobTable: Sendable {
   {
     let job = versions[Int(version)].job
     let group = ready.addGroup(
-      kindName(version, queue, own?.rule, isSuspect: own?.isSuspect == true),
+      kindName(version, queue, own?.rule, to: own),
       job: jobs[Int(job)].id,
       own == nil ? status(job) : statusApart(job))
     if let own {
@@ -342,6 +343,13 @@ struct JobTable: Sendable {
     }
     versions[Int(version)].groups.removeAll { $0 == group }
     ready.removeGroup(group)
+  }
+
+  /// Keeps the stale item of an execution that has moved to another group from counting as ready.
+  mutating func invalidateReady(_ before: LiveExecution, at slot: Int32) {
+    guard let group = group(of: before) else { return }
+    ready.invalidate(
+      .init(due: before.due, id: before.id, slot: slot, priority: before.priority), in: group)
   }
 
   /// Moves an execution's own group behind the other groups, after the execution has started.
@@ -380,14 +388,17 @@ struct JobTable: Sendable {
     return versions[Int(version)].groups.first { ready[group: $0].queue == queue }
   }
 
-  func kindName(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?, isSuspect: Bool = false)
+  func kindName(
+    _ version: Int32, _ queue: Int32, _ rule: PlacementRule?, to own: JobVersion.Destination? = nil
+  )
     -> ReadyIndex.KindName
   {
     let starting = Int(startingVersion(of: version, rule))
     return ReadyIndex.KindName(
       queue: queue, module: versions[starting].definition.module,
       handler: versions[starting].definition.handler, runtime: versions[starting].runtime,
-      requirements: versions[starting].requirements(with: rule), isSuspect: isSuspect)
+      requirements: versions[starting].requirements(with: rule), isSuspect: own?.isSuspect == true,
+      ignoresWindows: own?.share.ignoresWindows == true)
   }
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {
@@ -419,7 +430,7 @@ struct JobTable: Sendable {
         ready.update(
           group, .init(waitReason: status.waitReason, started: ready[group: group].started))
         if isRenamed {
-          ready.move(group, to: kindName(version, to.queue, to.rule, isSuspect: to.isSuspect))
+          ready.move(group, to: kindName(version, to.queue, to.rule, to: to))
         }
       }
     }

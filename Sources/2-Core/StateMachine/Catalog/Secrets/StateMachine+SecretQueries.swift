@@ -36,13 +36,17 @@ extension StateMachine {
       }
     }
     for slot in jobs.order where users.count < StateMachine.maxUsersOfSecret {
-      let version = jobs[job: slot].current
-      guard jobs[version: version].definition.policy.secrets.contains(where: { $0.name == name }),
-        !jobs[job: slot].isHidden
-      else { continue }
+      // Earlier versions, and those of a deleted job, count for as long as runs use them.
+      let current = jobs[job: slot].isHidden ? nil : jobs[job: slot].current
+      let using = jobs[job: slot].versions.filter { version in
+        (version == current || jobs[version: version].live > 0)
+          && jobs[version: version].definition.policy.secrets.contains { $0.name == name }
+      }
+      guard let version = using.first(where: { $0 == current }) ?? using.first else { continue }
+      let user = version == current ? "job" : "unfinished runs of job"
       let refusal = refusal(
         ofSecret: name, module: jobs[version: version].definition.module, isJob: true)
-      users.append(("job \(jobs[job: slot].name)", refusal != nil))
+      users.append(("\(user) \(jobs[job: slot].name)", refusal != nil))
     }
     return Array(users.prefix(StateMachine.maxUsersOfSecret))
   }

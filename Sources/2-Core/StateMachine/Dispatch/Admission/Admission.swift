@@ -66,11 +66,12 @@ enum Admission {
   /// addition to the running ones and `planned` others.
   @inline(__always)
   static func waitReason(
-    ofQueue queue: Int32, in table: QueueTable, planned: Int = 0
+    ofQueue queue: Int32, in table: QueueTable, planned: Int = 0,
+    ignoresWindows: @autoclosure () -> Bool = false
   ) -> WaitReason? {
     if table[queue].isPaused { return .queuePaused }
     if table[queue].isFrozen { return .frozen }
-    if table[queue].isInWindow { return .window }
+    if table[queue].isInWindow, !ignoresWindows() { return .window }
     let limit = Int(table[queue].concurrency)
     return limit == 0 || table[queue].running + planned < limit ? nil : .queueLimit
   }
@@ -83,7 +84,9 @@ enum Admission {
   static func waitReason(of slot: Int32, in machine: StateMachine) -> WaitReason? {
     if machine.executions[slot].notBefore > machine.time { return .notBefore }
     if let reason = waitReason(ofAllIn: machine) { return reason }
-    let ofQueue = waitReason(ofQueue: machine.executions[slot].queue, in: machine.queues)
+    let ofQueue = waitReason(
+      ofQueue: machine.executions[slot].queue, in: machine.queues,
+      ignoresWindows: machine.executions[slot].share.ignoresWindows)
     if ofQueue == .queuePaused || ofQueue == .frozen || ofQueue == .window { return ofQueue }
     return waitReason(ofJob: machine.executions[slot].job, in: machine.jobs) ?? ofQueue
   }

@@ -32,7 +32,9 @@ extension StateMachine {
     var demanding: [Int32] = []
     for kind in jobs.ready.demanding {
       let queue = jobs.ready[kind: kind].name.queue
-      guard Admission.waitReason(ofQueue: queue, in: queues) == nil, !queues[queue].isGated,
+      let reason = Admission.waitReason(
+        ofQueue: queue, in: queues, ignoresWindows: jobs.ready[kind: kind].name.ignoresWindows)
+      guard reason == nil, !queues[queue].isGated,
         free.placements.prepare(kind, in: self)
       else { continue }
       demanding.append(kind)
@@ -306,8 +308,9 @@ private struct Dispatch {
     let ofJob = Admission.waitReason(
       ofJob: job, in: machine.jobs, planned: plannedByJob[job] ?? 0)
     guard ofJob == nil else { return .groupIsDone }
+    // Kinds that a window holds back have no match.
     let ofQueue = Admission.waitReason(
-      ofQueue: queue, in: machine.queues, planned: plannedByQueue[queue] ?? 0)
+      ofQueue: queue, in: machine.queues, planned: plannedByQueue[queue] ?? 0, ignoresWindows: true)
     guard ofQueue == nil, let index = nextSession(for: candidate.match, machine) else {
       return .matchIsDone
     }

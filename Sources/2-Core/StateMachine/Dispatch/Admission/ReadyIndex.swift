@@ -14,9 +14,10 @@ struct ReadyIndex: Sendable {
     var runtime: HandlerRuntime?
     var requirements: Requirements?
     var isSuspect = false
+    var ignoresWindows = false
 
     /// Whether sessions must be considered one by one, instead of in groups.
-    var isDemanding: Bool { requirements != nil || isSuspect }
+    var isDemanding: Bool { requirements != nil || isSuspect || ignoresWindows }
   }
 
   /// The values that all groups of a job share.
@@ -147,6 +148,10 @@ struct ReadyIndex: Sendable {
   mutating func remove(priority: UInt8, in group: Int32, _ table: ExecutionTable) {
     groups[Int(group)].items.remove(priority: priority, table)
     updateListing(group, Int(priority) - 1)
+  }
+
+  mutating func invalidate(_ item: ReadyQueue.Item, in group: Int32) {
+    groups[Int(group)].items.invalidate(item)
   }
 
   mutating func setOpen(_ isOpen: Bool, priority: UInt8, in group: Int32) {

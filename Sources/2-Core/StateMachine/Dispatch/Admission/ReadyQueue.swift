@@ -75,6 +75,16 @@ struct ReadyQueue: Sendable {
     if stored > 64 && stored > 2 * count { compact(table) }
   }
 
+  /// Makes the stored copies of an item stale for good, by giving them an invalid priority.
+  mutating func invalidate(_ item: Item) {
+    let level = Int(item.priority) - 1
+    var index = levels[level].lowerBound(where: { $0 < item })
+    while index < levels[level].count, levels[level][index].id == item.id {
+      levels[level][index].priority = 0
+      index += 1
+    }
+  }
+
   private mutating func compact(_ table: ExecutionTable) {
     for level in levels.indices {
       var kept = ChunkedDeque<Item>()

@@ -12,6 +12,9 @@ struct GateID: Hashable, Comparable, Sendable, PartitionKey {
     case rateKey = 5
     /// Fairness keys belong to a queue.
     case fairnessKey = 6
+    /// A concurrency key that limits no attempts. Command steps have it, because their run holds the key.
+    /// Runs without steps are counted under it, because their hosts take the key themselves.
+    case runKey = 7
   }
 
   /// The id of a job, or the hash of the name of a queue or pool.

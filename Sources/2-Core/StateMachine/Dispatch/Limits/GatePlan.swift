@@ -5,6 +5,8 @@ struct GatePlan {
   private var planned: [GateID: Int] = [:]
   /// The pools that had too few free units for a claim.
   private var short: Set<GateID> = []
+  /// The loans including those of this round, or nil until a part borrows units.
+  private var loans: PoolLoans?
   /// Maps the root of each lane tree to its walk.
   private var walks: [Int32: LaneWalk] = [:]
 
@@ -22,13 +24,14 @@ struct GatePlan {
   /// The first execution that lacks only pool units reserves its claims for the rest of the round.
   /// Its group keeps its turn, so that smaller claims cannot starve it.
   mutating func pass(_ slot: Int32, _ machine: StateMachine) -> Bool {
-    let gates = machine.allGates(of: slot)
+    let gates = machine.allGates(of: slot, loans: loans)
     var lacking: [GateID] = []
     for gate in gates {
+      if machine.isReservedForRun(gate, before: slot) { return false }
       guard let obstacle = machine.obstacle(at: gate, planned: planned[gate.id] ?? 0) else {
         continue
       }
-      guard gate.id.kind == .pool, obstacle == .full, gate.units <= gate.limit,
+      guard gate.id.kind == .pool, obstacle == .full, machine.mayReserve(gate),
         !short.contains(gate.id)
       else { return false }
       lacking.append(gate.id)
@@ -36,6 +39,12 @@ struct GatePlan {
     short.formUnion(lacking)
     for gate in gates where lacking.isEmpty || gate.id.kind == .pool {
       planned[gate.id, default: 0] += gate.units
+    }
+    if lacking.isEmpty, case let lender = machine.executions[slot].share.lender, lender != .none {
+      loans = loans ?? machine.gates.loans
+      for claim in machine.poolClaims(of: slot) {
+        loans?.take(Int(claim.units), of: claim.pool, in: machine.lenders(from: lender))
+      }
     }
     return lacking.isEmpty
   }

@@ -5,6 +5,8 @@ import Units
 struct GateTable: Sendable {
   struct PoolUse: Sendable {
     var inUse = 0
+    /// The sum of the units that runs hold.
+    var heldByRuns = 0
     var holders: Set<RecordID> = []
   }
 
@@ -21,6 +23,9 @@ struct GateTable: Sendable {
   /// The number of executions that pending batches have yet to create, for each fairness key.
   var uncreated: [GateID: Int] = [:]
   var pools: [String: PoolUse] = [:]
+  var loans = PoolLoans()
+  /// The first queued run that waits for attempts to return units of each pool. Only dispatch obeys it.
+  var reservations: [GateID: (priority: UInt8, id: RecordID)] = [:]
   /// The number of live or not yet created executions that request each set of claims.
   var claimSets: [[PoolClaim]: Int] = [:]
 
@@ -48,7 +53,7 @@ extension StateMachine {
       || jobs.jobs[job].isGated
   }
 
-  func allGates(of slot: Int32) -> [Gate] {
+  func allGates(of slot: Int32, loans: PoolLoans? = nil) -> [Gate] {
     let job = executions[slot].job
     var all = [queueGate(executions[slot].queue), jobGate(job)]
     // Executions created before the rate's key pointer was set have no key. They share one gate,
@@ -58,7 +63,9 @@ extension StateMachine {
     }
     let live = executions[slot]
     all += keyGates(of: live)
-    for claim in poolClaims(of: slot) { all.append(poolGate(claim)) }
+    for claim in poolClaims(of: slot) {
+      all.append(poolGate(claim, for: slot, loans ?? gates.loans))
+    }
     return all
   }
 
@@ -80,6 +87,30 @@ extension StateMachine {
       units: Int(claim.units))
   }
 
+  /// Returns the gate for the units of a claim that the execution cannot borrow.
+  func poolGate(_ claim: PoolClaim, for slot: Int32, _ loans: PoolLoans) -> Gate {
+    var gate = poolGate(claim)
+    let lender = executions[slot].share.lender
+    if lender != .none {
+      gate.units -= min(gate.units, loans.idleUnits(of: claim.pool, in: lenders(from: lender)))
+    }
+    return gate
+  }
+
+  /// Returns whether a claim fits once attempts have ended. A claim that waits for a run must reserve
+  /// nothing, because that run may need the reserved units in order to end.
+  func mayReserve(_ gate: Gate) -> Bool {
+    gate.units + (gates.pools[gate.name]?.heldByRuns ?? 0) <= gate.limit
+  }
+
+  @inline(__always)
+  func isReservedForRun(_ gate: Gate, before slot: Int32) -> Bool {
+    guard !gates.reservations.isEmpty, gate.units > 0, let run = gates.reservations[gate.id] else {
+      return false
+    }
+    return run < (executions[slot].priority, executions[slot].id)
+  }
+
   /// Returns the gates for the execution's keys, in the order of the levels of `LaneTree`.
   func keyGates(of live: LiveExecution) -> [Gate] {
     guard let limits = live.options.limits else { return [] }
@@ -92,7 +123,9 @@ extension StateMachine {
       found.append(keyGate(GateID(.rateKey, of: job, key: key), owner: live.job, name: key))
     }
     if let key = limits.concurrencyKey {
-      found.append(keyGate(GateID(.concurrencyKey, of: job, key: key), owner: live.job, name: key))
+      let isHeldByRun = live.options.isWholeRun && live.options.flow?.isCommandStep == true
+      let kind: GateID.Kind = isHeldByRun ? .runKey : .concurrencyKey
+      found.append(keyGate(GateID(kind, of: job, key: key), owner: live.job, name: key))
     }
     return found
   }
@@ -103,6 +136,7 @@ extension StateMachine {
 
   /// - Parameter owner: the slot of the queue or job that the key belongs to.
   func keyGate(_ id: GateID, owner: Int32, name: String = "") -> Gate {
+    if id.kind == .runKey { return Gate(id: id, name: name) }
     if id.kind == .rateKey {
       return Gate(id: id, name: name, rate: jobs[job: owner].limits?.ratePerKey)
     }
@@ -116,13 +150,7 @@ extension StateMachine {
   /// claim counts.
   func poolClaims(of slot: Int32) -> [PoolClaim] {
     var claims = jobs[job: executions[slot].job].limits?.pools ?? []
-    for own in executions[slot].options.limits?.pools ?? [] {
-      if let index = claims.firstIndex(where: { $0.pool == own.pool }) {
-        claims[index].units = max(claims[index].units, own.units)
-      } else {
-        claims.append(own)
-      }
-    }
+    for own in executions[slot].options.limits?.pools ?? [] { claims.raise(to: own) }
     return claims
   }
 
@@ -131,7 +159,7 @@ extension StateMachine {
   func obstacle(at gate: Gate, planned: Int = 0) -> Gate.Obstacle? {
     let bucket = gates.buckets[gate.id] ?? Bucket()
     if bucket.heldUntil > time { return .held }
-    if gate.inUse + planned + gate.units > gate.limit { return .full }
+    if gate.inUse + planned + gate.units > gate.limit, gate.units > 0 { return .full }
     if let rate = gate.rate, bucket.permits(of: rate, at: time) <= planned { return .rate }
     return nil
   }

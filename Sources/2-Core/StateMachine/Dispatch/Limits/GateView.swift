@@ -4,7 +4,7 @@ import Units
 struct PoolUsage {
   var inUse = 0
   var reserved = 0
-  /// The number of ready executions that claim the pool.
+  /// The number of ready executions that claim the pool, and of queued runs whose job claims it.
   var waiting = 0
   /// The oldest 100 executions that hold units of the pool.
   var holders: [RecordID] = []
@@ -29,6 +29,19 @@ extension StateMachine {
       return all.lazy.filter { $0.id.kind == .pool }.compactMap { waitingBehindLarger(slot, $0) }
         .first
     }
+    return waiting(slot, at: gate, obstacle)
+  }
+
+  /// Returns the wait reason of a queued flow that its key or a pool holds back.
+  func waitingAtGate(ofRun slot: Int32) -> Waiting? {
+    let wanted = limits(ofRun: slot)
+    guard let gate = closedGates(ofRun: slot, wanted).first else {
+      return wanted.pools.first.map { waiting(forReserved: $0.pool) }
+    }
+    return waiting(slot, at: gate, obstacle(at: gate) ?? .full)
+  }
+
+  private func waiting(_ slot: Int32, at gate: Gate, _ obstacle: Gate.Obstacle) -> Waiting {
     let job = "job '\(jobs[job: executions[slot].job].name)'"
     let queue = "queue '\(queues[executions[slot].queue].name)'"
     let subject =
@@ -37,12 +50,12 @@ extension StateMachine {
       case .queue: queue
       case .pool: "pool '\(gate.name)'"
       case .fairnessKey: "key '\(gate.name)' of \(queue)"
-      case .concurrencyKey, .rateKey, nil: "key '\(gate.name)' of \(job)"
+      case .concurrencyKey, .runKey, .rateKey, nil: "key '\(gate.name)' of \(job)"
       }
     var waiting = Waiting(reason: obstacle.reason(at: gate.id.kind), on: [gate.name])
     waiting.subject =
       switch gate.id.kind {
-      case .job, .concurrencyKey, .rateKey, nil: .job
+      case .job, .concurrencyKey, .runKey, .rateKey, nil: .job
       case .queue, .fairnessKey: .queue
       case .pool: .sharedPool
       }
@@ -69,20 +82,28 @@ extension StateMachine {
   private func waitingBehindLarger(_ slot: Int32, _ gate: Gate) -> Waiting? {
     let priority = executions[slot].priority
     let reserved = reservedUnits(of: gate.name, priority: priority)
-    guard obstacle(at: gate, planned: reserved) != nil else { return nil }
-    return Waiting(
+    return obstacle(at: gate, planned: reserved) != nil || isReservedForRun(gate, before: slot)
+      ? waiting(forReserved: gate.name) : nil
+  }
+
+  private func waiting(forReserved pool: String) -> Waiting {
+    Waiting(
       reason: .pool,
       detail:
-        "the free units of pool '\(gate.name)' are reserved for an execution that needs more units",
-      on: [gate.name], subject: .sharedPool)
+        "the free units of pool '\(pool)' are reserved for an execution that needs more units",
+      on: [pool], subject: .sharedPool)
   }
 
   func usage(ofPool pool: String) -> PoolUsage {
     let use = gates.pools[pool] ?? GateTable.PoolUse()
     let free = max(0, Int(units(ofPool: pool) ?? 0) - use.inUse)
+    let runs = jobs.claimants(of: pool).reduce(0) { count, job in
+      let isClaimed = jobs[job: job].limits?.pools.contains { $0.pool == pool } == true
+      return isClaimed ? count + flows.queuedCount(of: jobs[job: job].id) : count
+    }
     return PoolUsage(
       inUse: use.inUse, reserved: free == 0 ? 0 : min(free, reservedUnits(of: pool, priority: 9)),
-      waiting: heads(claiming: pool).reduce(0) { $0 + $1.count },
+      waiting: heads(claiming: pool).reduce(runs) { $0 + $1.count },
       holders: Array(use.holders.sorted().prefix(100)))
   }
 
@@ -92,7 +113,7 @@ extension StateMachine {
     for head in heads(claiming: pool)
     where head.units > largest && executions[head.slot].priority <= priority {
       guard let (gate, obstacle) = firstClosed(of: allGates(of: head.slot)), gate.id.kind == .pool,
-        obstacle == .full, Admission.waitReason(of: head.slot, in: self) == nil,
+        obstacle == .full, mayReserve(gate), Admission.waitReason(of: head.slot, in: self) == nil,
         Admission.hasWorker(for: head.slot, in: self, work: &work)
       else { continue }
       largest = head.units

@@ -48,8 +48,11 @@ extension LiveExecution {
   @inline(__always)
   var hasOwnGroup: Bool {
     placement != nil || hasKeys || isSuspect
-      || !options.isEmpty && options.limits?.pools.isEmpty == false
+      || !options.isEmpty && (options.limits?.pools.isEmpty == false || share != RunShare())
   }
+
+  @inline(__always)
+  var share: RunShare { options.flow?.share ?? RunShare() }
 }
 
 extension StateMachine {

@@ -63,26 +63,40 @@ struct LimitOptions: Sendable, Hashable {
     }
     record.byte(fromPayload)
     record.number(UInt64(weight))
-    for claims in [pools, taken] {
-      record.number(claims.count)
-      for claim in claims {
-        record.text(claim.pool)
-        record.number(UInt64(claim.units))
-      }
-    }
+    record.claims(pools)
+    record.claims(taken)
   }
 
   init(from record: inout RecordReader) {
     func key() -> String? { record.flag() ? record.text() : nil }
-    func claims() -> [PoolClaim] {
-      (0..<record.items()).map { _ in
-        PoolClaim(pool: record.text(), units: UInt32(truncatingIfNeeded: record.number()))
-      }
-    }
     (concurrencyKey, rateKey, fairnessKey) = (key(), key(), key())
     fromPayload = record.byte()
     weight = UInt32(truncatingIfNeeded: record.number())
-    (pools, taken) = (claims(), claims())
+    (pools, taken) = (record.claims(), record.claims())
+  }
+}
+
+extension RecordWriter {
+  mutating func claims(_ claims: [PoolClaim]) {
+    number(claims.count)
+    for claim in claims {
+      text(claim.pool)
+      number(UInt64(claim.units))
+    }
+  }
+}
+
+extension RecordReader {
+  mutating func claims() -> [PoolClaim] {
+    (0..<items()).map { _ in PoolClaim(pool: text(), units: UInt32(truncatingIfNeeded: number())) }
+  }
+}
+
+extension [PoolClaim] {
+  /// Adds a claim. Of two claims on the same pool, the larger one counts.
+  mutating func raise(to claim: PoolClaim) {
+    guard let index = firstIndex(where: { $0.pool == claim.pool }) else { return append(claim) }
+    self[index].units = Swift.max(self[index].units, claim.units)
   }
 }
 

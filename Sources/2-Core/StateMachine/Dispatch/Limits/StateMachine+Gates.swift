@@ -74,27 +74,44 @@ extension StateMachine {
       executions[slot].options.limits = limits
     }
     countRunning(executions[slot], 1)
+    if executions[slot].options.isWholeRun { exemptFromWindows(after: slot, &output) }
   }
 
   mutating func countRunning(_ live: LiveExecution, _ change: Int) {
     guard let limits = live.options.limits, !mutations.contains(.takesNoUnits) else { return }
-    for gate in keyGates(of: live) where gate.id.kind != .rateKey {
+    for gate in keyGates(of: live) where gate.id.kind != .rateKey && gate.id.kind != .runKey {
       GateTable.add(change, to: &gates.running[gate.id])
       refresh(gate: gate.id)
     }
     if !limits.pools.isEmpty { GateTable.add(change, to: &gates.claimSets[limits.pools]) }
-    for claim in limits.taken {
-      let wasFull = isFull(pool: claim.pool)
+    guard !limits.taken.isEmpty else { return }
+    // Flows are loaded after executions, so `finishLoadingLimits` counts the borrowed units.
+    let lender = live.share.lender
+    if lender == .none || !flows.isEmpty {
+      countUnits(limits.taken, of: live.id, from: lender, change)
+    }
+  }
+
+  /// - Parameter lender: the run from which `id` borrows, or `id` itself if it is a run.
+  mutating func countUnits(
+    _ claims: [PoolClaim], of id: RecordID, from lender: RecordID, _ change: Int
+  ) {
+    let runs = lender == .none ? [] : lenders(from: lender)
+    for claim in claims {
+      let (wasFull, units) = (isFull(pool: claim.pool), change * Int(claim.units))
       var use = gates.pools.removeValue(forKey: claim.pool) ?? GateTable.PoolUse()
-      use.inUse += change * Int(claim.units)
-      if change > 0 { use.holders.insert(live.id) } else { use.holders.remove(live.id) }
+      use.inUse += gates.loans.take(units, of: claim.pool, in: runs, isHeld: lender == id)
+      if lender == id { use.heldByRuns += units }
+      if change > 0 { use.holders.insert(id) } else { use.holders.remove(id) }
       if use.inUse > 0 { gates.pools[claim.pool] = use }
       if isFull(pool: claim.pool) != wasFull { poolChanged(claim.pool) }
     }
   }
 
+  /// A pool from which runs hold units is never full, because their parts can borrow those units.
   private func isFull(pool: String) -> Bool {
     obstacle(at: poolGate(PoolClaim(pool: pool, units: 1))) != nil
+      && (flows.isEmpty || gates.pools[pool]?.heldByRuns ?? 0 == 0)
   }
 
   // MARK: Opening and closing
@@ -113,7 +130,8 @@ extension StateMachine {
         refreshGate(ofQueue: queue)
       }
     case .pool: poolChanged(gates.buckets[gate]?.owner ?? "")
-    case .concurrencyKey, .rateKey, .fairnessKey, nil:
+    case .concurrencyKey, .runKey, .rateKey, .fairnessKey, nil:
+      if !flows.isEmpty { flows.reopenLines(of: RecordID(gate.owner), key: gate.key) }
       guard let owner = gates.lanes.lists[gate]?.owner else { return }
       let obstacle = obstacle(at: keyGate(gate, owner: owner))
       gates.lanes.set(obstacle, at: gate)
@@ -161,6 +179,7 @@ extension StateMachine {
     let changed = jobs.changedLimits
     jobs.changedLimits = []
     for change in changed { refreshGate(ofJob: change.job) }
+    for change in changed where change.ofKeys { flows.reopenLines(of: jobs[job: change.job].id) }
     recountUncreatedKeys()
     let owners = Set(changed.filter(\.ofKeys).map { jobs[job: $0.job].id.rawValue })
     if !owners.isEmpty { refreshKeys(of: owners) }
@@ -175,6 +194,15 @@ extension StateMachine {
 
   mutating func finishLoadingLimits() {
     jobs.changedLimits = []
+    for (id, flow) in flows.all {
+      countHeld(by: id, 1)
+      for slot in flow.members.compactMap({ executions.slot(of: $0.execution) }) {
+        let part = executions[slot]
+        guard part.phase == .running, part.share.lender != .none else { continue }
+        countUnits(part.options.limits?.taken ?? [], of: part.id, from: part.share.lender, 1)
+      }
+    }
+    _ = nextQueuedFlow(of: flows.jobsWithLines)
     for job in jobs.order { refreshGate(ofJob: job) }
     for queue in queues.queues.indices { refreshGate(ofQueue: Int32(queue)) }
   }

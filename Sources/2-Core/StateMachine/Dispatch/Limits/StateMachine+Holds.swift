@@ -40,7 +40,7 @@ extension GateID {
     case .job: .job
     case .queue: .queue
     case .pool: .pool
-    case .concurrencyKey, .rateKey, .fairnessKey, nil: .key
+    case .concurrencyKey, .runKey, .rateKey, .fairnessKey, nil: .key
     }
   }
 }

@@ -79,6 +79,7 @@ extension StateMachine {
     lines += gates.waiting.all().map { "waiting \($0.key.text) \($0.value)" }
     lines += gates.uncreated.map { "uncreated \($0.key.text) \($0.value)" }
     lines += gates.pools.map { "in use \($0.key) \($0.value.inUse) \($0.value.holders.sorted())" }
+    lines += gates.loans.memoryLines
     lines += gates.claimSets.map { "claims \($0.key) \($0.value)" }
     lines += gates.lanes.lists.all().map {
       "lanes \($0.key.text) \($0.value.lanes.count) \($0.value.obstacle?.rawValue ?? 0)"

@@ -49,6 +49,10 @@ public struct PlacementCache: Sendable {
           entry.others.indexes.append(index)
         }
       }
+      // These kinds are short-lived, so the first session would otherwise get all their work.
+      if name.ignoresWindows, name.requirements == nil {
+        entry.others.position = Int(serial % UInt64(max(1, entry.others.indexes.count)))
+      }
       entries[Int(kind)] = entry
     }
     return !entries[Int(kind)].others.indexes.isEmpty

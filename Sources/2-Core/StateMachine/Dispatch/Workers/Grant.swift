@@ -50,6 +50,8 @@ public struct Grant: Hashable, Sendable {
   var results: Boxed<ResultPage>?
   /// The job's payload schema followed by those of its flows, or empty if the job has no parameters.
   var parameterSchemas: [Bytes] = []
+  /// The payload of a part that refers to its run's. The run's records may already have been deleted.
+  var runPayload: Bytes?
 
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,

@@ -66,7 +66,7 @@ extension Rendering {
     }
     if grant.logLimit > 0 { lease.logs.orEmpty.limitBytes = grant.logLimit }
     if let creation {
-      lease.payload = creation.payload ?? separate ?? []
+      lease.payload = creation.payload ?? separate ?? grant.runPayload ?? []
       lease.contentType = creation.contentType
       lease.queue = creation.queue
       lease.labels = creation.labels

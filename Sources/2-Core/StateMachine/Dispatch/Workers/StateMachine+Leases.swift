@@ -115,6 +115,9 @@ extension StateMachine {
     if settings.logLimit != StateMachine.defaultLogLimit { grant.logLimit = settings.logLimit }
     if !executions[slot].options.isEmpty || jobs[version: version].definition.policy.attempts != nil
     {
+      if let owner = executions[slot].options.payloadOwner {
+        grant.runPayload = flows[owner]?.source.payload
+      }
       let rules = rules(of: slot)
       (grant.attempts, grant.withoutContact) = (Int(rules.attempts), rules.withoutContact)
       grant.killGrace = rules.policy.killGrace ?? grant.killGrace

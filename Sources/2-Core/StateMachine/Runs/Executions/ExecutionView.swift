@@ -86,7 +86,8 @@ extension Rendering {
     if execution.priority == 0 { execution.priority = UInt32(creation.priority) }
     execution.contentType = creation.contentType
     execution.payload = creation.payload ?? []
-    execution.payloadBytes = UInt64(creation.payload?.count ?? 0)
+    execution.payloadBytes = UInt64(
+      creation.payload?.count ?? creation.options.flow?.payloadBytes ?? 0)
     execution.createTime = creation.created
     execution.dueTime = creation.due
     execution.labels = creation.labels

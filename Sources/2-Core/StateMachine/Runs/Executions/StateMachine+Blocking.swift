@@ -37,6 +37,7 @@ extension StateMachine {
     executions[slot].isReady = false
     removeWaiting(before)
     change(&executions[slot])
+    if before.options.isWholeRun { jobs.invalidateReady(before, at: slot) }
     addWaiting(slot)
     putLive(slot, &output)
     if !flows.isEmpty { flows.wake(before.id, at: time, &output) }

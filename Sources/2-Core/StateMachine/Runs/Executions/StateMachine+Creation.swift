@@ -136,6 +136,7 @@ extension StateMachine {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
     if ledger.isOpen { live.footprint = Footprint(payloadBytes: UInt32(new.payload.count)) }
+    if hasOptions, new.options.payloadOwner != nil { live.footprint?.payloadBytes = 0 }
     (new.startBy, new.root) = (live.startBy, live.root)
     write(live, new, job, &output)
 
@@ -157,7 +158,7 @@ extension StateMachine {
   private mutating func write(
     _ live: LiveExecution, _ new: NewExecution, _ job: RecordID, _ output: inout ApplyOutput
   ) {
-    if new.payload.count > NewExecutionRecord.inlineLimit {
+    if new.payload.count > NewExecutionRecord.inlineLimit, new.options.payloadOwner == nil {
       output.insert(.payload, live.id) { $0.append(new.payload) }
     }
     let key = NewExecutionPrefixes.Key(

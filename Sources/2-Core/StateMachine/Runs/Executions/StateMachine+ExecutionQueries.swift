@@ -13,6 +13,7 @@ extension StateMachine {
         })
     }
     let base = Rendering.live(self, id)
+    let shared = executions[slot].options.payloadOwner.flatMap { flows[$0]?.source.payload }
     let job = jobs[job: executions[slot].job].id
     return .read(
       [
@@ -25,8 +26,8 @@ extension StateMachine {
           let creation = NewExecutionRecord(job: job, id: id, record.value)
         {
           Rendering.fill(&execution, creation)
-          if creation.payload == nil, let payload = found[1].first {
-            execution.payload = payload.value
+          if creation.payload == nil, let payload = shared ?? found[1].first?.value {
+            execution.payload = payload
           }
           execution.payloadBytes = UInt64(execution.payload.count)
           if !withPayload { execution.payload = [] }
@@ -148,14 +149,16 @@ enum ExecutionReads {
       ],
       QueryRun { found in
         var execution = Execution(id: id.text)
+        var owner: RecordID?
         if let record = found.first?.first,
           let creation = NewExecutionRecord(job: ended.job, id: id, record.value)
         {
           Rendering.fill(&execution, creation)
           if creation.payload == nil, let payload = found[1].first {
             execution.payload = payload.value
+            execution.payloadBytes = UInt64(payload.value.count)
           }
-          execution.payloadBytes = UInt64(execution.payload.count)
+          owner = creation.options.payloadOwner
           if !withPayload { execution.payload = [] }
         }
         Rendering.fill(&execution, ended)
@@ -163,7 +166,14 @@ enum ExecutionReads {
         if !withPayload { execution.result = [] }
         execution.attempts = known
         execution.requeuedAs = requeued?.text ?? ""
-        return .answer(execution.encoded())
+        guard withPayload, let owner else { return .answer(execution.encoded()) }
+        return .read(
+          [.get(Keys.key(.payload, owner))],
+          QueryRun { [execution] found in
+            var execution = execution
+            execution.payload = found.first?.first?.value ?? []
+            return .answer(execution.encoded())
+          })
       })
   }
 }

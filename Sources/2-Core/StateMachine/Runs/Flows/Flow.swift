@@ -57,9 +57,13 @@ struct Flow: Sendable {
 
     var site = RunSite()
     var stop: FlowStop?
+    var held = HeldLimits()
+    /// The window scopes in which a part of the run has started.
+    var startedIn: [UInt64] = []
 
     fileprivate var hasVersion11Fields: Bool {
-      site != RunSite() || stop != nil
+      held != HeldLimits() || !startedIn.isEmpty || line.variant != 0
+        || site != RunSite() || stop != nil
     }
   }
 
@@ -97,6 +101,8 @@ struct Flow: Sendable {
     }
 
     var isWholeRun: Bool { options.isWholeRun }
+    /// The payload, unless an enclosing flow stores it.
+    var ownPayload: Bytes { options.payloadOwner == .none ? payload : [] }
     var hasSteps: Bool { kind == .steps || runsStepsByHost }
     /// Whether the flow runs the steps of one host.
     var isHostRun: Bool { kind == .steps && !options.host.isEmpty }
@@ -145,6 +151,9 @@ extension Flow.Progress {
       record.text(stop.reason)
       record.byte(stop.outcome.rawValue)
     }
+    for number in [line.variant, line.key, held.key] { record.number(number) }
+    record.claims(held.pools)
+    record.numbers(startedIn)
     return record.bytes
   }
 
@@ -165,18 +174,20 @@ extension Flow.Progress {
     if record.flag() {
       stop = FlowStop(state: record.value(), reason: record.text(), outcome: record.value())
     }
+    (line.variant, line.key, held.key) = (record.number(), record.number(), record.number())
+    (held.pools, startedIn) = (record.claims(), record.numbers())
   }
 }
 
 extension Flow.Source {
   func encoded() -> Bytes {
-    var record = RecordWriter(capacity: 128 + payload.count)
+    var record = RecordWriter(capacity: 128 + ownPayload.count)
     record.byte(1)
     record.byte(kind.rawValue)
     record.id(job)
     record.id(top)
     options.write(to: &record)
-    record.blob(payload)
+    record.blob(ownPayload)
     record.text(contentType)
     record.labels(labels)
     record.text(principal)

@@ -38,6 +38,10 @@ struct FlowOptions: Sendable, Hashable {
   var run = RecordID.none
   /// The host to which the run has bound this part, or empty if the part may start on any host.
   var boundHost = ""
+  var share = RunShare()
+  /// The enclosing execution that stores this part's payload, and the size of that payload.
+  var payloadOwner = RecordID.none
+  var payloadBytes = 0
 
   /// False in a run that began before machine version 11, which finishes under its old rules.
   var isWholeRun: Bool { run != .none }
@@ -107,6 +111,8 @@ struct FlowOptions: Sendable, Hashable {
     (item, itemNumber) = (record.blob(), record.count())
     guard mask & 4 != 0 else { return }
     (run, boundHost) = (record.id(), record.text())
+    share = RunShare(lender: record.id(), ignoresWindows: record.flag())
+    (payloadOwner, payloadBytes) = (record.id(), record.count())
   }
 
   func write(to record: inout RecordWriter) {
@@ -135,6 +141,10 @@ struct FlowOptions: Sendable, Hashable {
     guard isWholeRun else { return }
     record.id(run)
     record.text(boundHost)
+    record.id(share.lender)
+    record.flag(share.ignoresWindows)
+    record.id(payloadOwner)
+    record.number(payloadBytes)
   }
 
   func fill(_ execution: inout Execution) {

@@ -5,6 +5,10 @@ import Units
 struct FlowLine: Sendable, Hashable {
   var priority: UInt8 = 0
   var queue = ""
+  /// A hash of what else decides whether the flow may begin. Set from machine version 11 on.
+  var variant: UInt64 = 0
+  /// The `HeldLimits.key` for which the flow has had to step aside, or 0.
+  var key: UInt64 = 0
 }
 
 /// The live flows, keyed by the id of the parent. Every change goes through a method that also
@@ -25,7 +29,12 @@ struct FlowTable: Sendable {
   private(set) var all: [RecordID: Flow] = [:]
   private(set) var bytes = 0
   private var agenda = TimerHeap()
-  private var lines: [RecordID: [FlowLine: Line]] = [:]
+  /// The lines by job and `FlowLine.key`.
+  private var lines: [RecordID: [UInt64: [FlowLine: Line]]] = [:]
+  /// The keys in `lines`, except for those that are known to be full. This set only saves work.
+  var openKeys: [RecordID: Set<UInt64>] = [:]
+  /// Maps a job to its runs of steps or hosts that have begun.
+  private(set) var begun: [RecordID: Set<RecordID>] = [:]
   /// Maps a disabled or frozen job to the flows that it holds back.
   private(set) var paused: [RecordID: Set<RecordID>] = [:]
   /// Maps a job to the number of its flows of steps that have begun.
@@ -44,12 +53,16 @@ struct FlowTable: Sendable {
 
   func hasLine(_ job: RecordID) -> Bool { lines[job] != nil }
 
+  func queuedCount(of job: RecordID) -> Int {
+    lines[job]?.values.flatMap(\.values).reduce(0) { $0 + $1.count } ?? 0
+  }
+
   func hasRoom(for size: FlowSize) -> Bool { bytes + Self.cost(size) <= Self.maxBytes }
 
   private static func cost(_ size: FlowSize) -> Int { size.bytes + size.members * bytesPerMember }
 
   private static func cost(_ source: Flow.Source) -> Int {
-    bytesPerFlow + source.payload.count + cost(source.options.plan.size)
+    bytesPerFlow + source.ownPayload.count + cost(source.options.plan.size)
   }
 
   // MARK: Changing
@@ -132,13 +145,28 @@ struct FlowTable: Sendable {
     guard progress.stage != before.stage || progress.line != before.line else { return }
     let job = source.job
     if before.stage == .queued {
-      lines[job]?[before.line]?.count -= 1
-      if lines[job]?[before.line]?.count == 0 { lines[job]?[before.line] = nil }
-      if lines[job]?.isEmpty == true { lines[job] = nil }
+      let (line, key) = (before.line, before.line.key)
+      lines[job]?[key]?[line]?.count -= 1
+      if lines[job]?[key]?[line]?.count == 0 { lines[job]?[key]?[line] = nil }
+      if lines[job]?[key]?.isEmpty == true {
+        lines[job]?[key] = nil
+        openKeys[job]?.remove(key)
+      }
+      if lines[job]?.isEmpty == true { (lines[job], openKeys[job]) = (nil, nil) }
     }
     if progress.stage == .queued {
-      lines[job, default: [:]][progress.line, default: Line()].flows.insert(.epoch, id, 0)
-      lines[job]?[progress.line]?.count += 1
+      let (line, key) = (progress.line, progress.line.key)
+      lines[job, default: [:]][key, default: [:]][line, default: Line()].flows.insert(.epoch, id, 0)
+      lines[job]?[key]?[line]?.count += 1
+      reopenLines(of: job, key: key)
+    }
+    if source.countsAsRun || source.kind == .hosts {
+      if progress.stage == .running {
+        begun[job, default: []].insert(id)
+      } else {
+        begun[job]?.remove(id)
+      }
+      if begun[job]?.isEmpty == true { begun[job] = nil }
     }
     guard source.countsAsRun, progress.stage != before.stage else { return }
     let change = progress.stage == .running ? 1 : before.stage == .running ? -1 : 0
@@ -162,19 +190,25 @@ struct FlowTable: Sendable {
     return nil
   }
 
-  /// Returns the first flow of each of the job's lines, by priority and then by age.
-  mutating func firstInLines(of job: RecordID) -> [RecordID] {
+  /// Notes that a key of the job, or any of its keys, may no longer be full.
+  mutating func reopenLines(of job: RecordID, key: UInt64? = nil) {
+    guard let keys = lines[job]?.keys else { return }
+    openKeys[job, default: []].formUnion(key.map { keys.contains($0) ? [$0] : [] } ?? Array(keys))
+  }
+
+  /// Returns the first flow of each of the job's lines that have this key, in no particular order.
+  mutating func firstInLines(of job: RecordID, key: UInt64) -> [(priority: UInt8, id: RecordID)] {
     var found: [(priority: UInt8, id: RecordID)] = []
-    for line in lines[job].map({ Array($0.keys) }) ?? [] {
-      while let id = lines[job]?[line]?.flows.first?.id {
+    for line in lines[job]?[key].map({ Array($0.keys) }) ?? [] {
+      while let id = lines[job]?[key]?[line]?.flows.first?.id {
         if all[id]?.progress.stage == .queued, all[id]?.progress.line == line {
           found.append((line.priority, id))
           break
         }
-        lines[job]?[line]?.flows.removeFirst()
+        lines[job]?[key]?[line]?.flows.removeFirst()
       }
     }
-    return found.sorted { $0 < $1 }.map(\.id)
+    return found
   }
 
   // MARK: Loading
@@ -188,7 +222,12 @@ struct FlowTable: Sendable {
     case .leftOutHosts: leftOut.load(id, &record)
     case .resultStore: results.load(store: id, &record)
     case .resultHolder: results.load(holder: id, &record)
-    case .flow: set(Flow.Source(from: &record), of: id)
+    case .flow:
+      var source = Flow.Source(from: &record)
+      if !source.isTooLarge, let owner = all[source.options.payloadOwner] {
+        source.payload = owner.source.payload
+      }
+      set(source, of: id)
     case .flowProgress where all[id] != nil: set(Flow.Progress(from: &record), of: id)
     case .flowMember where all[id] != nil:
       let member = record.member()
@@ -204,9 +243,9 @@ struct FlowTable: Sendable {
     return all.sorted { $0.key < $1.key }.map { id, flow in
       var record = RecordWriter()
       record.members(flow.members)
-      let job = flow.source.job
+      let (job, line) = (flow.source.job, flow.progress.line)
       return "flow \(id) \(Hash128(of: flow.source.encoded() + record.bytes)) \(flow.progress) "
-        + "\(lines[job]?[flow.progress.line]?.count ?? 0) \(running[job] ?? 0)"
+        + "\(lines[job]?[line.key]?[line]?.count ?? 0) \(running[job] ?? 0)"
     } + (bytes == 0 ? [] : ["flow bytes \(bytes)"]) + others
   }
 

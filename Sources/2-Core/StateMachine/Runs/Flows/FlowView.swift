@@ -134,6 +134,9 @@ extension Rendering {
         detail: "job '\(job)' is at its limit of concurrent flows",
         on: [job])
     }
+    if flow.progress.stage == .queued, let waiting = machine.waitingAtGate(ofRun: slot) {
+      return waiting
+    }
     let open = flow.members.filter { $0.status == .open }
     var waiting = Waiting(reason: .children, on: open.prefix(10).map(\.execution.text))
     guard let last = flow.members.last else {

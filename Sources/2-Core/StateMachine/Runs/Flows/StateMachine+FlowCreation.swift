@@ -17,12 +17,13 @@ extension StateMachine {
     options.plan.removeAll { $0.kind != kind }
     let isParent = kind != .children || !options.plan.isEmpty
     options.run = options.parent != .none || isParent ? runID(of: id, options) : .none
+    if version.follows(.wholeRuns) { shareRun(with: new, &options) }
     if isParent {
       var source = Flow.Source(kind: kind, job: jobs[job: new.job].id, options: options)
       source.inherit(from: new, at: time)
       source.runsStepsByHost = kind == .hosts && flowDefinition(of: new)?.steps.isEmpty == false
       source.usesOuterPins = new.version != nil && options.parent != .none
-      if !flows.hasRoom(for: FlowSize(bytes: source.payload.count)) {
+      if !flows.hasRoom(for: FlowSize(bytes: source.ownPayload.count)) {
         (source.payload, source.isTooLarge) = ([], true)
       }
       openFlow(id, source, &output)

@@ -141,6 +141,7 @@ extension StateMachine {
     for index in members.indices where !members[index].isOver { members[index].status = .skipped }
     let endedParent = parentExecution(of: id)
     let lacksApproval = members.contains(where: \.isRejected) || hasUnreachedApproval(flow, members)
+    hold(HeldLimits(), for: id, &output)
     flows.remove(id, &output)
     // Followers of the joint log wait for the last part, which may end after the parent.
     if version.follows(.jointLogs) { output.leaderEffects.append(.changed(execution: id)) }

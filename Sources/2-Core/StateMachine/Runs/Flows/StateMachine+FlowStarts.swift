@@ -10,6 +10,8 @@ extension StateMachine {
     if live.blocks != .children || live.notBefore > time {
       flows.update(live.id, &output) { $0.stage = .waiting }
       if live.blocks == .children { flows.wake(live.id, at: live.notBefore, &output) }
+    } else if limits(ofRun: slot) != HeldLimits() {
+      queueFlow(slot, &output)
     } else if source.kind == .items || source.isHostRun {
       // The enclosing run has had its turn. If the host is away, that run wakes this flow later.
       if !isHostAway(of: live.id) { beginFlow(live.id, &output) }
@@ -21,21 +23,43 @@ extension StateMachine {
       flows.wake(live.id, at: time + .seconds(5), &output)
     } else if source.kind != .children, flows.hasLine(source.job) || waitReason(ofFlow: slot) != nil
     {
-      let line =
-        version.follows(.flowsWaitByPriority)
-        ? FlowLine(priority: live.priority, queue: queues[live.queue].name) : FlowLine()
-      flows.update(live.id, &output) { ($0.stage, $0.line) = (.queued, line) }
+      queueFlow(slot, &output)
     } else {
       beginFlow(live.id, &output)
     }
   }
 
+  /// Puts a flow into its line. A flow that must wait for its key or its host steps aside, so that it holds
+  /// back no other flow.
+  private mutating func queueFlow(_ slot: Int32, _ output: inout ApplyOutput) {
+    let live = executions[slot]
+    if isHostAway(of: live.id) {
+      return flows.update(live.id, &output) { ($0.stage, $0.line) = (.waiting, FlowLine()) }
+    }
+    var line =
+      version.follows(.flowsWaitByPriority)
+      ? FlowLine(priority: live.priority, queue: queues[live.queue].name) : FlowLine()
+    if let options = live.options.flow, options.isWholeRun {
+      var record = RecordWriter()
+      record.numbers([options.share.lender.rawValue, jobs[version: live.version].number])
+      record.claims(live.options.limits?.pools ?? [])
+      for flag in [options.share.ignoresWindows, options.parent == .none, options.host.isEmpty] {
+        record.flag(flag)
+      }
+      line.variant = Hash128(of: record.bytes).low | 1
+      line.key = fullGate(ofKey: limits(ofRun: slot).key, job: live.job)?.id.key ?? 0
+    }
+    flows.update(live.id, &output) { ($0.stage, $0.line) = (.queued, line) }
+  }
+
   /// Returns whether the flow was added as a child somewhere inside a flow of steps that has a
   /// concurrency limit. Such a flow bypasses its own job's limit and queue, because the flows that
   /// fill the limit may be waiting for it. Steps alone cannot form such a cycle.
-  private func isAddedBelowLimit(_ id: RecordID) -> Bool {
+  /// - Parameter countsKeys: whether a concurrency key that a flow holds counts as such a limit.
+  func isAddedBelowLimit(_ id: RecordID, countsKeys: Bool = false) -> Bool {
     var (parent, isAdded) = (flows[id]?.source.options.parent ?? .none, false)
     while let source = flows[parent]?.source {
+      if countsKeys, isAdded, flows[parent]?.progress.held.key != 0 { return true }
       if source.countsAsRun, isAdded, let job = jobs.slot(of: source.job),
         jobs[version: jobs[job: job].current].definition.concurrency > 0
       {
@@ -53,6 +77,8 @@ extension StateMachine {
     let job = executions[slot].job
     switch Admission.waitReason(of: slot, in: self) {
     case let reason? where reason.stopsFlows: return reason
+    case _ where executions[slot].options.isWholeRun && executions[slot].options.flow?.host != "":
+      return nil
     default:
       let limit = Int(jobs[version: jobs[job: job].current].definition.concurrency)
       return limit > 0 && flows.running[jobs[job: job].id] ?? 0 >= limit ? .jobLimit : nil
@@ -62,13 +88,70 @@ extension StateMachine {
   /// Begins queued flows by priority and then by age, checking only the first flow of each line. A
   /// flow that begins becomes due, which guarantees another entry for the remaining ones.
   mutating func beginQueuedFlows(_ output: inout ApplyOutput) {
+    if !gates.reservations.isEmpty { gates.reservations = [:] }
     guard Admission.waitReason(ofAllIn: self) == nil else { return }
+    for change in jobs.changedLimits where change.ofKeys {
+      flows.reopenLines(of: jobs[job: change.job].id)
+    }
     var left = StateMachine.maxBeginsPerEntry
-    for job in flows.jobsWithLines {
-      while left > 0, let id = flows.firstInLines(of: job).first(where: { mayBegin($0) }) {
-        beginFlow(id, &output)
+    // Jobs that share a pool must be ordered together.
+    let waiting = flows.jobsWithLines
+    for group in version.follows(.wholeRuns) ? [waiting] : waiting.map({ [$0] }) {
+      while left > 0, let (slot, stepsAside) = nextQueuedFlow(of: group) {
+        let id = executions[slot].id
+        if stepsAside { queueFlow(slot, &output) } else { beginFlow(id, &output) }
         left -= 1
+        if left == 0 { flows.wake(id, at: time, &output) }
       }
+    }
+  }
+
+  /// Returns the first queued flow that can begin or must step aside, and reserves pools for those before it.
+  mutating func nextQueuedFlow(of jobIDs: [RecordID]) -> (slot: Int32, stepsAside: Bool)? {
+    var heads: [(priority: UInt8, id: RecordID)] = []
+    for id in jobIDs {
+      for key in flows.openKeys[id] ?? [] {
+        if key != 0, let job = jobs.slot(of: id), fullGate(ofKey: key, job: job) != nil {
+          flows.openKeys[id]?.remove(key)
+        } else {
+          heads += flows.firstInLines(of: id, key: key)
+        }
+      }
+    }
+    gates.reservations = [:]
+    var awaited: Set<String> = []
+    for head in heads.sorted(by: { $0 < $1 }) where mayBegin(head.id) {
+      guard let slot = executions.slot(of: head.id) else { continue }
+      let wanted = limits(ofRun: slot)
+      let closed = closedGates(ofRun: slot, wanted)
+      if closed.contains(where: { $0.id.kind != .pool }) || isHostAway(of: head.id) {
+        return (slot, true)
+      }
+      if closed.isEmpty {
+        // A nested flow yields to nobody, because those ahead of it may be waiting for its run.
+        guard !executions[slot].options.isChild,
+          wanted.pools.contains(where: { awaited.contains($0.pool) || isNeeded($0, before: slot) })
+        else { return (slot, false) }
+      } else if closed.allSatisfy({ obstacle(at: $0) == .full }) {
+        awaited.formUnion(closed.map(\.name))
+        guard closed.allSatisfy({ mayReserve($0) }) else { continue }
+        gates.reservations.merge(closed.map { ($0.id, head) }) { first, _ in first }
+      }
+    }
+    return nil
+  }
+
+  /// Returns whether an execution that is ahead of a flow needs the units that the flow would take. Flows
+  /// begin before the leader can grant anything, so they would otherwise always win.
+  private func isNeeded(_ claim: PoolClaim, before slot: Int32) -> Bool {
+    let (pool, rank) = (poolGate(claim), (executions[slot].priority, executions[slot].id))
+    return jobs.claimants(of: claim.pool).flatMap { firstInLines(of: $0) }.contains { other in
+      guard (executions[other].priority, executions[other].id) < rank else { return false }
+      let closed = allGates(of: other).filter {
+        obstacle(at: $0, planned: $0.id == pool.id ? pool.units : 0) != nil
+      }
+      return closed.map(\.id) == [pool.id] && Admission.waitReason(of: other, in: self) == nil
+        && !Admission.workers(for: other, in: self).free.isEmpty
     }
   }
 
@@ -85,6 +168,7 @@ extension StateMachine {
     guard let kind = flows[id]?.source.kind, let slot = executions.slot(of: id) else { return }
     fixRun(slot, &output)
     guard kind != .children else { return }
+    hold(limits(ofRun: slot), for: id, &output)
     // Such a parent never runs on a worker, so the beginning of its flow counts as its start.
     if executions[slot].startBy != .epoch { changeWaiting(slot, &output) { $0.startBy = .epoch } }
     guard flows[id]?.source.countsAsRun == true else { return }

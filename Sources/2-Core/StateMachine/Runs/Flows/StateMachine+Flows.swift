@@ -19,6 +19,7 @@ extension StateMachine {
       while let id = flows.firstDue(at: time), mayWork(budget) {
         flows.update(id, &output) { $0.wake = .distantFuture }
         advance(flow: id, &budget, &output)
+        resolveDeadlock(of: id, &output)
         if !mayWork(budget) { flows.wake(id, at: time, &output) }
         budget -= 1 + (flows[id]?.members.count ?? 0) / 100
       }

@@ -172,7 +172,9 @@ extension StateMachine {
         (step.last, step.isFinal) = (step.requeues[step.requeues.count - 1].source.execution, false)
         break
       }
-      if creation.payload == nil { large.append(step.requeues.count) }
+      if creation.payload == nil, creation.options.payloadOwner == nil {
+        large.append(step.requeues.count)
+      }
       // A payload with its own record may be megabytes in size, so a step has at most two of them.
       bytes += creation.payload?.count ?? bytesPerStep / 2
       bytes += creation.labels.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }

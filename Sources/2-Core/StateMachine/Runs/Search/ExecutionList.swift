@@ -18,6 +18,8 @@ struct ExecutionList: Sendable {
     /// Whether the payload and the result are in separate records that have not been read yet.
     var hasLargePayload: Bool
     var hasLargeResult: Bool
+    /// The run that stores the payload of this part.
+    var payloadOwner: RecordID?
   }
 
   init(_ page: Page, withPayloads: Bool, time: Instant, _ visibility: Visibility) {
@@ -30,7 +32,8 @@ struct ExecutionList: Sendable {
   consuming func finish(_ result: ExecutionSearch.Result) -> QueryStep {
     for execution in result.matches {
       let one = render(execution)
-      let size = one.message.encoded().count
+      let size =
+        one.message.encoded().count + (one.payloadOwner == nil ? 0 : Int(one.message.payloadBytes))
       if bytes + size > Page.maxBytes, let last = found.last {
         return finish(next: last.id.rawValue)
       }
@@ -60,7 +63,8 @@ struct ExecutionList: Sendable {
       id: execution.id, message: message,
       hasLargePayload: withPayloads && execution.creation.map { $0.payload == nil } ?? false,
       hasLargeResult: withPayloads
-        && execution.ended.map { $0.result == nil && $0.resultSize > 0 } ?? false)
+        && execution.ended.map { $0.result == nil && $0.resultSize > 0 } ?? false,
+      payloadOwner: withPayloads ? execution.creation?.options.payloadOwner : nil)
   }
 
   private func finish(next: UInt64) -> QueryStep {
@@ -83,27 +87,28 @@ struct ExecutionList: Sendable {
       [
         .get(Keys.key(.payload, first.id)), .get(Keys.key(.result, first.id)), scanOthers(.payload),
         scanOthers(.result),
-      ], QueryRun { fill($0, next: next) })
+      ]
+        + Set(large.compactMap(\.payloadOwner)).sorted().map {
+          StoreRead.get(Keys.key(.payload, $0))
+        }, QueryRun { fill($0, next: next) })
   }
 
   /// Adds large payloads and results. The page ends before an execution whose payload does not fit.
   private func fill(_ read: QueryRun.Found, next: UInt64) -> QueryStep {
-    func values(_ own: Int, _ others: Int) -> [RecordID: Bytes] {
+    func values(_ kind: Keys.Kind) -> [RecordID: Bytes] {
       var values: [RecordID: Bytes] = [:]
-      for record in (read.count > own ? read[own] : []) + (read.count > others ? read[others] : [])
-      {
+      for record in read.joined() where record.key.first == kind.rawValue {
         if let id = Keys.id(record.key) { values[id] = record.value }
       }
       return values
     }
-    let payloads = values(0, 2)
-    let results = values(1, 3)
+    let (payloads, results) = (values(.payload), values(.result))
     var messages: [Execution] = []
     var bytes = bytes
     for (index, one) in found.enumerated() {
       var message = one.message
       var isWhole = true
-      if one.hasLargePayload {
+      if one.hasLargePayload, one.payloadOwner == nil {
         isWhole = payloads[one.id] != nil
         message.payload = payloads[one.id] ?? []
         message.payloadBytes = UInt64(message.payload.count)
@@ -117,6 +122,8 @@ struct ExecutionList: Sendable {
         return answer(messages, next: found[index - 1].id.rawValue)
       }
       if one.hasLargePayload || one.hasLargeResult { bytes += more }
+      // The size of the page already includes a shared payload.
+      if let owner = one.payloadOwner { message.payload = payloads[owner] ?? [] }
       messages.append(message)
     }
     return answer(messages, next: next)
