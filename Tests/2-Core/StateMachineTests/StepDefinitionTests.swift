@@ -144,7 +144,7 @@ import Units
     _ = node.job("a")
     node.flowJob("jobs", ["a": []])
     node.flowJob("mixed", ["a": []]) { $0.steps.append(FlowStep(name: "b", command: "x")) }
-    let idle = ["timeouts.attempt", "retry", "concurrency_key", "queue"]
+    let idle = ["timeouts.attempt", "retry", "queue"]
     for (job, wanted) in [("jobs", idle), ("mixed", []), ("a", [])] {
       var request = EnqueueRequest(job: job)
       (request.queue, request.concurrencyKey, request.retry) = ("q", "k", RetryPolicy(retries: 0))

@@ -202,7 +202,7 @@ class Fields(unittest.TestCase):
         job = {"name": name, "steps": [{"name": step}], "retry": {"retries": 1}}
         found = warnings(self.api("CreateJob", job=job))
         found += warnings(self.api("Enqueue", job=name, pools=[{"pool": name}]))
-        self.assertEqual([one.split()[0] for one in found], ["retry.retries", "pools"])
+        self.assertEqual([one.split()[0] for one in found], ["retry.retries"])
 
     def test_an_update_warns_only_of_what_its_mask_names(self):
         job = {"name": World(self.api).job, "target": {"mode": "ONE", "wave": 2}}

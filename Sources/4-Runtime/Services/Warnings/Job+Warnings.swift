@@ -85,9 +85,7 @@ extension Job {
       ("config", !config.isEmpty), ("placement", placement != nil && target?.isSpread != true),
       ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
-      ("pools", !pools.isEmpty), ("rate", rate != nil),
-      ("concurrency.limit_per_key", concurrency?.limitPerKey ?? 0 > 0),
-      ("retry.retries", retry?.retries ?? 0 > 0),
+      ("rate", rate != nil), ("retry.retries", retry?.retries ?? 0 > 0),
       ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
       ("timeouts.progress", timeouts?.progress ?? .zero > .zero),
     ]
@@ -96,8 +94,8 @@ extension Job {
 
   /// The fields other than `placement` that `stepWarnings` checks, under their names in a manifest.
   static let idleKeysBesideSteps = [
-    "config", "resources", "secrets", "environment", "user", "pools", "rate",
-    "concurrencyPerKey", "retries", "timeout", "progressTimeout",
+    "config", "resources", "secrets", "environment", "user", "rate",
+    "retries", "timeout", "progressTimeout",
   ]
 
   static func warning(besideSteps field: String) -> Warning {

@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// Tracks what the executions matched in one round of dispatch will take from gates.

@@ -4,7 +4,7 @@ import Units
 struct PoolUsage {
   var inUse = 0
   var reserved = 0
-  /// The number of ready executions that claim the pool, and of queued runs whose job claims it.
+  /// The number of ready executions that claim the pool, plus the queued runs of such jobs.
   var waiting = 0
   /// The oldest 100 executions that hold units of the pool.
   var holders: [RecordID] = []

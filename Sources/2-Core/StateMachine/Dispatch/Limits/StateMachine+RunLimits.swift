@@ -85,9 +85,9 @@ extension StateMachine {
     var lender = RecordID.none
   }
 
-  /// Breaks a cycle of waits that the flow is part of: a run gives up idle pool units, and a flow that was
-  /// added as a child exceeds its job's limits. The check repeats, because any edit or new child can close
-  /// a cycle.
+  /// Breaks a cycle of waits that the flow is part of: a run gives up idle pool units, and a flow that
+  /// was added as a child exceeds its job's limits. The check repeats, because any edit or new child can
+  /// close a cycle.
   mutating func resolveDeadlock(of id: RecordID, _ output: inout ApplyOutput) {
     guard var held = flows[id]?.progress.held else { return }
     if held.pools.isEmpty {

@@ -29,8 +29,8 @@ extension StateMachine {
     }
   }
 
-  /// Puts a flow into its line. A flow that must wait for its key or its host steps aside, so that it holds
-  /// back no other flow.
+  /// Puts a flow into its line. A flow that must wait for its key or its host steps aside, so that it
+  /// holds back no other flow.
   private mutating func queueFlow(_ slot: Int32, _ output: inout ApplyOutput) {
     let live = executions[slot]
     if isHostAway(of: live.id) {
@@ -106,7 +106,7 @@ extension StateMachine {
     }
   }
 
-  /// Returns the first queued flow that can begin or must step aside, and reserves pools for those before it.
+  /// Returns the first queued flow that can begin or must step aside, and updates the reservations.
   mutating func nextQueuedFlow(of jobIDs: [RecordID]) -> (slot: Int32, stepsAside: Bool)? {
     var heads: [(priority: UInt8, id: RecordID)] = []
     for id in jobIDs {

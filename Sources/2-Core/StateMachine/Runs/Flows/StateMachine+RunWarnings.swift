@@ -10,7 +10,7 @@ extension StateMachine {
       return []
     }
     var warnings: [String] = []
-    if !request.pools.isEmpty {
+    if !request.pools.isEmpty, !version.follows(.wholeRuns) {
       warnings.append(
         """
         pools has no effect, because a job with steps does not run on a worker: set it on the \
@@ -25,7 +25,7 @@ extension StateMachine {
       ("timeouts.kill_grace", timeouts.killGrace != nil),
       ("timeouts.without_contact", timeouts.withoutContact != nil),
       ("retry", request.retry.orEmpty != RetryPolicy()),
-      ("concurrency_key", !request.concurrencyKey.isEmpty),
+      ("concurrency_key", !request.concurrencyKey.isEmpty && !version.follows(.wholeRuns)),
     ]
     warnings += options.filter(\.isSet).map {
       """
