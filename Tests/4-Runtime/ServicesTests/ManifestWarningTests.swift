@@ -10,7 +10,8 @@ import Units
     let manifest = """
       {"capabilities": {"jobs": {"handlers": [
         {"name": "a", "resources": {"network": false, "memoryBytes": 1}},
-        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "concurrencyPerKey": 1, "retries": 1},
+        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "concurrencyPerKey": 1,
+         "retries": 1},
         {"name": "b", "retries": 1, "isolation": "sandbox", "resources": {"network": false}}]},
        "events": {"listeners": [{"handler": "on.sh", "writablePaths": ["/srv"]}]}}}
       """
