@@ -32,7 +32,7 @@ struct FileView {
   ) throws(Kernel.Failure) -> Confinement.Plan {
     var view = FileView(start: start, hidden: hidden.paths, lookupUser: user)
     let own = [start.scratchDirectory] + start.readable
-    view.shown = own.map(\.withoutLinks)
+    view.shown = own.map(\.withoutLinks) + start.writable
     let scratch = view.shown[0]
     var writablePaths: [String] = []
     if let sandbox = start.sandbox {
@@ -42,7 +42,8 @@ struct FileView {
     }
     view.coverClosedDirectories()
     for path in view.hidden.sorted() { view.hide(path) }
-    for path in view.shown.dropFirst() { view.show(path, isWritable: false) }
+    for path in view.shown[1..<own.count] { view.show(path, isWritable: false) }
+    for path in start.writable { view.show(path, isWritable: true, refusesLinks: true) }
     view.show(scratch, isWritable: true)
     view.add(start.secretFiles, at: HandlerStart.secretsDirectory(in: scratch))
     if !Kernel.isRoot { view.copySSHSettings(avoiding: hidden.foreignMounts, staging: scratch) }

@@ -32,6 +32,8 @@ public struct HandlerStart: Hashable, Sendable {
   /// Directories that the handler can read but not modify, even inside a hidden directory, such as
   /// its bundle.
   public var readable: [String] = []
+  /// Further directories of the worker that the handler may modify. Their paths must not contain links.
+  public var writable: [String] = []
   /// The sandbox policy, or nil to run without a sandbox.
   public var sandbox: SandboxPolicy?
   /// The user who runs the handler and owns `scratch`, or nil for the worker's user. Only root can

@@ -47,7 +47,7 @@ struct HiddenPaths {
     self.worker = worker
     // These may be symbolic links to other disks, and the handlers may be stored right next to
     // them.
-    let parts = ["/bundles", "/scratch"].map { worker + $0 }
+    let parts = ["/bundles", "/scratch", "/workspaces"].map { worker + $0 }
     let common = HiddenPaths.common.map(\.withoutLinks)
     let all = (paths + parts + [worker]).map(\.withoutLinks)
     needed = all.first(where: common.contains)

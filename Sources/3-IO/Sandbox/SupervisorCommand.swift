@@ -122,6 +122,7 @@ extension HandlerStart {
 
   fileprivate func writeAccess(to writer: inout FrameWriter) {
     writer.texts(readable)
+    writer.texts(writable)
     writer.flag(waitsForBackground)
     writer.flag(keepsBackground)
     writer.flag(isCommand)
@@ -157,6 +158,7 @@ extension HandlerStart {
 
   private mutating func readAccess(from reader: inout FrameReader) throws(FrameError) {
     readable = try reader.texts()
+    writable = try reader.texts()
     waitsForBackground = try reader.flag()
     keepsBackground = try reader.flag()
     isCommand = try reader.flag()

@@ -54,7 +54,7 @@ import Units
     (full.waitForBackground, full.atBoot, full.isolation, full.writablePaths) = (
       true, true, .host, ["w"]
     )
-    full.reuse = true
+    (full.reuse, full.workspace) = (true, true)
     (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
     (full.launcher, full.launcherOptions) = ("l", [Label("a", "b")])
     (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)

@@ -129,7 +129,10 @@ extension SingleNode {
   /// Grants what may start. Each grant is named by what it runs, followed by `@HOST` and `=ITEM`.
   mutating func startParts() throws -> [(name: String, grant: Grant)] {
     try settleFlows()
-    return try dispatch(machine.allSessions.map(\.id)).map { grant in
+    // A step that loses the race for its run's host starts in the next round.
+    var all: [Grant] = []
+    while case let more = dispatch(machine.allSessions.map(\.id)), !more.isEmpty { all += more }
+    return try all.map { grant in
       let lease = try flowLease(grant)
       let command = lease.launch?.command ?? ""
       let name =

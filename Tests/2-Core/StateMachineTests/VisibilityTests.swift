@@ -54,7 +54,7 @@ import Units
     case .getRunPlan: executions.map { GetRunPlanRequest(execution: $0) }
     case .previewRun: [PreviewRunRequest(request: EnqueueRequest(job: team.name))]
     // It needs a lease: `FlowTests`.
-    case .listChildResults: []
+    case .listChildResults, .checkWorkspaces: []
     case .listLogs: executions.map { ListLogsRequest(execution: $0, attempt: 1) }
     case .jointLog: executions.map { ListLogsRequest(execution: $0) }
     case .getEvent: [GetEventRequest(event: team.event)]

@@ -55,6 +55,10 @@ declare module "carillon-handler" {
     job: string;
     /** The parent execution's ID if this is a step, a per-host run or a child. */
     parent: string | null;
+    /** The ID of the top-level execution, if this one belongs to a flow. */
+    run: string | null;
+    /** The directory that the parts of the run share, if the job has a workspace. */
+    workspace: string | null;
     step: string | null;
     /** The host that this execution runs for in a run on many hosts, and otherwise the worker's host. */
     host: string;

@@ -133,6 +133,8 @@ class Context(Generic[Payload, Config]):
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
+        self.run = env.get("CARILLON_RUN")
+        self.workspace = env.get("CARILLON_WORKSPACE")
         self.step = env.get("CARILLON_STEP")
         #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
         self.host = env["CARILLON_HOST"]

@@ -78,6 +78,8 @@ function readFlow() {
   );
   return {
     parent: env.CARILLON_PARENT ?? null,
+    run: env.CARILLON_RUN ?? null,
+    workspace: env.CARILLON_WORKSPACE ?? null,
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,
     item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),

@@ -23,6 +23,7 @@ struct WorkerService {
     WorkerList(context: context).register(&router)
     WorkerLookup(context: context).register(&router)
     context.registerRead(&router, Method.listChildResults, .listChildResults)
+    context.registerRead(&router, Method.checkWorkspaces, .checkWorkspaces)
   }
 
   /// Registers a session's reports. Apply finds the session in the request.

@@ -89,6 +89,19 @@ final class AttemptRequests {
     }
   }
 
+  /// Asks once. After a failure, `completion` is not called, and the next sweep asks again.
+  func checkWorkspaces(
+    _ request: CheckWorkspacesRequest, completion: @escaping (CheckWorkspacesResponse) -> Void
+  ) {
+    var options = CallOptions()
+    options.timeout = .seconds(5)
+    _ = channel.unary(Methods.WorkerService.checkWorkspaces.path, request.encoded(), options) {
+      if let response = try? CheckWorkspacesResponse(decoding: $0.get().message) {
+        completion(response)
+      }
+    }
+  }
+
   /// Fails the pending request of an attempt that must stop immediately.
   func stopWaiting(_ token: UInt64) { fail(token, "the attempt was stopped before it started") }
 

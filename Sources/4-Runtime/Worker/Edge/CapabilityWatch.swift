@@ -60,7 +60,7 @@ final class CapabilityWatch {
   /// or after one second at the latest.
   func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
     var features = ofHost.union([
-      .launch, .outputs, .secrets, .masking, .successExitCodes, .parameters, .reuse,
+      .launch, .outputs, .secrets, .masking, .successExitCodes, .parameters, .reuse, .workspace,
     ])
     if runsCommands { features.insert(.commands) }
     if runsCommands, !demandsSandbox { features.insert(.keepBackground) }

@@ -13,8 +13,9 @@ struct HandlerPlan: Sendable {
   var options: WorkerOptions
   var deadline: Monotonic
   var shortPaths = ShortPaths()
-  /// Whether handlers outside a sandbox run in a user namespace.
-  var usesUserNamespace = false
+  /// Whether handlers outside a sandbox have their own view of the host's files.
+  var hidesFiles = false
+  var workspaces: Workspaces?
   /// The values of the lease's secrets, by name.
   var secrets: [String: Bytes] = [:]
   /// Set if the job has a launcher.
@@ -103,6 +104,12 @@ struct HandlerPlan: Sendable {
     }
     variables.merge(attemptVariables(input: inputDirectory(scratch))) { $1 }
     try chooseDirectory(of: &start, home: variables["HOME"] ?? "/")
+    if launch.workspace {
+      start.writable = try openWorkspace(for: start).map { [$0] } ?? []
+      let path = start.writable.first ?? "\(scratch)/\(HandlerPlan.work)"
+      variables["CARILLON_WORKSPACE"] = path
+      if start.directoryIsHome { (start.directory, start.directoryIsHome) = (path, false) }
+    }
     if case .script = program {
       start.programRole = "script's interpreter"
     } else if isCommand {
@@ -122,7 +129,7 @@ struct HandlerPlan: Sendable {
       (variables[FlowStep.outputVariable], start.collectsOutputs) = (file, true)
     }
     start.environment = variables.map { "\($0)=\($1)" }.sorted()
-    let isBlind = usesUserNamespace && start.sandbox == nil && launcherCall == nil
+    let isBlind = hidesFiles && !HostFiles.isRoot && start.sandbox == nil && launcherCall == nil
     let blindTool =
       isBlind ? HostHint.blindTool(in: launch.command, keepsBackground: launch.keepBackground) : nil
     return (start, program.warning ?? blindTool)
@@ -205,6 +212,7 @@ struct HandlerPlan: Sendable {
     set("CARILLON_LAST_ERROR", String(lease.lastError.prefix(1_000)))
     set("CARILLON_REQUEUED_FROM", lease.requeuedFrom)
     set("CARILLON_PARENT", lease.parent)
+    set("CARILLON_RUN", lease.run)
     set("CARILLON_STEP", lease.step)
     set(Lease.hostVariable, options.labels.hostLabel)
     for variable in lease.partVariables { variables[variable.key] = variable.value }

@@ -24,7 +24,7 @@ extension WorkerLoop {
       lease: traces.forHandler(lease), grant: grant,
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
       options: options, deadline: deadline, shortPaths: shortPaths)
-    plan.usesUserNamespace = !HostFiles.isRoot && hidesFiles
+    (plan.hidesFiles, plan.workspaces) = (hidesFiles, workspaces)
     if !plan.launch.launcher.isEmpty { plan.launcherCall = LauncherCall() }
     plan.functionLaunchers = functionLaunchers
     if !processes.reserve(for: lease, now: BootClock.now) { updateByteCode(for: plan) }
@@ -199,6 +199,7 @@ extension WorkerLoop {
     // The state has removed the attempt, so it must not be started.
     if preparing[token] != nil { stopPreparing(token) }
     dropPermit(of: token)
+    if leases[token]?.launch?.workspace == true { nextWorkspaceSweep = BootClock.now + .seconds(1) }
     stops.runEnded(token, in: scratch.directory(of: token))
     // The files of a reused process are removed when that process ends.
     if processes.number(for: token) == nil, !processes.contains(token) { removeFiles(of: token) }

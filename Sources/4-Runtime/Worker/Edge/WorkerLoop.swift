@@ -30,6 +30,8 @@ public final class WorkerLoop {
   let functionLaunchers: LauncherStore
   /// The time from which a Python function causes the next check for a new interpreter.
   var nextByteCodeCheck = Monotonic.zero
+  let workspaces: Workspaces
+  var nextWorkspaceSweep = Monotonic.zero
   var processes: ProcessPool
   var scratch: ScratchSpace?
   var trials: Trials
@@ -82,6 +84,7 @@ public final class WorkerLoop {
       store: bundles, limits: options.bundleLimits, server: server, pool: pool,
       eventLoop: eventLoop, logger: logger)
     functionLaunchers = LauncherStore(directory: bundles.root + "/launcher")
+    workspaces = Workspaces(in: options.directory)
     processes = ProcessPool(slots: options.capacity, hostMemory: HostFiles.memory)
     shortPaths = ShortPaths(hidden: options.hidden)
     compilations = Compilations(
@@ -178,6 +181,7 @@ public final class WorkerLoop {
     if case .drained = input { apply(processes.drain()) }
     if let input { feed(input) }
     if case .welcome = message.message { cache.sweep() }
+    if case .beat = message.message { sweepWorkspaces() }
   }
 
   private func announce(_ found: Capabilities) {

@@ -302,6 +302,10 @@ struct JobCreate: ClusterCommand {
 
   func definition() async throws -> Job {
     var job = try await settings.given.job(["name": .text(name)], isNew: true)
+    // Only an update can remove a placement. Here, an empty value usually comes from an unset variable.
+    if settings.given.paths.contains("placement.required") {
+      _ = try PlacementFlags.selector([job.placement?.required ?? ""], "on")
+    }
     job.payloadSchema = try ParameterFlags.schema(job.payloadSchema, setting: param)
     return job
   }

@@ -38,7 +38,9 @@ enum JobOptions: FlagTable {
     case "config": row.help += " Give the JSON itself, or @file."
     // Recipients may also be separated by commas.
     case "notify.to": row.read = nil
-    case "placement.required", "placement.preferred": row = PlacementFlags.adapting(row)
+    case "placement.required", "placement.preferred":
+      row = PlacementFlags.adapting(
+        row, canClear: showsDefault || info.path == "placement.preferred")
     case "payload_schema":
       row.help += " Use - to read it from standard input."
       row.completion = .file()

@@ -28,12 +28,14 @@ package struct PlacementFlags: ParsableArguments {
   }
 
   /// Gives the flag of a selector field the syntax and help of these options.
-  static func adapting(_ row: FlagRow) -> FlagRow {
+  /// - Parameter canClear: whether an empty value removes the selector instead of being an error.
+  static func adapting(_ row: FlagRow, canClear: Bool) -> FlagRow {
     let (path, flag) = (row.path, row.flag)
     var row = row.repeating
     (row.help, row.valueName) = (flag == "on" ? onHelp : preferHelp, "host")
     row.completion = Completion.placements
-    row.read = { texts in texts == [""] ? [:] : [path: .text(try selector(texts, flag))] }
+    row.read = { texts in canClear && texts == [""] ? [:] : [path: .text(try selector(texts, flag))]
+    }
     return row
   }
 
@@ -42,7 +44,7 @@ package struct PlacementFlags: ParsableArguments {
   package static func selector(_ texts: [String], _ flag: String) throws(Problem) -> String {
     var groups: [(key: Substring?, terms: [String])] = []
     for text in texts.flatMap(expandingHosts) {
-      guard !text.isEmpty, !text.hasSuffix("=") else {
+      guard !text.allSatisfy(\.isWhitespace), !text.hasSuffix("=") else {
         throw Problem(
           "--\(flag) '\(text)' has no value",
           hint: "use a host name such as db1, or a label such as rack=b4", status: .usage)

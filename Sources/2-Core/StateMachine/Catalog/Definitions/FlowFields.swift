@@ -6,6 +6,7 @@ extension FieldTable<Job> {
   static let flows: [JobField] = [
     steps,
     row("child_policy", \.childPolicy, "childPolicy", .choice),
+    row("workspace", \.workspace, "workspace", .flag, since: .v11),
     target,
     row("target.mode", \.target.orEmpty.mode, "target/mode", .choice),
     row("target.count", \.target.orEmpty.count, "target/count", .number(1...10_000)),

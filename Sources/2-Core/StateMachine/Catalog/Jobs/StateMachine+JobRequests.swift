@@ -213,6 +213,7 @@ extension StateMachine {
       var execution = Rendering.live(self, id)
       if let target = request.target { execution.warnings += warnings(about: target, of: new.job) }
       execution.warnings += warnings(aboutOptionsOf: enqueue, job: new.job)
+      if decision.creates { execution.warnings += Rendering.unknownHosts(of: id, self) }
       guard decision.disposition != .created else { return execution.encoded() }
       (execution.job, execution.disposition) = (jobs[job: new.job].name, decision.disposition)
       return visibility(for: command.principal).view(of: execution).encoded()

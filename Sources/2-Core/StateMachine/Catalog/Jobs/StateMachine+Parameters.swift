@@ -22,21 +22,61 @@ extension StateMachine {
     new.payload = found.addingDefaults(to: new.payload, contentType: new.contentType)
   }
 
+  /// Completes a job step's own payload or item with the run's values, for the parameters that both the
+  /// step's job and an enclosing flow declare. They would otherwise fall back to the job's defaults.
+  func addParameters(ofFlow id: RecordID, to new: inout NewExecution) {
+    guard let own = new.version.flatMap({ parameters(ofVersion: $0) }),
+      let source = flows[id]?.source,
+      let given = JobParameters.members(of: new.payload),
+      let values = own.values(in: source.payload)
+    else { return }
+    var (names, id) = ([String](), id)
+    while let outer = flows[id]?.source, outer.kind != .children,
+      let parent = parentExecution(of: id)
+    {
+      if outer.kind == .steps { names += parameters(ofVersion: parent.version)?.names ?? [] }
+      id = outer.options.parent
+    }
+    let shared = own.names.filter(names.contains).compactMap { name in
+      values.value(named: name).map { JSON.Member(name, $0) }
+    }
+    if !shared.isEmpty {
+      new.payload = Bytes(JSON.object(given.addingMissing(shared)).encoded.utf8)
+    }
+  }
+
   /// Returns the schemas of the flows with parameters that have passed their payload on to an execution
   /// of another job. A flow has no attempt in which its own values could be validated.
   func flowParameterSchemas(of slot: Int32) -> [Bytes] {
     var (part, schemas) = (executions[slot], [Bytes]())
+    var overrides: [JSON.Member]?
     while let options = part.options.flow, let index = options.memberIndex,
       let member = flows[options.parent]?.members.dropFirst(index).first,
-      member.kind != .children, member.input.isEmpty || options.isCommandStep,
+      member.kind != .children, member.input.isEmpty || options.isCommandStep || options.isWholeRun,
       let parent = parentExecution(of: options.parent)
     {
+      if !member.input.isEmpty, !options.isCommandStep {
+        overrides = (overrides ?? []) + (JobParameters.members(of: member.input) ?? [])
+      }
       if parent.job != part.job, let found = parameters(ofVersion: parent.version) {
-        schemas.append(found.source)
+        schemas.append(overrides.map(found.schema(without:)) ?? found.source)
       }
       part = parent
     }
     return schemas
+  }
+}
+
+extension JobParameters {
+  /// Returns a schema for the values that a step inherits if it has these values of its own.
+  fileprivate func schema(without own: [JSON.Member]) -> Bytes {
+    let root = (try? JSON(parsing: source))?.objectMembers ?? []
+    let inherited = (root.value(named: "properties")?.objectMembers ?? []).filter {
+      own.value(named: $0.key) == nil
+    }
+    let definitions = root.filter { ["$schema", "$defs", "definitions"].contains($0.key) }
+    return Bytes(
+      JSON.object(definitions + [JSON.Member("properties", .object(inherited))]).encoded.utf8)
   }
 }
 

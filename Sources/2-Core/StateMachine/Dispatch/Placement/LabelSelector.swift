@@ -35,6 +35,13 @@ public struct LabelSelector: Sendable {
     }?.text
   }
 
+  /// The hosts that the selector requires, alone or as alternatives.
+  var namedHosts: [String] {
+    filter.requiredGroups.joined().filter {
+      $0.field == SessionState.hostKey && $0.op == .equal && !$0.isNegated
+    }.map(\.text)
+  }
+
   static func check(_ placement: Placement?, _ field: String) throws(Refusal) {
     _ = try PlacementRule(placement, field)
   }
@@ -52,9 +59,10 @@ public struct LabelSelector: Sendable {
   /// Returns whether a worker matches. A missing label counts as empty, and only whole numbers can
   /// be compared by order.
   func matches(_ session: borrowing SessionState) -> Bool {
-    let (labels, host) = (session.labels, session.hostLabel)
+    let (labels, host, name) = (session.labels, session.hostLabel, session.name)
     return filter.verdict { term in
-      let value = term.field == SessionState.hostKey ? host : labels.value(of: term.field)
+      var value = term.field == SessionState.hostKey ? host : labels.value(of: term.field)
+      if value.isEmpty, term.field == SessionState.nameKey { value = name }
       if term.op == .equal || term.op == .notEqual || term.op == .has { return .bytes(value) }
       return UInt64(value).map { .number($0) } ?? .none
     } == true
@@ -63,6 +71,8 @@ public struct LabelSelector: Sendable {
 
 extension SessionState {
   static let hostKey = "host"
+  /// The key with which the placement of a step names the worker that has its workspace.
+  static let nameKey = "carillon_workspace_worker"
 
   /// The value of the label `host`, which every worker has.
   public var hostLabel: String {

@@ -37,10 +37,15 @@ final class PlacementRule: Sendable, Hashable {
   /// and children inherit it.
   var requested: PlacementRule? { fixed == nil ? self : own }
 
-  static func on(host: String) -> PlacementRule? {
-    let escaped = host.utf8.flatMap { "\\\"".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0] }
-    let quoted = "\"\(String(decoding: escaped, as: UTF8.self))\""
-    return try? PlacementRule(Placement(required: "\(SessionState.hostKey) = \(quoted)"))
+  static func on(host: String, worker: String = "") -> PlacementRule? {
+    func term(_ key: String, _ value: String) -> String {
+      let escaped = value.utf8.flatMap {
+        "\\\"".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0]
+      }
+      return "\(key) = \"\(String(decoding: escaped, as: UTF8.self))\""
+    }
+    let named = worker.isEmpty ? "" : " AND " + term(SessionState.nameKey, worker)
+    return try? PlacementRule(Placement(required: term(SessionState.hostKey, host) + named))
   }
 
   var message: Placement {

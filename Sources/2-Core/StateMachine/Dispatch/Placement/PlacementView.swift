@@ -42,15 +42,31 @@ extension Rendering {
     let version = machine.jobs[job: job].current
     guard rule != nil || machine.jobs[version: version].requirements != nil else { return nil }
     let kind = machine.jobs.kindName(version, queue ?? machine.jobs[version: version].queue, rule)
+    let unknown = unknownHosts(in: kind, machine).first
     // Steps that run other jobs need only a matching host, whatever its workers serve.
     if let flow = machine.flowDefinition(of: job), !flow.steps.isEmpty, !flow.hasCommands,
       machine.sessions.candidates(for: kind.requirements).contains(where: { index in
         kind.requirements?.selectors.allSatisfy { $0.matches(machine.sessions[index]) } ?? true
       })
     {
-      return nil
+      return unknown
     }
-    return unmet(kind, in: machine).map { "executions will wait, because \($0)" }
+    return unmet(kind, in: machine).map { "executions will wait, because \($0)" } ?? unknown
+  }
+
+  /// Warns about unknown hosts in a list of hosts. A run would otherwise leave them out unnoticed.
+  static func unknownHosts(in kind: ReadyIndex.KindName, _ machine: StateMachine) -> [String] {
+    let lists = kind.requirements?.selectors.map(\.namedHosts).filter { $0.count > 1 } ?? []
+    let names = lists.joined().filter { !machine.knows(host: $0) }.map { "'\($0)'" }
+    guard !names.isEmpty, machine.version.follows(.wholeRuns) else { return [] }
+    let list = names.joined(separator: " or ")
+    return ["no host is named \(list), so nothing runs there: see 'clusterctl host list'"]
+  }
+
+  static func unknownHosts(of id: RecordID, _ machine: StateMachine) -> [String] {
+    machine.executions.slot(of: id).map {
+      unknownHosts(in: Admission.kind(of: $0, in: machine), machine)
+    } ?? []
   }
 
   private static func words(for gap: Requirements.Gap, of session: SessionState) -> String {
@@ -75,6 +91,7 @@ extension Rendering {
         --worker-isolation sandbox
         """
     case .feature(.reuse): return "cannot reuse processes, which requires clusterd 0.4.0 or later"
+    case .feature(.workspace): return "has no workspaces, which require clusterd 0.5.0 or later"
     case .feature(.parameters):
       return "does not support parameters, which require clusterd 0.4.0 or later"
     case .feature(.successExitCodes):

@@ -56,6 +56,7 @@ final class Requirements: Sendable, Hashable {
     if job.keepBackground { parts.features.append(.keepBackground) }
     if !job.successExitCodes.isEmpty { parts.features.append(.successExitCodes) }
     if job.reuse { parts.features.append(.reuse) }
+    if job.workspace { parts.features.append(.workspace) }
     if job.parameters != nil { parts.features.append(.parameters) }
     if job.isolation == .sandbox { parts.features.append(.sandbox) }
     if !(job.secrets + steps.flatMap(\.secrets)).isEmpty { parts.features.append(.secrets) }
@@ -80,6 +81,7 @@ final class Requirements: Sendable, Hashable {
   }
 
   var isCommand: Bool { parts.features.first == .commands }
+  var needsWorkspace: Bool { parts.features.contains(.workspace) }
 
   /// Whether the job's users care which host it runs on.
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }

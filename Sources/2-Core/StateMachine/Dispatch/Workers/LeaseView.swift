@@ -48,6 +48,11 @@ extension Rendering {
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
       lease.describeProcess(of: job)
       if job.reuse { lease.launch?.jobId = grant.job.text }
+      if let workspace = grant.workspace?.value {
+        lease.launch?.sharedWorkspace = workspace
+        // A process keeps its view of the files, so it cannot serve another run.
+        lease.launch?.reuse = false
+      }
     }
     if let own = grant.parameterSchemas.first {
       lease.launch.orEmpty.parameterSchema = own
@@ -71,7 +76,7 @@ extension Rendering {
       lease.queue = creation.queue
       lease.labels = creation.labels
       if let flow = creation.options.flow {
-        (lease.parent, lease.step) = (text(flow.parent), flow.step)
+        (lease.parent, lease.step, lease.run) = (text(flow.parent), flow.step, text(flow.run))
         (lease.host, lease.item) = (flow.targetHost, flow.item)
         if grant.collectsOutputs { lease.launch.orEmpty.collectOutputs = true }
         if let outcome = grant.results?.value.outcome { lease.runOutcome = state(outcome) }

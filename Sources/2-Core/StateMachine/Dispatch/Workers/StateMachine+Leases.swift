@@ -64,7 +64,10 @@ extension StateMachine {
     setEndTimer(slot)
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
     output.leaderEffects.append(.granted(makeGrant(slot)))
-    if let parent = before.options.flow?.parent { noteChange(below: parent, &output) }
+    if let parent = before.options.flow?.parent {
+      noteHost(of: slot, session: index, &output)
+      noteChange(below: parent, &output)
+    }
     output.leaderEffects.append(.changed(execution: before.id))
   }
 
@@ -108,6 +111,7 @@ extension StateMachine {
     }
     if !flows.isEmpty {
       grant.results = resultPage(for: slot).map(Boxed.init)
+      grant.workspace = sharedWorkspace(of: slot).map(Boxed.init)
       addOutputs(for: slot, to: &grant)
     }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)

@@ -32,7 +32,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case keptDefinitions
   case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
-  case getFlow, listChildResults
+  case getFlow, listChildResults, checkWorkspaces
   /// Takes a `ListLogsRequest`, and returns a `JointLogPage`.
   case jointLog
   case getRunPlan, previewRun

@@ -81,6 +81,8 @@ extension StateMachine {
       return try getRunPlan(GetRunPlanRequest(decoding: query.body), visibility, now: now)
     case .previewRun:
       return previewRun(try PreviewRunRequest(decoding: query.body), visibility, now: now)
+    case .checkWorkspaces:
+      return try checkWorkspaces(CheckWorkspacesRequest(decoding: query.body), query.principal)
     case .listChildResults:
       return try listChildResults(ListChildResultsRequest(decoding: query.body), query.principal)
     case .listExecutions:

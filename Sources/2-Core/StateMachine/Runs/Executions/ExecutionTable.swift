@@ -76,8 +76,13 @@ struct ExecutionTable: Sendable {
   }
 
   mutating func setPlacement(_ rule: PlacementRule, of slot: Int32) {
+    self[slot].placement = exchangePlacement(of: slot, for: rule)
+  }
+
+  /// Counts `rule` instead of the execution's placement. The caller must assign the result.
+  mutating func exchangePlacement(of slot: Int32, for rule: PlacementRule) -> PlacementRule {
     if let old = self[slot].placement { placements.remove(old) }
-    self[slot].placement = placements.add(rule)
+    return placements.add(rule)
   }
 
   mutating func refreshLabels(of slot: Int32) {

@@ -91,6 +91,7 @@ extension StateMachine {
     counts.waiting += 1
     if !flows.isEmpty { blockForChildren(slot, &output) }
     addWaiting(slot)
+    if !flows.isEmpty { rebindRetry(slot, &output) }
     if !mutations.contains(.hidesReturns) { putLive(slot, &output) }
     output.leaderEffects.append(.changed(execution: executions[slot].id))
     if jobs[job: executions[slot].job].deletion == .deletedWithModule { sweep(slot) }

@@ -16,29 +16,32 @@ struct FlowEnd: Sendable, Hashable {
   var bytes = 0
   /// The part that made the flow fail. It is recorded from machine version 10 on.
   var failedPart: FailedPart?
+  var site = RunSite()
 
   func write(to record: inout RecordWriter) {
-    record.kind(kind, isExtended: failedPart != nil)
+    record.byte(kind.rawValue | (failedPart == nil ? 0 : 0x80) | (site == RunSite() ? 0 : 0x40))
     record.time(began)
     for number in [members, failures, bytes] { record.number(number) }
     record.texts(failed)
     record.texts(away)
     if let failedPart { record.blob(failedPart.encoded()) }
+    if site != RunSite() { site.write(to: &record) }
   }
 
   init(from record: inout RecordReader) {
-    let isExtended: Bool
-    (kind, isExtended) = record.kind()
+    let mask = record.byte()
+    if let known = Flow.Kind(rawValue: mask & 0x3F) { kind = known } else { record.fail() }
     began = record.time()
     (members, failures, bytes) = (record.count(), record.count(), record.count())
     (failed, away) = (record.texts(), record.texts())
-    if isExtended { failedPart = try? FailedPart(decoding: record.blob()) }
+    if mask & 0x80 != 0 { failedPart = try? FailedPart(decoding: record.blob()) }
+    if mask & 0x40 != 0 { site = RunSite(from: &record) }
   }
 
   init(_ flow: Flow) {
     (kind, began, members) = (flow.source.kind, flow.progress.began, flow.members.count)
     let all = flow.members.causesOfFailure
-    failures = all.count
+    (failures, site) = (all.count, flow.progress.site)
     failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     let size = flow.members.size

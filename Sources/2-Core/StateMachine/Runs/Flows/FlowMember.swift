@@ -79,8 +79,8 @@ struct FlowMember: Sendable, Hashable {
 
   /// The host of the member's latest attempt, or empty if it has not started on a worker.
   var ranOn = ""
-  /// The workspace that the member has used, if any.
-  var workspace = RecordID.none
+  /// The site of the run when the member last started, if the member follows its run.
+  var site: Boxed<RunSite>?
   /// The values that the step has written to `$CARILLON_OUTPUT`.
   var outputs: [Label] = []
   /// What the conditions of later steps have found in the step's result.
@@ -91,7 +91,7 @@ struct FlowMember: Sendable, Hashable {
   var hasFailedCleanup = false
 
   fileprivate var hasVersion11Fields: Bool {
-    !ranOn.isEmpty || workspace != .none || rule.condition != 0 || !outputs.isEmpty
+    !ranOn.isEmpty || site != nil || rule.condition != 0 || !outputs.isEmpty
       || !matches.isEmpty || hasStarted || hasFailedCleanup
   }
 
@@ -99,6 +99,7 @@ struct FlowMember: Sendable, Hashable {
     rule != StepRule() || hasList || isRejected || !error.isEmpty || hasVersion11Fields
   }
 
+  var workspace: RecordID { site?.value.workspace ?? .none }
   var isOver: Bool { status == .ended || status == .skipped }
   /// Whether a condition has skipped the step, which is neither a failure nor an obstacle to a join.
   var isBypassed: Bool {
@@ -221,7 +222,8 @@ extension RecordWriter {
     text(member.error)
     guard member.hasVersion11Fields else { return }
     text(member.ranOn)
-    id(member.workspace)
+    flag(member.site != nil)
+    member.site?.value.write(to: &self)
     number(rule.condition)
     labels(member.outputs)
     number(member.matches.count)
@@ -258,7 +260,8 @@ extension RecordReader {
     let mask = byte()
     (member.isRejected, member.error) = (mask & 1 != 0, text())
     guard mask & 2 != 0 else { return member }
-    (member.ranOn, member.workspace) = (text(), id())
+    member.ranOn = text()
+    if flag() { member.site = Boxed(RunSite(from: &self)) }
     (member.rule.condition, member.outputs) = (number(), Flow.Source.labels(from: &self))
     member.matches = (0..<items()).map { _ in .init(condition: number(), terms: number()) }
     (member.hasStarted, member.hasFailedCleanup) = (flag(), flag())

@@ -38,6 +38,8 @@ struct FlowOptions: Sendable, Hashable {
   var run = RecordID.none
   /// The host to which the run has bound this part, or empty if the part may start on any host.
   var boundHost = ""
+  /// The flow whose host and workspace this part shares, if any.
+  var siteOwner = RecordID.none
   var share = RunShare()
   /// The enclosing execution that stores this part's payload, and the size of that payload.
   var payloadOwner = RecordID.none
@@ -110,7 +112,7 @@ struct FlowOptions: Sendable, Hashable {
     fanOut = record.flag() ? record.count() : nil
     (item, itemNumber) = (record.blob(), record.count())
     guard mask & 4 != 0 else { return }
-    (run, boundHost) = (record.id(), record.text())
+    (run, boundHost, siteOwner) = (record.id(), record.text(), record.id())
     share = RunShare(lender: record.id(), ignoresWindows: record.flag())
     (payloadOwner, payloadBytes) = (record.id(), record.count())
   }
@@ -141,6 +143,7 @@ struct FlowOptions: Sendable, Hashable {
     guard isWholeRun else { return }
     record.id(run)
     record.text(boundHost)
+    record.id(siteOwner)
     record.id(share.lender)
     record.flag(share.ignoresWindows)
     record.id(payloadOwner)
@@ -149,6 +152,7 @@ struct FlowOptions: Sendable, Hashable {
 
   func fill(_ execution: inout Execution) {
     execution.parent = Rendering.text(parent)
+    if parent != .none { execution.run = Rendering.text(run) }
     (execution.flowDepth, execution.step) = (UInt32(clamping: depth), step)
     (execution.host, execution.item) = (host.isEmpty ? forHost : host, item)
     (execution.childPolicy, execution.target) = (policy, target)

@@ -3,7 +3,8 @@ import Units
 
 extension Rendering {
   static func fill(_ execution: inout Execution, _ flow: Flow) {
-    let plan = flow.source.options.plan
+    let (plan, site) = (flow.source.options.plan, flow.progress.site)
+    (execution.runHost, execution.lostHosts) = (site.host, site.lostHosts)
     execution.children = UInt32(flow.members.count + plan.count)
     execution.childrenOpen = UInt32(
       flow.members.count { !$0.isOver } + plan.count { !$0.hasCompleted })
@@ -15,6 +16,7 @@ extension Rendering {
 
   static func fill(_ execution: inout Execution, _ end: FlowEnd, _ ended: FinishedExecution) {
     execution.children = UInt32(clamping: end.members)
+    (execution.runHost, execution.lostHosts) = (end.site.host, end.site.lostHosts)
     if end.kind != .children, end.began != .epoch {
       (execution.startTime, execution.duration) = (end.began, ended.ended - end.began)
     }

@@ -38,6 +38,14 @@ extension StateMachine {
     options.target = options.target?.over(definition?.target) ?? definition?.target
     // Each host boots separately, so a run at boot never fans out.
     if isBoot, options.target != nil { options.target = Target(mode: .one) }
+    // Steps that were written for a run host by host need their host before the first of them starts.
+    if let definition, hasSteps, options.target?.mode == .one, definition.target?.mode != .one,
+      definition.steps.contains(where: { !$0.on.isEmpty })
+        || !isBoot && definition.target?.isSpread == true,
+      flows[options.parent]?.source.isWholeRun ?? version.follows(.wholeRuns)
+    {
+      options.target = Target(mode: .count, count: 1)
+    }
     return options.target?.isSpread == true ? .hosts : hasSteps ? .steps : .children
   }
 

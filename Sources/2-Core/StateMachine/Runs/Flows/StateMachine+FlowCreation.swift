@@ -144,6 +144,7 @@ extension StateMachine {
     flows.update(source.top, &output) { $0.size = $0.size + growth }
     flows.update(id, &output) { $0.hasMembers = true }
     for member in members { flows.append(member, to: id, &output) }
+    openSite(of: id, &output)
     guard !source.options.plan.isEmpty else { return }
     source.options.plan = []
     flows.put(source, of: id, &output)

@@ -44,11 +44,19 @@ extension StateMachine {
     (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
     (options.plan, options.run) = (member.inner, source.options.run)
     new.options.flow = options
+    if source.isWholeRun, member.kind != .children, resolveFlow(of: new).kind == .children,
+      options.siteOwner != .none || options.isCommandStep && !options.staysOnHost
+    {
+      let site = binding(of: index, in: id, following: options.siteOwner)
+      new.placement = new.placement?.bound(to: site)
+      new.options.flow?.boundHost = site.host
+    }
     (new.origin, new.inherited) = (.child, source.cause)
     (new.principal, new.trace) = (source.principal, source.trace)
     new.otherRequesters = source.otherRequesters
     inherit(&new, from: parent)
     if needsRoom, !hasRoom(for: new) { return nil }
+    if new.options.flow?.boundHost.isEmpty == false { checkSiteSoon(of: id, &output) }
     let isHeld = !hasBegunFlow(id)
     if isHeld { new.blocks.insert(.needs) }
     let (bytes, job) = (new.payload.count, jobs[job: new.job].name)
@@ -115,11 +123,11 @@ extension StateMachine {
     case .items:
       (options.step, options.isCommandStep) = (above.step, above.isCommandStep)
       (options.item, options.itemNumber) = (member.input, index + 1)
+      options.siteOwner = above.siteOwner
       if !above.isCommandStep { (new.payload, new.contentType) = (member.input, "") }
     case .steps:
       // A flow that an earlier release began may have steps that this version no longer defines.
-      let steps = jobs[version: parent.version].definition.steps
-      let step = steps.first { $0.name == member.name } ?? FlowStep()
+      let step = jobs[version: parent.version].definition.steps.placed(member.name)
       (options.step, options.isCommandStep) = (member.name, member.rule.isCommand)
       if !member.rule.forEach.isEmpty { options.fanOut = Int(step.parallel) }
       if !member.input.isEmpty { (new.payload, new.contentType) = (member.input, "") }
@@ -136,7 +144,9 @@ extension StateMachine {
         (new.job, new.version, new.queue) = (jobs[version: version].job, version, nil)
         (new.options, fixed) = (ExecutionOptions(), jobs[version: version].placement)
       }
-      if !step.on.isEmpty {
+      if step.on.isEmpty {
+        options.siteOwner = siteOwner(ofStep: member.rule, new, in: parent.id)
+      } else {
         let elsewhere = Placement(required: step.on)
         (options.staysOnHost, requested) = (false, nil)
         if member.rule.isCommand {
@@ -157,6 +167,9 @@ extension StateMachine {
         if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
         new.options.attempts = attempts
       }
+    }
+    if source.isWholeRun, !options.isCommandStep, !member.input.isEmpty {
+      addParameters(ofFlow: parent.id, to: &new)
     }
     (new.placement, new.options.flow) = (PlacementRule(requested, fixedTo: fixed), options)
     return new

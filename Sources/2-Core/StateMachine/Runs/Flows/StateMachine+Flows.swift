@@ -35,6 +35,7 @@ extension StateMachine {
   private mutating func advance(flow id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput)
   {
     guard let before = flows[id]?.source else { return }
+    watchSite(of: id, &budget, &output)
     guard let slot = executions.slot(of: id) else {
       guard windDown(id, &budget, &output) else { return }
       budget -= (flows[id]?.members.count ?? 0) / 10

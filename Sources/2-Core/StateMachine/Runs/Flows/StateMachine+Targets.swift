@@ -151,7 +151,7 @@ extension StateMachine {
   ) {
     guard var check = flows[id]?.progress.hostCheck else { return }
     if check <= time {
-      checkHosts(of: id, wait: target.hostWait, &budget, &output)
+      checkHosts(of: id, target, &budget, &output)
       guard mayWork(budget) else { return }
       check = time + min(StateMachine.hostCheckInterval, max(target.hostWait, .seconds(1)))
       flows.update(id, &output) { $0.hostCheck = check }
@@ -187,14 +187,18 @@ extension StateMachine {
 
   /// Ends the members, at any depth, that have waited too long for their host.
   private mutating func checkHosts(
-    of id: RecordID, wait: TimeSpan, _ budget: inout Int, _ output: inout ApplyOutput
+    of id: RecordID, _ target: Target, host: String = "", isCleanup: Bool = false,
+    _ budget: inout Int, _ output: inout ApplyOutput
   ) {
     for index in memberIndexes(in: id, where: { $0.status == .open }) where mayWork(budget) {
       guard let member = flows[id]?.members[index] else { continue }
+      let host = member.kind == .hosts ? member.name : host
+      let isCleanup = isCleanup || member.rule.isCleanup && flows[id]?.source.isWholeRun == true
       guard let slot = executions.slot(of: member.execution) else {
         // The member has ended, but its cleanup steps may be waiting for the host.
         if flows[member.execution]?.source.endedParent != nil {
-          checkHosts(of: member.execution, wait: wait, &budget, &output)
+          checkHosts(
+            of: member.execution, target, host: host, isCleanup: isCleanup, &budget, &output)
         }
         continue
       }
@@ -202,32 +206,44 @@ extension StateMachine {
         continue
       }
       if flows[member.execution]?.source.kind ?? .children != .children {
-        checkHosts(of: member.execution, wait: wait, &budget, &output)
+        checkHosts(of: member.execution, target, host: host, isCleanup: isCleanup, &budget, &output)
       }
       let isAway = isHostAway(of: member.execution)
       if !isAway, flows[member.execution]?.source.isHostRun == true, !hasBegunFlow(member.execution)
       {
         flows.wake(member.execution, at: time, &output)
       }
-      var since = !isAway ? .epoch : member.awaySince == .epoch ? time : member.awaySince
-      if isAway, isHeldBack(slot) { since = time }
-      if since != .epoch, since + wait <= time, !isHeldBack(slot) {
+      let limit = target.waitForHost == nil ? nil : target.hostWait
+      let wait = isCleanup ? cleanupWait(for: host, limit: limit) : target.hostWait
+      if hasWaited(wait, slot, isAway: isAway, &budget, &output) {
         finish(slot, .expired, reason: FlowReason.hostAway, &output)
-        budget -= 1
-      } else if since != member.awaySince {
-        flows.update(member: index, of: id, &output) { $0.awaySince = since }
-        budget -= 1
       }
     }
+  }
+
+  /// Records whether a part's host is away, and returns whether it has been away for at least `wait`.
+  mutating func hasWaited(
+    _ wait: TimeSpan?, _ slot: Int32, isAway: Bool, _ budget: inout Int, _ output: inout ApplyOutput
+  ) -> Bool {
+    guard let options = executions[slot].options.flow, let index = options.memberIndex,
+      let before = flows[options.parent]?.members[index].awaySince
+    else { return false }
+    let since = !isAway ? .epoch : before == .epoch || isHeldBack(slot) ? time : before
+    let isOver = since != .epoch && wait.map { since + $0 <= time } == true && !isHeldBack(slot)
+    if isOver || since != before { budget -= 1 }
+    if !isOver, since != before {
+      flows.update(member: index, of: options.parent, &output) { $0.awaySince = since }
+    }
+    return isOver
   }
 }
 
 extension PlacementRule {
   /// Returns a rule that selects the workers on `host` that also match `rule`. A host may have
   /// several workers, of which `rule` selects only some.
-  static func on(host: String, within rule: PlacementRule?) -> PlacementRule? {
-    guard let own = on(host: host), let required = rule?.required?.text else {
-      return on(host: host)
+  static func on(host: String, worker: String = "", within rule: PlacementRule?) -> PlacementRule? {
+    guard let own = on(host: host, worker: worker), let required = rule?.required?.text else {
+      return on(host: host, worker: worker)
     }
     return (try? PlacementRule(Placement(required: "\(own.message.required) AND (\(required))")))
       ?? own

@@ -43,7 +43,7 @@ extension StateMachine {
     entry.audit.add(audit)
     return answer(output) {
       var execution = Rendering.live(self, id)
-      execution.warnings += warnings
+      execution.warnings += warnings + Rendering.unknownHosts(of: id, self)
       return execution.encoded()
     }
   }

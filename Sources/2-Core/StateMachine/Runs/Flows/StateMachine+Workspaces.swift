@@ -1,0 +1,64 @@
+import Messages
+import Units
+
+/// Tells workers which workspace an attempt uses, and which workspaces they can remove.
+extension StateMachine {
+  func sharedWorkspace(of slot: Int32) -> SharedWorkspace? {
+    guard let options = executions[slot].options.flow, let owner = flows[options.siteOwner],
+      case let site = owner.progress.site, site.workspace != .none
+    else { return nil }
+    func hasFiles(_ member: FlowMember) -> Bool {
+      member.hasCompleted && member.workspace == site.workspace
+        || member.inner.contains(where: hasFiles)
+    }
+    return SharedWorkspace(
+      id: "\(site.workspace.text)-\(String(site.salt, radix: 36))", run: options.siteOwner.text,
+      mustExist: site.workspace != options.siteOwner || owner.members.contains(where: hasFiles),
+      isCleanup: isCleanupPart(options))
+  }
+
+  /// Records in the members of a closing flow for how long the worker keeps the flow's workspace.
+  func closeWorkspace(of flow: Flow, in members: inout [FlowMember]) {
+    var site = flow.progress.site
+    guard site.workspace != .none else { return }
+    site.keptUntil = flow.progress.parentState == .completed ? .epoch : time + .hours(24)
+    for index in members.indices {
+      if members[index].workspace == site.workspace { members[index].site = Boxed(site) }
+      closeWorkspace(of: flow, in: &members[index].inner)
+    }
+  }
+
+  /// Returns whether a member of a closed flow used a workspace that a requeue cannot return to.
+  func hasLostWorkspace(_ member: FlowMember) -> Bool {
+    guard let site = member.site?.value, site.workspace != .none else { return false }
+    return site.keptUntil <= time || !knows(host: site.host)
+  }
+
+  func checkWorkspaces(_ request: CheckWorkspacesRequest, _ principal: String?) throws(Failure)
+    -> QueryStep
+  {
+    let session = try queriedID(request.session, "session", "session")
+    if let principal, standing(of: principal, in: session) == .foreign {
+      return .refused(.foreignSession)
+    }
+    guard let host = sessions.index(of: session).map({ sessions[$0].hostLabel }) else {
+      throw Failure(.notFound, .notFound, "session \(session) does not exist")
+    }
+    guard request.runs.count <= 1_000 else {
+      return .refused(.tooMany("runs", count: request.runs.count, maximum: 1_000))
+    }
+    // A worker learns only about the runs of its own host.
+    let runs = request.runs.compactMap { RecordID(text: $0) }
+    let live = runs.filter { flows[$0]?.progress.site.host == host }.map(\.text)
+    let ended = runs.filter { flows[$0] == nil }
+    return .read(ended.map { StoreRead.get(Keys.key(.finished, $0)) }[...], perRound: 250) {
+      found in
+      let completed = zip(ended, found).filter { _, records in
+        let record = records.first.flatMap { FinishedExecution($0.value) }
+        return record?.state == .completed && record?.flow?.value.site.host == host
+      }
+      let response = CheckWorkspacesResponse(liveRuns: live, completedRuns: completed.map(\.0.text))
+      return .answer(response.encoded())
+    }
+  }
+}
