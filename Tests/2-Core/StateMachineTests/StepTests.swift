@@ -214,11 +214,13 @@ import Units
     #expect(node.flowTop(id).error == "2 of 4 hosts did not complete: h2, h4 (away)")
   }
 
-  @Test(arguments: ["the run", "the host"])
-  mutating func cleanupAfterACancellationGivesUpOnALostHost(cancelled: String) throws {
+  @Test(arguments: ["the run", "the host"], [nil, TimeSpan.minutes(5)])
+  mutating func cleanupGivesUpOnALostHostOnlyWhenToldTo(cancelled: String, wait: TimeSpan?) throws {
     let worker = node.worker(on: "far")
     node.stepJob("f", ["stop", "start always"]) {
-      ($0.target, $0.placement) = (Target(mode: .all), Placement(required: "host = far"))
+      ($0.target, $0.placement) = (
+        Target(mode: .all, waitForHost: wait), Placement(required: "host = far")
+      )
     }
     let id = node.enqueue("f")
     let stop = try #require(try node.startParts().first).grant
@@ -231,6 +233,10 @@ import Units
     node.tick(after: .seconds(5))
     #expect(node.machine.flows.all.count == 2, "the cleanup step waits for its host")
     node.tick(after: .minutes(5))
+    if wait == nil {
+      #expect(node.machine.flows.all.count == 2)
+      node.forget("far")
+    }
     try node.settleFlows()
     #expect(node.machine.flows.all.count == 0 && node.machine.executions.count == 0)
   }

@@ -66,3 +66,10 @@ method(
     | {"page_token": Tested(FLOWS + "largeResultsComeByPageToTheLeasesHolder")},
     reads=True,
 )
+WORKSPACES = "StateMachineTests/RunHostTests.swift:workspaceKeepsItsPartsOnOneWorkerThatSupportsIt"
+method(
+    "CheckWorkspaces",
+    lambda w: {"session": w.session},
+    {"session": Acts(), "runs": Tested(WORKSPACES)},
+    reads=True,
+)
