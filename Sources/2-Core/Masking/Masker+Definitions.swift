@@ -51,10 +51,12 @@ extension Masker {
 
   public func mask(_ all: ExecutionChanges, maxBytes: Int = 4_096) -> ExecutionChanges {
     var all = all
-    for (index, change) in all.changes.enumerated() where change.kind == .definition {
+    for (index, change) in all.changes.enumerated()
+    where change.kind == .definition || change.kind == .parameter {
+      // A parameter becomes a variable, so its name can mark it as a password in the same way.
+      let field = (change.kind == .parameter ? "environment." : "") + change.subject
       let shown = mask(
-        FieldChange(field: change.subject, before: change.before, after: change.after),
-        maxBytes: maxBytes)
+        FieldChange(field: field, before: change.before, after: change.after), maxBytes: maxBytes)
       (all.changes[index].before, all.changes[index].after) = (shown.before, shown.after)
     }
     return all

@@ -91,4 +91,39 @@ import Units
     let failure = try node.runCommands(failing: "two")
     #expect(node.changes(before: failure).lastSuccess.isEmpty)
   }
+
+  @Test func flowIncludesTheJobsOfEarlierStepsIfTheCallerMaySeeThem() throws {
+    var node = SingleNode.withCommandJob()
+    node.send(
+      .enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
+    node.grant("vic", .viewer, Binding(names: ["flow", "b"]))
+    node.send(.createJob, CreateJobRequest(job: Job(name: "b").running("load")))
+    node.flowJob("flow", ["a": [], "b": ["a"]])
+    try node.runCommands(of: "flow")
+    node.setCommand("v2")
+    let failure = try node.runCommands(of: "flow", failing: "load")
+    #expect(
+      node.changes(before: failure).sentences(inJob: "flow") == [
+        "ann changed command of job a: v1 → v2"
+      ])
+    let limited = node.changes(before: failure, by: "vic")
+    #expect(limited.changes.isEmpty && limited.incomplete)
+  }
+
+  @Test(arguments: [
+    ("", "parameter env changed: dev → prod"),
+    (#", "format": "password""#, "parameter env changed"),
+    (#", "allOf": [{"writeOnly": true}]"#, "parameter env changed"),
+  ])
+  func changedParameterIsNamedAndPasswordsStayHidden(mark: String, sentence: String) throws {
+    var node = SingleNode.withCommandJob()
+    let schema = #"{"properties": {"env": {"x-variable": true, "default": "dev"\#(mark)}}}"#
+    node.revise("a", "payload_schema") { $0.payloadSchema = Bytes(schema.utf8) }
+    try node.runCommands()
+    // A payload of this size has a record of its own.
+    let payload = #"{"env": "prod", "other": "\#(String(repeating: "x", count: 5_000))"}"#
+    let failure = try node.newExecution("a") { $0.payload = Bytes(payload.utf8) }
+    try node.drainCommands(failing: "v1")
+    #expect(node.changes(before: failure).sentences(inJob: "a") == [sentence])
+  }
 }

@@ -205,4 +205,14 @@ import Units
       #expect(ours?.usedBy == (isShown ? ["hidden"] : []))
     }
   }
+
+  @Test func setMayDefineTheJobOfAStepAfterItsFlow() {
+    var node = SingleNode()
+    let jobs = [
+      Job(name: "outer", steps: [FlowStep(name: "inner")]),
+      Job(name: "inner", steps: [FlowStep(name: "a")]), Job(name: "a").running("x"),
+    ]
+    let answer = node.send(.applyJobs, ApplyJobsRequest(jobs: jobs)).message(ApplyJobsResponse.self)
+    #expect(answer?.items.map { $0.after?.hasWarning(.stepJobMissing) } == [false, false, false])
+  }
 }

@@ -23,6 +23,20 @@ import Units
     #expect(isCurrent, "the page is stale; run: \(Self.command)")
   }
 
+  @Test func jobFilesAcceptEveryKeyOfAManifest() {
+    let parts: [ManifestPart: String] = [
+      .handler: Job.typeName, .schedule: Schedule.typeName, .step: FlowStep.typeName,
+      .resources: ResourceLimits.typeName, .window: ExclusionWindow.typeName,
+    ]
+    for (part, name) in parts {
+      let type = Control.MessageType(named: name)
+      for key in part.keys.map(\.name) where key != "schedules" {
+        let short = ShortForm.paths[name]?[key].flatMap { type[$0] }
+        #expect(short != nil || type.fields.contains { $0.jsonName == key }, "\(part).\(key)")
+      }
+    }
+  }
+
   private static let introduction = """
     # Job fields
 

@@ -63,6 +63,22 @@ import Units
     #expect(again.map(\.job) == [expected] && again.first?.schedules.map(\.schedule) == schedules)
   }
 
+  @Test(arguments: [
+    ("concurrency: 1, concurrencyPerKey: 2", "concurrency: {limit: 1, limitPerKey: 2}"),
+    ("retries: 0, retry: {delay: 2s}", "retry: {retries: 0, delay: 2s}"),
+    ("target: all, on: db1", #"target: {mode: all}, placement: {required: 'host = "db1"'}"#),
+    ("target: 3, timeout: 1h", "target: {mode: count, count: 3}, timeouts: {attempt: 1h}"),
+    ("resources: {cpuMilliseconds: 2000}", "resources: {cpuTime: 2s}"),
+    ("schedules: [{every: 2w}]", "schedules: [{interval: {every: 2, unit: week}}]"),
+  ])
+  func shortFormMeansTheSameAsTheLongForm(short: String, long: String) throws {
+    let jobs = try [short, long].flatMap {
+      try FileObject.documents(file: "j.yaml", text: Bytes("- {name: j, command: x, \($0)}".utf8))
+    }.flatMap(JobFile.jobs)
+    #expect(jobs[0].job == jobs[1].job)
+    #expect(jobs[0].schedules.map(\.schedule) == jobs[1].schedules.map(\.schedule))
+  }
+
   @Test func commandHasItsOwnDefaults() throws {
     let stored = cluster(Job(name: "j", retry: RetryPolicy(retries: 0), command: "x", atBoot: true))
     let start = #"{"name":"j","command":"x","schedule":"@reboot""#
@@ -126,7 +142,10 @@ import Units
       #""retry": {"dealy": "1s"}"#,
       "line 3: jobs[0].retry.dealy: unknown field\nhint: did you mean delay?"
     ),
-    (#""retries": 3"#, "inside the object retry"),
+    (#""maxDelay": "3s""#, "inside the object retry"),
+    (#""retries": 3, "retry": {"retries": 2}"#, "retries: the field is also given as retry.retries"),
+    (#""target": "web1""#, "line 3: jobs[0].target: invalid value 'web1'"),
+    (#""on": null"#, "jobs[0].on: invalid value ''"),
     (#""via": "ssh""#, "did you mean launcher?"),
     (#""with": {}"#, "did you mean launcherOptions?"),
     (#""params": []"#, "define each parameter in payloadSchema"),

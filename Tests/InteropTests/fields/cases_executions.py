@@ -63,6 +63,7 @@ method(
         "job": Acts(given={"page_size": 4}),
         "include_payloads": Acts(True),
         "dead_letters_only": Acts(True),
+        "omit_parts": Tested("StateMachineTests/RunListTests.swift:listCanOmitThePartsOfRuns"),
         "queue": Acts("other"),
         "schedule": Acts("other"),
     },

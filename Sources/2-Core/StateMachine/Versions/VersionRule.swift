@@ -305,6 +305,8 @@ public struct VersionRule: Sendable {
   public static let heldRunsAreNotOverdue = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.
   public static let timeCanBeSetBack = VersionRule(since: .v11)
+  /// ApplyJobs warns about the missing jobs of steps only after it has created all jobs of the set.
+  public static let stepWarningsCoverTheSet = VersionRule(since: .v11)
   /// The leader's watchdog reports missing successes and forgotten stops, and a stop can be permanent.
   public static let watchdog = VersionRule(since: .v11)
   /// A new run owns its host, its limits and its outcome. See `FlowOptions.isWholeRun`.

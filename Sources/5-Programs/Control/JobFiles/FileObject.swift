@@ -96,6 +96,11 @@ struct FileObject {
       guard let next = members.first(where: { FileObject.isSame($0.key, part) }) else { break }
       found = next
     }
+    let short = ShortForm.paths.values.joined().first {
+      refusal.field == "\(prefix).\($0.value)" && self[$0.key]?.json.objectMembers == nil
+        && self[$0.key] != nil
+    }
+    found = short.flatMap { self[$0.key] } ?? found
     var problem = refusal
     var what = Substring(refusal.message)
     if what.hasPrefix(refusal.field + ": ") { what = what.dropFirst(refusal.field.count + 2) }
@@ -112,7 +117,12 @@ struct FileObject {
     var seen: Set<String> = []
     let contentType = (self["contentType"] ?? self["content_type"])?.json.text ?? ""
     let isJSON = ["content_type": FieldValue.text(contentType)].hasJSONPayload
+    var shortForms: [(member: FileObject, values: FieldValues)] = []
     for member in try members() where !others.contains(member.key) {
+      if let short = try member.shortForm(in: type) {
+        shortForms.append((member, short))
+        continue
+      }
       guard let field = type.fields.first(where: { [$0.name, $0.jsonName].contains(member.key) })
       else { throw member.unknown(in: type, others) }
       guard seen.insert(field.name).inserted else {
@@ -137,7 +147,29 @@ struct FileObject {
         values[field.name] = try member.value(as: field.kind, isJSON: isJSON)
       }
     }
+    for (member, short) in shortForms {
+      for (path, value) in short where values.updateValue(value, forKey: path) != nil {
+        throw member.problem("the field is also given as \(path)", hint: "remove one of the two")
+      }
+    }
     return values
+  }
+
+  /// Returns the fields that this member sets, or nil if it is not a short form.
+  private func shortForm(in type: MessageType) throws(Problem) -> FieldValues? {
+    guard let path = ShortForm.paths[type.name]?[key], let field = type[path],
+      json.objectMembers == nil || type[key] == nil
+    else { return nil }
+    // An `on` that a template has left empty must not select every host.
+    if json == .null, key != "on" { return [:] }
+    let text = json == .null ? "" : try scalar()
+    do {
+      if let values = try ShortForm.values(text, forKey: key) { return values }
+    } catch {
+      let hint = (error as? Problem)?.hint?.replacing("--", with: "")
+      throw problem("invalid value '\(Table.cut(text, to: 80))'", hint: hint)
+    }
+    return [path: try value(as: field.kind, isJSON: true)]
   }
 
   private func value(as kind: FieldValue.Kind, isJSON: Bool) throws(Problem) -> FieldValue {

@@ -51,6 +51,16 @@ extension StateMachine {
       response.items.append(
         carryOut(plan, request, principal: command.principal, &output))
     }
+    if version.follows(.stepWarningsCoverTheSet), !request.validateOnly {
+      // A step may run a job that the set defines after the flow.
+      for (index, item) in response.items.enumerated() {
+        guard let job = item.after, job.hasWarning(.stepJobMissing),
+          let slot = jobs.slot(named: item.job)
+        else { continue }
+        response.items[index].after?.codedWarnings =
+          warnings(aboutStepsOf: slot) + job.codedWarnings.filter { $0.code != .stepJobMissing }
+      }
+    }
     let broken = warnings(
       aboutRemoving: pruned, beside: plans.map(\.message.name), for: command.principal)
     for slot in pruned {

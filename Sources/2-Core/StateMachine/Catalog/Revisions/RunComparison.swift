@@ -6,7 +6,7 @@ extension StateMachine {
     throws(Failure) -> QueryStep
   {
     let id = try queriedID(request.execution, "execution", "execution")
-    let comparison = RunComparison(visibility: visibility)
+    let comparison = RunComparison(visibility: visibility, openMembers: flows[id]?.members)
     guard let slot = executions.slot(of: id) else {
       return RunFacts.read(id) { $0.map(comparison.begin) ?? .failure(.gone("execution", id)) }
     }
@@ -22,8 +22,8 @@ extension StateMachine {
   }
 }
 
-/// Finds what changed between the last success of a job and a later execution. If a part of a flow
-/// failed, that part is compared too. `Services` hides the passwords in the result.
+/// Finds what changed between the last success of a job and a later execution. In a flow, the jobs of
+/// the parts are compared too. `Services` hides the passwords in the result.
 struct RunComparison: Sendable {
   private typealias Change = ExecutionChanges.Change
   private typealias Next = @Sendable (RunComparison) -> QueryStep
@@ -33,11 +33,18 @@ struct RunComparison: Sendable {
   private static let maxVersions = 50
   /// The number of completed executions that are searched for a whole run.
   private static let maxCandidates = 200
+  /// The number of other jobs in a flow that are compared.
+  private static let maxJobs = FlowCheck.maxSteps
 
   private let visibility: Visibility
+  /// The members of the execution's flow, if they have not been archived yet.
+  private let openMembers: [FlowMember]?
   private var result = ExecutionChanges()
+  private var comparedJobs: Set<String> = []
 
-  init(visibility: Visibility) { self.visibility = visibility }
+  init(visibility: Visibility, openMembers: [FlowMember]?) {
+    (self.visibility, self.openMembers) = (visibility, openMembers)
+  }
 
   func begin(_ run: RunFacts) -> QueryStep {
     RunComparison.findLastSuccess(before: run) { id in
@@ -51,7 +58,9 @@ struct RunComparison: Sendable {
         }
         comparison.result.lastSuccessTime = success.ended
         comparison.result.lastSuccessHost = success.host
-        return comparison.compare(success, run) { $0.compareFailedPart(of: run, with: success) }
+        return comparison.compare(success, run) {
+          $0.compareParameters(success, run) { $0.compareParts(of: run, with: success) }
+        }
       }
     }
   }
@@ -91,32 +100,59 @@ struct RunComparison: Sendable {
       })
   }
 
-  /// Compares the failed part with the same part of the last success. If that run had no such part,
-  /// the last success of the part's own job takes its place.
-  private func compareFailedPart(of run: RunFacts, with success: RunFacts) -> QueryStep {
+  /// Compares the failed part, and then one part of each other job that both runs used.
+  private func compareParts(of run: RunFacts, with success: RunFacts) -> QueryStep {
+    .read(
+      [success, run].map { .get(Keys.key(.flowArchive, $0.id)) },
+      QueryRun { found in
+        let members = found.map { $0.first.flatMap { FlowArchive.decode($0.value) } ?? [] }
+        let (old, new) = (members[0].endedByJob, (openMembers ?? members[1]).endedByJob)
+        return compareFailedPart(of: run, among: members[0]) { comparison in
+          let pairs = new.sorted { $0.value < $1.value }.compactMap { job, id in
+            comparison.comparedJobs.contains(job) ? nil : old[job].map { ($0, id) }
+          }
+          return (pairs.count > Self.maxJobs ? comparison.incomplete : comparison)
+            .compare(parts: pairs.prefix(Self.maxJobs))
+        }
+      })
+  }
+
+  private func compare(parts: ArraySlice<(RecordID, RecordID)>) -> QueryStep {
+    guard let (old, new) = parts.first else { return answer() }
+    let next: Next = { $0.compare(parts: parts.dropFirst()) }
+    return RunFacts.read(old) { before in
+      RunFacts.read(new) { after in
+        guard var before, let after, before.job == after.job, visibility.shows(job: after.job)
+        else { return next(incomplete) }
+        // Parts spread over the hosts, so only the host of the failed part is of interest.
+        before.host = ""
+        return compare(before, after, then: next)
+      }
+    }
+  }
+
+  /// Compares the failed part with the same part among the members of the last success. If that run had
+  /// no such part, the last success of the part's own job takes its place.
+  private func compareFailedPart(
+    of run: RunFacts, among members: [FlowMember], then next: @escaping Next
+  ) -> QueryStep {
     guard let failed = run.failedPart, let id = RecordID(text: failed.execution) else {
-      return answer()
+      return next(self)
     }
     return RunFacts.read(id) { part in
-      guard let part, visibility.shows(job: part.job) else { return incomplete.answer() }
-      return .read(
-        [.get(Keys.key(.flowArchive, success.id))],
-        QueryRun { found in
-          let members = found[0].first.flatMap { FlowArchive.decode($0.value) } ?? []
-          let fallback = part.job == run.job ? nil : part.context?.lastSuccess
-          guard
-            let other = members.execution(at: failed.path[...], ofJob: part.jobName) ?? fallback,
-            other != .none
-          else { return answer() }
-          return RunFacts.read(other) { before in
-            guard let before, before.job == part.job else { return incomplete.answer() }
-            guard part.job == run.job else { return compare(before, part) { $0.answer() } }
-            // The definition and the secrets are those of the run, which have been compared.
-            var comparison = self
-            comparison.addHost(before, part)
-            return comparison.answer()
-          }
-        })
+      guard let part, visibility.shows(job: part.job) else { return next(incomplete) }
+      let fallback = part.job == run.job ? nil : part.context?.lastSuccess
+      guard let other = members.execution(at: failed.path[...], ofJob: part.jobName) ?? fallback,
+        other != .none
+      else { return next(self) }
+      return RunFacts.read(other) { before in
+        guard let before, before.job == part.job else { return next(incomplete) }
+        guard part.job == run.job else { return compare(before, part, then: next) }
+        // The definition and the secrets are those of the run, which have been compared.
+        var comparison = self
+        comparison.addHost(before, part)
+        return next(comparison)
+      }
     }
   }
 
@@ -138,10 +174,61 @@ struct RunComparison: Sendable {
     ]
     return .read(old == new ? [] : reads[...], perRound: reads.count) { found in
       var comparison = self
+      comparison.comparedJobs.insert(after.jobName)
       if !found.isEmpty { comparison.addDefinition(of: after.jobName, found) }
       comparison.addSecrets(before, after)
       comparison.addHost(before, after)
       return next(comparison)
+    }
+  }
+
+  /// A parameter that only one of the executions has appears as a change of the definition. The parts
+  /// of a flow are skipped, because they get their values from their run.
+  private func compareParameters(_ before: RunFacts, _ after: RunFacts, then next: @escaping Next)
+    -> QueryStep
+  {
+    let runs = [before, after]
+    guard runs.allSatisfy({ $0.options.flow?.parent ?? .none == .none }) else { return next(self) }
+    return .read(
+      runs.map { .get(RevisionRecord.key($0.job, $0.version)) },
+      QueryRun { found in
+        let schemas = found.compactMap { RevisionRecord($0.first)?.snapshot.effective.parameters }
+        guard schemas.count == runs.count else { return next(self) }
+        let keys =
+          runs.map { Keys.key(.creation, $0.job.rawValue, $0.id.rawValue) }
+          + runs.map { Keys.key(.payload, $0.id) }
+        return .read(
+          keys.map { .get($0) },
+          QueryRun { found in
+            let values = runs.enumerated().map { index, run -> [Label] in
+              let creation = found[index].first?.value ?? []
+              let inline = NewExecutionRecord(job: run.job, id: run.id, creation)?.payload
+              let payload = inline ?? found[runs.count + index].first?.value ?? []
+              return schemas[index].variables(for: schemas[index].values(in: payload) ?? [])
+            }
+            var comparison = self
+            comparison.addParameters(values[0], values[1], of: after.jobName, schemas)
+            return next(comparison)
+          })
+      })
+  }
+
+  private mutating func addParameters(
+    _ before: [Label], _ after: [Label], of job: String, _ schemas: [JobParameters]
+  ) {
+    // A mark anywhere in a schema may apply to any parameter, for example through `allOf`.
+    let isHidden = schemas.contains {
+      let text = (try? JSON(parsing: $0.source))?.encoded ?? ""
+      return text.contains(#""format":"password""#) || text.contains(#""writeOnly":true"#)
+    }
+    // The values of an event may be invalid, and a message cannot hold NUL.
+    func shown(_ text: String) -> String { isHidden ? "" : text.withoutNUL }
+    for new in after {
+      guard let old = before.first(where: { $0.key == new.key }), old != new else { continue }
+      result.changes.append(
+        Change(
+          kind: .parameter, job: job, subject: new.key, before: shown(old.value),
+          after: shown(new.value)))
     }
   }
 
@@ -194,6 +281,16 @@ struct RunComparison: Sendable {
 }
 
 extension [FlowMember] {
+  /// The first ended execution of each job, at any depth.
+  fileprivate var endedByJob: [String: RecordID] {
+    reduce(into: [:]) { found, member in
+      if member.status == .ended, member.execution != .none, found[member.job] == nil {
+        found[member.job] = member.execution
+      }
+      found.merge(member.inner.endedByJob) { first, _ in first }
+    }
+  }
+
   /// Returns the execution of the member at a `FailedPart.path`, if it completed and ran `job`.
   fileprivate func execution(at path: Substring, ofJob job: String) -> RecordID? {
     for member in self where path.hasPrefix(member.label) {

@@ -248,7 +248,7 @@ struct ExecutionFilter: Sendable {
   /// true only makes a page shorter.
   var isDecidedInMemory: Bool {
     let groups = filter.requiredGroups
-    guard !visibility.isLimited, schedule.isEmpty, groups.joined().count == filter.terms.count
+    guard !visibility.isLimited, schedule.isEmpty, !excludesOwnParts, groups.joined().count == filter.terms.count
     else {
       return false
     }

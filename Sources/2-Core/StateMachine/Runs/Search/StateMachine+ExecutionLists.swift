@@ -22,6 +22,7 @@ extension StateMachine {
       }
     }
     filter.runner = runner
+    filter.excludesOwnParts = request.omitParts
     filter.queue = request.queue
     filter.schedule = request.schedule
     if request.deadLettersOnly { filter.onlyDeadLetters = true }

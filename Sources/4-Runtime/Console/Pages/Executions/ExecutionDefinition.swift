@@ -34,7 +34,7 @@ enum ExecutionDefinition {
       found.incomplete
       ? "<p>Some changes may be missing.</p>"
       : found.changes.isEmpty
-        ? "<p>The definition, the files, the secrets and the host have not changed.</p>" : ""
+        ? "<p>The definition, parameters, files, secrets and host have not changed.</p>" : ""
     let facts = HTML.facts(found.changes.map { fact($0, of: execution.job) })
     return .section(
       "Changes since the last success",
@@ -46,7 +46,11 @@ enum ExecutionDefinition {
     var values = FieldChange(field: change.subject, before: change.before, after: change.after)
     if change.kind != .definition { values.field = change.kind == .bundle ? "bundle" : "host" }
     let (label, shown): (String, HTML?) =
-      change.kind == .secret ? ("Secret", .text(change.sentence(inJob: job))) : values.fact
+      switch change.kind {
+      case .secret: ("Secret", .text(change.sentence(inJob: job)))
+      case .parameter: ("Parameter", "\(HTML.code(change.subject)): \(values.fact.value ?? "")")
+      default: values.fact
+      }
     let origin = HTML.line(
       change.job == job ? nil : "in job \(HTML.job(change.job))",
       change.author.isEmpty ? nil : "by \(change.author)", .time(change.time))

@@ -19,6 +19,13 @@ struct ExecutionList: WatchableCommand {
   @OptionGroup var watching: WatchOption
   @OptionGroup var global: GlobalOptions
   @OptionGroup(title: "Selection") var selection: ExecutionSelection
+  @Flag(
+    inversion: .prefixedNo,
+    help: """
+      Also list the hosts, items and command steps of each run. By default, only a table for --job \
+      omits them, unless you also select by state, host, worker, error or filter.
+      """)
+  var parts: Bool?
   @Flag(help: "List the oldest executions first.") var oldestFirst = false
   @Option(
     name: .limit, help: ArgumentHelp("The maximum number of executions to list.", valueName: "n"))
@@ -29,12 +36,21 @@ struct ExecutionList: WatchableCommand {
       "Continue a search that stopped early, using the token that it printed.", valueName: "token"))
   var place: String?
 
+  /// Scripts rely on complete lists, so the formats that they read include the parts by default.
+  func omitsParts(in format: OutputFormat) -> Bool {
+    if let parts { return !parts }
+    return [.table, .wide].contains(format) && !selection.job.isEmpty && selection.error == nil
+      && (selection.state + selection.host + selection.worker).isEmpty && selection.filter == nil
+      && !selection.deadLetters
+  }
+
   func run(on cluster: Cluster) async throws {
     try Problem.check(rows: limit)
     var search = ExecutionPager(limit: limit, patience: cluster.limit ?? .seconds(30))
     var now = TimeText.now()
     if let place { (now, search.token) = try ExecutionPager.read(place: place) }
     var request = try await selection.listRequest(now: now, on: cluster)
+    request.omitParts = omitsParts(in: cluster.output)
     if oldestFirst { request.orderBy = "create_time asc" }
     var line = ProgressLine("searching")
     do {
