@@ -68,6 +68,7 @@ import Units
     ("retries: 0, retry: {delay: 2s}", "retry: {retries: 0, delay: 2s}"),
     ("target: all, on: db1", #"target: {mode: all}, placement: {required: 'host = "db1"'}"#),
     ("target: 3, timeout: 1h", "target: {mode: count, count: 3}, timeouts: {attempt: 1h}"),
+    ("steps: [{name: a, undoes: none}]", "steps: [{name: a, undoesNothing: true}]"),
     ("resources: {cpuMilliseconds: 2000}", "resources: {cpuTime: 2s}"),
     ("schedules: [{every: 2w}]", "schedules: [{interval: {every: 2, unit: week}}]"),
   ])
@@ -143,7 +144,9 @@ import Units
       "line 3: jobs[0].retry.dealy: unknown field\nhint: did you mean delay?"
     ),
     (#""maxDelay": "3s""#, "inside the object retry"),
-    (#""retries": 3, "retry": {"retries": 2}"#, "retries: the field is also given as retry.retries"),
+    (
+      #""retries": 3, "retry": {"retries": 2}"#, "retries: the field is also given as retry.retries"
+    ),
     (#""target": "web1""#, "line 3: jobs[0].target: invalid value 'web1'"),
     (#""on": null"#, "jobs[0].on: invalid value ''"),
     (#""via": "ssh""#, "did you mean launcher?"),

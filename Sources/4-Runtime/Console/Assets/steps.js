@@ -48,6 +48,16 @@ function followRename(card) {
     const list = other.querySelector("[data-part=for_each] input");
     const [, root, step, ...rest] = list.value.trim().split("/");
     if (root === "results" && step === old) list.value = ["", root, name, ...rest].join("/");
+    const undoes = other.querySelector("[data-part=undoes] input");
+    if (undoes.value !== "none") {
+      undoes.value = undoes.value.replace(/[^\s,]+/g, (one) => (one === old ? name : one));
+    }
+    const filter = other.querySelector("[data-part=condition] input");
+    filter.value = filter.value.replace(/"[^"]*"|'[^']*'|\w[\w.-]*/g, (word) => {
+      const path = word.split(".");
+      if (["results", "outputs"].includes(path[0]) && path[1] === old) path[1] = name;
+      return path.join(".");
+    });
   }
   offerNeeds();
 }

@@ -15,7 +15,7 @@ struct Parameters: Hashable, Sendable {
 
   static let maxNameBytes = 256
   /// The maximum number of fields in a posted form, which is enough for a job with 100 steps.
-  static let maxPosted = 2_048
+  static let maxPosted = 3_072
 
   private(set) var pairs: [Pair] = []
 

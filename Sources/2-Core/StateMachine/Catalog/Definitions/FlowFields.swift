@@ -89,6 +89,16 @@ extension ManifestValue<[FlowStep]> {
         step.on = try item.text("on") ?? ""
         step.timeout = try item.duration("timeout", min: .milliseconds(1))
         step.retries = try item.number("retries").map { UInt32($0) }
+        step.retryDelay = try item.duration("retryDelay", min: .zero)
+        step.condition = try item.text("condition") ?? ""
+        let undone = (try? item.string("undoes")) == "none" ? [] : try item.texts("undoes")
+        step.undoes = undone ?? []
+        step.undoesNothing = try item.flag("undoesNothing") == true || undone == []
+        (step.user, step.launcher) = (try item.text("user") ?? "", try item.text("launcher") ?? "")
+        step.secrets = try ManifestValue<[SecretReference]>.secrets.read(item, "secrets") ?? []
+        let variables = ManifestValue<[Label]>.variables
+        step.environment = try variables.read(item, "environment") ?? []
+        step.launcherOptions = try variables.read(item, "launcherOptions") ?? []
         return step
       }
     }
@@ -140,6 +150,30 @@ extension ManifestPart {
     ManifestKey(
       "retries", .number(0...1_000), "the job's retries", "The number of retries of the step.",
       since: .v10),
+    ManifestKey(
+      "retryDelay", .duration(maximum: FlowCheck.maxDuration), "the job's delay",
+      "The delay before the step's first retry.", since: .v11),
+    ManifestKey(
+      "condition", .text(maximum: 1_024), "none",
+      "A filter, such as `params.env = prod`. The step is skipped unless it matches.", since: .v11),
+    ManifestKey(
+      "undoes", .texts, "all steps that it depends on",
+      "The steps whose work this cleanup step undoes, or `none` instead of the list.", since: .v11),
+    ManifestKey("undoesNothing", .flag, "false", "The same as `undoes: none`.", since: .v11),
+    ManifestKey(
+      "user", .text(maximum: LaunchCheck.maxUserBytes), "the job's user",
+      "The user that the command runs as.", since: .v11),
+    ManifestKey(
+      "environment", .labels, "none", "Variables that add to or override the job's.", since: .v11),
+    ManifestKey(
+      "secrets", .list(.secret), "none", "Secrets that only this step's command receives.",
+      since: .v11),
+    ManifestKey(
+      "launcher", .text(maximum: LauncherName.maxBytes), "the job's launcher",
+      "The launcher of the command. It replaces the job's launcher and all its options.",
+      since: .v11),
+    ManifestKey(
+      "launcherOptions", .labels, "none", "Options for the command's launcher.", since: .v11),
   ]
 }
 

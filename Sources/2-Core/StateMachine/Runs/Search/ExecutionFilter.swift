@@ -248,7 +248,8 @@ struct ExecutionFilter: Sendable {
   /// true only makes a page shorter.
   var isDecidedInMemory: Bool {
     let groups = filter.requiredGroups
-    guard !visibility.isLimited, schedule.isEmpty, !excludesOwnParts, groups.joined().count == filter.terms.count
+    guard !visibility.isLimited, schedule.isEmpty, !excludesOwnParts,
+      groups.joined().count == filter.terms.count
     else {
       return false
     }

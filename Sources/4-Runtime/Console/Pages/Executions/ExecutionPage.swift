@@ -88,6 +88,7 @@ enum ExecutionPage {
     let missed = execution.due?.standsFor ?? 0
     return .line(
       due, execution.worker.isEmpty ? nil : "on \(execution.runner)",
+      execution.runHostText.map { .text($0) },
       execution.parent.isEmpty ? "\(execution.source)" : execution.indexInFlow,
       execution.approval?.verdict,
       missed > 1 ? "covers \(missed.of("scheduled run"))" : nil,

@@ -34,8 +34,17 @@ extension FlowNode {
 
   var why: HTML {
     if kept { return .muted("Reused from an earlier run") }
+    if let unmetCondition { return .muted("Skipped because \(unmetCondition)") }
     if skipped { return .muted(runsOnFailure ? "Runs only after a failure" : "Not reached") }
-    return phase == .away ? "No worker on this host can run the job" : execution?.why ?? ""
+    return phase == .away && step.isEmpty
+      ? "No worker on this host can run the job" : execution?.why ?? ""
+  }
+
+  /// The reason for the node's state, its host, and its outputs.
+  var details: HTML {
+    .line(
+      why, execution?.runHostText.map { .muted(.excerpt($0)) },
+      .labels(Passwords.hiding(inVariables: outputs)))
   }
 
   var noun: String {

@@ -143,7 +143,8 @@ struct FlowSections {
       table.add(
         String(index),
         [
-          node.badge, node.linkedTitle, Self.list(node.needs), Self.list(node.conditions), node.why,
+          node.badge, node.linkedTitle, Self.list(node.needs), Self.list(node.conditions),
+          node.details,
           .duration(node.execution?.age(at: visit.now)),
         ])
     }

@@ -85,7 +85,7 @@ extension RequestContext {
           plan.warnings.append("The settings of job \(part.job) could not be read.")
         }
       }
-      jobs[part.path] = versions[key]?.job
+      jobs[part.path] = versions[key]?.job.map(part.settings)
     }
     let current: Job? = try? await readIfServed(
       Methods.JobService.getJob, GetJobRequest(job: run.job))

@@ -9,7 +9,10 @@ struct StepCard: Hashable, Sendable {
     case name, runs, command, job, needs, when
     case allowFailure = "allow_failure"
     case forEach = "for_each"
-    case parallel, on, timeout, retries, payload
+    case parallel, on, timeout, retries, payload, condition, undoes
+    case retryDelay = "retry_delay"
+    case user, environment, secrets, launcher
+    case launcherOptions = "launcher_options"
     /// The name of the stored step, if the user has renamed it.
     case renamedFrom = "renamed_from"
   }
@@ -24,7 +27,7 @@ struct StepCard: Hashable, Sendable {
     get { texts[part] ?? "" }
     set {
       // A card must compare equal after a round trip through a browser.
-      let isExact = part == .command || part == .payload
+      let isExact = [.command, .payload, .environment, .secrets, .launcherOptions].contains(part)
       let text = isExact ? newValue.withPlainLineEnds : newValue.filter { !$0.isNewline }.trimmed
       texts[part] = text.isEmpty ? nil : text
     }
@@ -53,9 +56,23 @@ struct StepCard: Hashable, Sendable {
       case .timeout: step.timeout?.exact ?? ""
       case .retries: step.retries.map { String($0) } ?? ""
       case .payload: Payload(step.payload).text ?? ""
+      case .condition: step.condition.split(whereSeparator: \.isNewline).joined(separator: " ")
+      case .undoes: step.undoesText
+      case .retryDelay: step.retryDelay?.exact ?? ""
+      case .user: step.user
+      case .environment: FormValues.text(of: stored.environment.map(Self.shown))
+      case .secrets: step.secrets.map(\.text).joined(separator: "\n")
+      case .launcher: step.launcher
+      case .launcherOptions: FormValues.text(of: stored.launcherOptions.map(Self.shown))
       case .renamedFrom: ""
       }
     }
+  }
+
+  /// Hides a password, and also a value that a line of a form cannot hold.
+  private static func shown(_ pair: Label) -> Label {
+    let value = Passwords.hiding(pair.value, named: pair.key)
+    return Label(pair.key, FormValues.canEdit([pair]) ? value : Masker.marker)
   }
 
   static func path(_ index: Int, _ part: Part) -> String { "steps[\(index)].\(part.rawValue)" }
@@ -64,7 +81,7 @@ struct StepCard: Hashable, Sendable {
   var isBlank: Bool { texts.keys.allSatisfy { $0 == .runs } }
   var runsJob: Bool { self[.runs].isEmpty }
   var storedName: String { self[self[.renamedFrom].isEmpty ? .name : .renamedFrom] }
-  var hasHiddenText: Bool { (self[.command] + self[.payload]).contains(Masker.marker) }
+  var hasHiddenText: Bool { texts.values.contains { $0.contains(Masker.marker) } }
 
   var needs: [String] {
     get {
@@ -79,6 +96,7 @@ struct StepCard: Hashable, Sendable {
     step.command = runsJob ? "" : self[.command].isEmpty ? " " : self[.command]
     step.when = FlowStep.When(protoName: self[.when]) ?? .unspecified
     (step.allowFailure, step.forEach) = (!self[.allowFailure].isEmpty, self[.forEach])
+    (step.condition, step.undoesText) = (self[.condition], self[.undoes])
     return step
   }
 
@@ -90,7 +108,9 @@ struct StepCard: Hashable, Sendable {
     let (before, outline) = (stored.map { StepCard($0) } ?? .blank, outline)
     func path(_ part: Part) -> String { Self.path(index, part) }
     func isChanged(_ parts: Part...) -> Bool { parts.contains { self[$0] != before[$0] } }
-    for part in [Part.parallel, .timeout, .retries] { input.set(path(part), self[part]) }
+    for part in [Part.parallel, .timeout, .retries, .retryDelay] {
+      input.set(path(part), self[part])
+    }
     let values = FormValues(fields: [], input: input, isPosted: false)
 
     guard !self[.name].isEmpty else { throw .field(path(.name), .fieldInvalid, "enter a name") }
@@ -111,6 +131,11 @@ struct StepCard: Hashable, Sendable {
     step.parallel = try values.number(path(.parallel)) ?? 0
     step.timeout = try values.duration(path(.timeout))
     step.retries = try values.number(path(.retries))
+    step.retryDelay = try values.duration(path(.retryDelay))
+    if isChanged(.condition) { step.condition = outline.condition }
+    step.undoesText = self[.undoes]
+    // The form hides the settings of a command while the step runs a job.
+    try (runsJob ? .blank : self).readProcessSettings(into: &step, at: index)
     if isChanged(.payload) {
       let text = try restoring(.payload, Payload(step.payload).text ?? "", before, index).trimmed
       do {
@@ -121,6 +146,25 @@ struct StepCard: Hashable, Sendable {
       }
     }
     return step
+  }
+
+  private func readProcessSettings(into step: inout FlowStep, at index: Int) throws(Failure) {
+    (step.user, step.launcher) = (self[.user], self[.launcher])
+    step.environment = try pairs(.environment, step.environment, index)
+    step.launcherOptions = try pairs(.launcherOptions, step.launcherOptions, index)
+    let words = self[.secrets].split(whereSeparator: \.isWhitespace)
+    step.secrets = words.compactMap { SecretReference(text: String($0)) }
+    guard step.secrets.count < words.count else { return }
+    throw .field(Self.path(index, .secrets), .fieldInvalid, "use \(SecretReference.textForms)")
+  }
+
+  private func pairs(_ part: Part, _ stored: [Label], _ index: Int) throws(Failure) -> [Label] {
+    let (field, shown) = (Self.path(index, part), stored.map(Self.shown))
+    return try FormValues.labels(in: self[part], field: field).map { pair throws(Failure) in
+      if let known = shown.firstIndex(of: pair) { return stored[known] }
+      guard shown != stored, pair.value.contains(Masker.marker) else { return pair }
+      throw .field(field, .fieldInvalid, "enter the actual value of \(pair.key.prefix(bytes: 60))")
+    }
   }
 
   private func restoring(_ part: Part, _ stored: String, _ before: StepCard, _ index: Int)

@@ -6,7 +6,16 @@ struct StepEditor {
   private typealias Part = StepCard.Part
 
   /// The fields that are folded unless one of them is set.
-  private static let rareParts: [Part] = [.forEach, .parallel, .on, .timeout, .retries, .payload]
+  private static let folds: [(title: String, parts: [Part])] = [
+    (
+      "Fan-out, hosts, limits and payload",
+      [.forEach, .parallel, .on, .timeout, .retries, .retryDelay, .payload]
+    ),
+    (
+      "User, environment and launcher",
+      [.user, .launcher, .environment, .launcherOptions, .secrets]
+    ),
+  ]
 
   private let field: Field
   private let cards: [StepCard]
@@ -43,7 +52,7 @@ struct StepEditor {
         continue
       }
       let name = rest.drop { $0 != "." }.dropFirst().prefix { $0.isLetter || $0 == "_" }
-      var part = Part(rawValue: String(name)) ?? .name
+      var part = Part(rawValue: String(name)) ?? (name == "undoes_nothing" ? .undoes : .name)
       // The name of a step is also the default of its job.
       if part == .job, !cards[filled[position]].runsJob { part = .name }
       problems[filled[position], default: [:]][part.rawValue] = text
@@ -82,17 +91,15 @@ struct StepEditor {
       index < cards.count - 1 ? button("Move down", .down, at: index, focus: index + 1) : "",
       button("Remove", .remove, at: index, focus: max(0, index - 1)),
     ])
-    let isOpen = Self.rareParts.contains {
-      !card[$0].isEmpty || problems[index]?[$0.rawValue] != nil
+    let rare = Self.folds.map { title, parts -> HTML in
+      let isOpen = parts.contains { !card[$0].isEmpty || problems[index]?[$0.rawValue] != nil }
+      return .fold(title, isOpen: isOpen, #"<div class="parts">\#(controls(parts))</div>"#)
     }
-    let rare = HTML.fold(
-      "Fan-out, hosts, limits and payload", isOpen: isOpen,
-      #"<div class="parts">\#(controls(Self.rareParts))</div>"#)
     return """
       <div class="step-card" id="step-\(index)" role="group" aria-label="Step \(index + 1)">\(names)\
       <div class="heading"><b>Step \(index + 1)</b><div class="actions">\(buttons)</div></div>\
-      <div class="parts">\(controls([.name, .runs, .command, .job, .needs, .when, .allowFailure]))\
-      </div>\(rare)</div>
+      <div class="parts">\(controls([.name, .runs, .command, .job, .needs, .when]))\
+      \(controls([.condition, .undoes, .allowFailure]))</div>\(rare)</div>
       """
   }
 
@@ -149,6 +156,15 @@ struct StepEditor {
     case .timeout: return make("Step timeout", .text, "The job's timeout")
     case .retries: return make("Step retries", .number, "The job's retries")
     case .payload: return make("Step payload", .lines(2), "The flow's payload", hint: "JSON.")
+    case .condition: return make("Only if", .text, "A filter, such as params.env = prod")
+    case .undoes: return make("Undoes", .text, "For a cleanup step: step names, or none")
+    case .retryDelay: return make("Step retry delay", .text, "The job's delay")
+    case .user: return make("Step user", .text, "The job's user")
+    case .environment: return make("Step variables", .lines(2), hint: "One KEY=VALUE per line.")
+    case .secrets: return make("Step secrets", .lines(2), hint: "One NAME=VARIABLE per line.")
+    case .launcher: return make("Step launcher", .text, "The job's launcher")
+    case .launcherOptions:
+      return make("Step launcher options", .lines(2), hint: "One KEY=VALUE per line.")
     case .renamedFrom: return .hidden(name)
     }
   }

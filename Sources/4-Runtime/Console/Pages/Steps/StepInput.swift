@@ -48,6 +48,16 @@ enum StepInput {
       if cards[index].needs.contains(old) {
         cards[index].needs = cards[index].needs.map { $0 == old ? new : $0 }
       }
+      var step = cards[index].outline
+      step.undoes.replace([old], with: [new])
+      cards[index][.undoes] = step.undoesText
+      cards[index][.condition] = step.condition.replacing(/"[^"]*"|'[^']*'|\w[\w.-]*/) { word in
+        var path = word.output.split(separator: ".", omittingEmptySubsequences: false)
+        if path.count > 1, ["results", "outputs"].contains(path[0]), path[1] == old {
+          path[1] = new[...]
+        }
+        return path.joined(separator: ".")
+      }
       let pointer = cards[index][.forEach]
       if pointer == source || pointer.hasPrefix(source + "/") {
         cards[index][.forEach] = "/results/\(new)\(pointer.dropFirst(source.count))"

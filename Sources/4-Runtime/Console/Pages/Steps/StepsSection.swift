@@ -29,26 +29,36 @@ enum StepsSection {
 
   private static func options(of step: FlowStep) -> HTML {
     let line = HTML.line(
-      .text(step.condition), step.allowFailure ? "allowed to fail" : nil,
+      .text(step.whenText), step.allowFailure ? "allowed to fail" : nil,
+      step.condition.isEmpty ? nil : "only if \(HTML.code(step.condition))",
+      step.undoesText.isEmpty ? nil : "undoes \(step.undoesText)",
       step.forEach.isEmpty ? nil : "for each item of \(HTML.code(step.forEach))",
       step.parallel == 0 ? nil : "up to \(step.parallel.of("item")) at once",
       step.on.isEmpty ? nil : "on \(HTML.code(step.on))",
       step.timeout.map { "timeout \($0.exact)" },
       step.retries.map { $0 == 1 ? "1 retry" : "\($0) retries" },
+      step.retryDelay.map { "retry delay \($0.exact)" },
       step.payload.isEmpty ? nil : "payload \(Payload(step.payload).excerpt)")
-    return line.isEmpty ? "" : #"<div class="names">\#(line)</div>"#
+    let process = HTML.line(
+      step.user.isEmpty ? nil : "as \(HTML.code(step.user))", .labels(step.environment),
+      HTML(step.secrets.map { "secret \(HTML.code($0.text))" }, separator: ", "),
+      step.launcher.isEmpty ? nil : "via \(step.launcher)", .labels(step.launcherOptions))
+    return HTML([line, process].filter { !$0.isEmpty }.map { #"<div class="names">\#($0)</div>"# })
   }
 }
 
 extension FlowStep {
-  fileprivate var condition: String {
+  fileprivate var whenText: String {
     when == .always ? "always" : when == .failure ? "on failure" : ""
   }
 
   /// The second line of the step's box in a graph.
   var caption: String {
-    let marks = [condition, forEach.isEmpty ? "" : "for each", allowFailure ? "may fail" : ""]
-      .filter { !$0.isEmpty }
+    let marks = [
+      whenText, condition.isEmpty ? "" : "if", forEach.isEmpty ? "" : "for each",
+      allowFailure ? "may fail" : "",
+    ]
+    .filter { !$0.isEmpty }
     let work = !runsJob ? "command" : marks.isEmpty ? "job \(jobName)" : "job"
     return ((marks.count > 1 ? [] : [work]) + marks).joined(separator: " · ")
   }

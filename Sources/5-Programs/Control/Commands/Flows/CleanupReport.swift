@@ -9,7 +9,7 @@ enum CleanupReport {
     else { return }
     let open = nodes.dropFirst().filter {
       ($0.runsAlways || $0.runsOnFailure && $0.phase != .planned) && !$0.parent.isEmpty
-        && [.running, .waiting, .paused, .planned].contains($0.phase)
+        && [.running, .waiting, .paused, .planned, .away].contains($0.phase)
     }
     guard !open.isEmpty else { return }
     let names = LogText.printable(Set(open.map(\.step)).sorted().joined(separator: ", "))

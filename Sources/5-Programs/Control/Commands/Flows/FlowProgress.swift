@@ -16,6 +16,10 @@ struct FlowProgress {
   mutating func update(_ nodes: [FlowNode]) -> (lines: [Line], current: String) {
     (news, open) = ([], [])
     members = Dictionary(grouping: nodes.dropFirst(), by: \.parent)
+    for run in nodes.compactMap(\.execution) where !run.lostHosts.isEmpty && !run.runHost.isEmpty {
+      let text = LogText.printable("\(run.job) continues \(run.runHostText ?? "")")
+      report("\(run.id) moved \(run.lostHosts.count)", text, at: nil)
+    }
     if let top = nodes.first?.execution { visit(top.id, path: "") }
     return (news.sorted { $0.time < $1.time }, open.joined(separator: "  "))
   }
@@ -62,7 +66,8 @@ struct FlowProgress {
   }
 
   private mutating func reportWait(of node: FlowNode, _ key: String, path: String) {
-    guard node.phase == .waiting, let execution = node.execution, let waiting = execution.waiting,
+    guard node.phase == .waiting || node.phase == .away && !node.step.isEmpty,
+      let execution = node.execution, let waiting = execution.waiting,
       ![.parents, .behind, .noCapacity, .unspecified].contains(waiting.reason)
     else { return }
     report(

@@ -1,3 +1,4 @@
+internal import Masking
 internal import Messages
 internal import Units
 
@@ -27,7 +28,7 @@ enum FlowText {
         isDropped ? FlowNode.Phase.skipped.rawValue : node.stateText,
         execution.id.isEmpty ? "–" : execution.id,
         ExecutionText.duration(execution, now: now), order,
-        node.kept ? "kept from an earlier run" : Table.cut(why(node), to: 200),
+        Table.cut(details(node), to: 200),
       ])
     }
     return table
@@ -40,7 +41,8 @@ enum FlowText {
       case .failed: Table.cut(why(node), to: 100)
       case .failedAllowed: "failed (allowed): " + Table.cut(why(node), to: 100)
       case .cancelled: rejection(of: node).map { Table.cut($0, to: 200) } ?? "cancelled"
-      case .away, .skipped, .paused: node.phase.rawValue.lowercased()
+      case .skipped: "skipped" + (node.unmetCondition.map { ": " + $0 } ?? "")
+      case .away, .paused: node.phase.rawValue.lowercased()
       default: node.kept ? "kept" : ""
       }
     return LogText.printable(
@@ -98,6 +100,10 @@ enum FlowText {
       let roles = [("step", execution.step), ("host", execution.host)].filter { !$1.isEmpty }
       lines.append("parent   \(execution.parent)" + roles.map { ", \($0) \($1)" }.joined())
     }
+    if !["", execution.parent, execution.id].contains(execution.run) {
+      lines.append("run      \(execution.run)")
+    }
+    if let host = execution.runHostText { lines.append("steps    " + LogText.printable(host)) }
     if !execution.item.isEmpty { lines.append("item     \(JSONLine.payload(execution.item))") }
     if let part = execution.failedPart {
       lines.append("failed   " + LogText.printable(Table.cut(part.text, to: 500)))
@@ -123,9 +129,22 @@ enum FlowText {
       + (approval.note.isEmpty ? "" : ": \(approval.note)")
   }
 
+  /// The reason for a node's state, the host of its command steps, and its outputs.
+  private static func details(_ node: FlowNode) -> String {
+    let outputs = node.outputs.map { "\($0.key)=\(Masker().mask($0.value, named: $0.key))" }
+    // The name of a host's node already says where its steps run.
+    let host = node.step.isEmpty && !node.host.isEmpty ? nil : node.execution?.runHostText
+    return [
+      node.kept ? "kept from an earlier run" : why(node), host ?? "",
+      outputs.joined(separator: " "),
+    ]
+    .filter { !$0.isEmpty }.joined(separator: "; ")
+  }
+
   private static func why(_ node: FlowNode) -> String {
     guard let execution = node.execution, node.phase != .completed else { return "" }
     if let waiting = execution.waiting { return ExecutionWaiter.text(waiting) }
+    if let unmet = node.unmetCondition { return unmet }
     if node.skipped, node.runsOnFailure { return "runs only after a failure" }
     return execution.failedPart?.text
       ?? (execution.error.isEmpty ? execution.endReason : execution.error)

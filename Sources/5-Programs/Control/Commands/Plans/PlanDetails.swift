@@ -41,7 +41,9 @@ struct PlanDetails {
     guard !(part.command.isEmpty && part.handler.isEmpty), let found = jobs[Key(part)] else {
       return []
     }
-    guard let job = found else { return [("env", ["(the job's settings could not be read)"])] }
+    guard let job = found.map(part.settings) else {
+      return [("env", ["(the job's settings could not be read)"])]
+    }
     func lines(_ text: String) -> [String] {
       text.unicodeScalars.split(separator: "\n").map { String(Substring($0)) }
     }
@@ -52,6 +54,7 @@ struct PlanDetails {
     return [
       ("via", [job.launcher]), ("with", options.flatMap(lines)),
       ("env", variables.flatMap(lines)), ("directory", [job.directory]),
+      ("secrets", job.secrets.map(\.text)),
       ("input", lines(masker.mask(job.input))),
       ("accepts", ParameterFlags.lines(JobParameters(schema: Array(schema.utf8)))),
     ]
