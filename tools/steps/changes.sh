@@ -17,7 +17,7 @@ watched_paths=(
   'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/YAML,Sources/5-Programs/Control/JobFiles}
   'rest: '{cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/3-IO/{Functions,Sandbox},Sources/4-Runtime/Worker,Sources/0-System/CLinux}
-  'handlers: 'Tests/InteropTests/handlers
+  'handlers: '{Tests/InteropTests/handlers,cluster/examples/{nightly-etl,rolling-restart}}
   'launchers: '{cluster/launchers,Sources/4-Runtime/Worker/Launchers,Tests/InteropTests/launchers}
   'notices: '{Sources/3-IO/Notices,Tests/InteropTests/notices}
   'console: '{Sources/4-Runtime/Console,Sources/3-IO/OpenID,Tests/InteropTests/console}

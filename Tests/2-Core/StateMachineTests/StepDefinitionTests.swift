@@ -215,4 +215,17 @@ import Units
     let answer = node.send(.applyJobs, ApplyJobsRequest(jobs: jobs)).message(ApplyJobsResponse.self)
     #expect(answer?.items.map { $0.after?.hasWarning(.stepJobMissing) } == [false, false, false])
   }
+
+  @Test(arguments: ["/payload/files", "/payload/payload/files"])
+  func listenerFansOutOverAListInItsEvent(pointer: String) throws {
+    var node = SingleNode.withCommandJob()
+    let manifest = """
+      {"name": "m", "capabilities": {"events": {"listeners": [{"event": "files.found", "name": "l",
+      "steps": [{"name": "s", "command": "copy", "forEach": "\(pointer)"}]}]}}}
+      """
+    node.send(.applyModule, ApplyModuleRequest(manifest: Bytes(manifest.utf8), enable: true))
+    let event = EventDraft(name: "files.found", payload: Bytes(#"{"files": [1, 2]}"#.utf8))
+    #expect(node.send(.publishEvents, PublishEventsRequest(events: [event])).isSuccess)
+    #expect(try node.drainCommands() == ["copy", "copy"])
+  }
 }

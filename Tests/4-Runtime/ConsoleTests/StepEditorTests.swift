@@ -12,7 +12,12 @@ import Units
     (copy.command, copy.forEach) = ("curl https://u:hunter2@h/\r\necho done", "/results/list/files")
     (copy.parallel, copy.on, copy.timeout, copy.allowFailure) = (2, "role = lb", .seconds(90), true)
     var clean = FlowStep(name: "clean", job: "tidy", needs: ["copy"])
-    clean.when = .always
+    (clean.when, clean.undoes) = (.always, ["list", "copy"])
+    copy.condition = #"outputs.list.rows > 0 AND params.a = "results.list" OR results.lists.n = 1"#
+    (copy.user, copy.launcher, copy.retryDelay) = ("deploy", "ssh", .zero)
+    copy.environment = [Label("DB_PASSWORD", "hunter2"), Label("TEXT", " two\nlines")]
+    copy.launcherOptions = [Label("host", "db1")]
+    copy.secrets = [SecretReference(name: "a", delivery: .file("A")), SecretReference(name: "b")]
     return [list, copy, clean]
   }()
 
@@ -38,6 +43,8 @@ import Units
     var wanted = Self.stored
     (wanted[0].name, wanted[0].job) = ("find", "list")
     (wanted[1].needs, wanted[1].forEach) = (["find"], "/results/find/files")
+    wanted[1].condition.replace("outputs.list", with: "outputs.find")
+    wanted[2].undoes = ["find", "copy"]
     wanted.swapAt(0, 1)
     #expect(try save(["steps[0].name": "find"], button: "down 0") == wanted)
   }
@@ -53,7 +60,15 @@ import Units
     #expect(saved[1].command == "curl https://u:hunter2@h/\necho done\nsync")
   }
 
+  @Test func newVariableKeepsTheHiddenValuesOfTheOthers() throws {
+    let card = StepCard(Self.stored[1])
+    #expect(![card].text.contains("hunter2"))
+    let saved = try save(["steps[1].environment": "A=b\r\n" + card[.environment]])
+    #expect(saved[1].environment == [Label("A", "b")] + Self.stored[1].environment)
+  }
+
   @Test(arguments: [
+    ("steps[1].environment", "RENAMED=***"), ("steps[1].secrets", "a=fd:x"),
     ("steps[1].timeout", "soon"), ("steps[2].retries", "-1"), ("steps[2].payload", "{"),
     ("steps[1].command", " "), ("steps[2].name", ""), ("steps[1].command", "a ***\nb\nc"),
   ])

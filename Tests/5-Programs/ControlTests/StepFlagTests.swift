@@ -34,6 +34,7 @@ import Units
   @Test(arguments: [
     ("a echo hi", "unknown option 'echo'"), ("a --", "no command"), ("a when=never", "when needs"),
     ("a timeout=5", "timeout needs"), ("a on=", "on needs"), (#"a on="x"#, "on needs"),
+    ("a env=A", "env needs"), ("a env=A=1 env=A=2", "given twice"), ("a undoes=", "undoes needs"),
     ("a retries=1 retries=2", "given twice"), ("a 1 2", "given twice"), ("a [1", "not valid JSON"),
   ])
   func errorNamesTheMistake(text: String, words: String) {

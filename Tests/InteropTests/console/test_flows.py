@@ -39,7 +39,7 @@ class Flows(ConsoleTest):
         for part, value in values.items():
             control = self.card(number).locator(f"[name$='].{part}']")
             if not control.is_visible():
-                self.card(number).locator("summary").click()
+                control.locator("xpath=ancestor::details[1]/summary").click()
             if part in ("runs", "when"):
                 control.select_option(label=value)
             else:
@@ -65,6 +65,8 @@ class Flows(ConsoleTest):
         self.fill_step(2, for_each="/results/list", parallel="1", on="rack = a1", retries="0")
         self.add_step(name="undo", runs="Another job", job="rotate-keys", timeout="soon")
         self.fill_step(3, when="Only after a failure", payload='{"why": "<b>"}')
+        self.fill_step(1, environment="DB_PASSWORD=s3cr3t8", retry_delay="5s")
+        self.fill_step(3, undoes="list")
         graph = self.main.locator("#step-graph")
         expect(graph.locator(".step.failed")).to_contain_text("undo")
         expect(graph.locator(".arrow")).to_have_count(2)
@@ -84,7 +86,9 @@ class Flows(ConsoleTest):
         resize = {"forEach": "/results/list", "parallel": 1, "on": "rack = a1", "retries": 0}
         self.assertEqual(stored[1], stored[1] | resize | {"allowFailure": True})
         undo = {"job": "rotate-keys", "when": "FAILURE", "payload": {"why": "<b>"}}
-        self.assertEqual(stored[2], undo | {"name": "undo", "timeout": "90s"})
+        self.assertEqual(stored[2], undo | {"name": "undo", "timeout": "90s", "undoes": ["list"]})
+        own = {"environment": {"DB_PASSWORD": "s3cr3t8"}, "retryDelay": "5s"}
+        self.assertEqual(stored[0], stored[0] | own)
 
         self.press("Edit…")
         self.assertNotIn("s3cr3t8", self.page.content())
@@ -95,7 +99,8 @@ class Flows(ConsoleTest):
         self.control("Move down", self.card(1)).click()
         expect(self.card(2).get_by_label("Step name")).to_have_value("find")
         self.press("Save")
-        moved = [stored[1] | {"forEach": "/results/find"}, stored[0] | {"name": "find"}, stored[2]]
+        moved = [stored[1] | {"forEach": "/results/find"}, stored[0] | {"name": "find"}]
+        moved.append(stored[2] | {"undoes": ["find"]})
         self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], moved)
 
         self.press("Run…", "Run")

@@ -8,6 +8,12 @@ TARGETS = "StateMachineTests/TargetTests.swift:"
 AWAY = Tested(TARGETS + "manifestSetsHowLongHostsCount")
 PARTS = "InteropTests/fields/test_flow_parts.py:test_"
 WAVES = Tested(PARTS + "a_canary_runs_first_and_waves_are_a_percentage")
+ETL = (
+    "InteropTests/handlers/test_nightly_etl.py:"
+    "test_steps_share_files_and_conditions_skip_empty_days_and_backfills"
+)
+VALUES = "StateMachineTests/StepValueTests.swift:"
+OWN_SETTINGS = PARTS + "a_step_has_its_own_process_settings"
 ONE = {"mode": "ONE"}
 TARGET = {
     "mode=ONE": Tested(TARGETS + "requestChangesTheTargetOfItsJob"),
@@ -33,6 +39,12 @@ STEP_TESTS = {
     "when=SUCCESS when=FAILURE when=ALWAYS allow_failure": PARTS
     + "conditions_decide_which_steps_run",
     "for_each parallel": PARTS + "a_step_fans_out_over_a_list",
+    "condition": ETL,
+    "user environment launcher launcher_options": OWN_SETTINGS,
+    "secrets.name secrets.environment secrets.file secrets.descriptor": OWN_SETTINGS,
+    "retry_delay": VALUES + "aRetryHasTheStepsDelayAndReplacesItsOutputs",
+    "undoes undoes_nothing": "StateMachineTests/RequeuePlanTests.swift:"
+    "requeueRunsWhatItsDryRunListed",
 }
 STEPS = {
     f"steps.{field}": Tested(test)

@@ -21,7 +21,7 @@ from .cases import (
     under,
     values,
 )
-from .cases_flows import CHILD_POLICY, STEPS, TARGET
+from .cases_flows import CHILD_POLICY, ETL, STEPS, TARGET
 from .cases_requests import JOB_REQUESTS
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
@@ -173,6 +173,7 @@ JOB = {
     **LAUNCH,
     **CHILD_POLICY,
     **STEPS,
+    "workspace": Tested(ETL),
     **JOB_REQUESTS,
     **under("placement", PLACEMENT),
     "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),

@@ -136,6 +136,24 @@ class FlowParts(unittest.TestCase):
             | {key: self.execution(leases[1]["execution"])[key] for key in ["end_reason"]},
         )
 
+    def test_a_step_has_its_own_process_settings(self):
+        features = ["commands", "launch", "secrets", "masking", "launcher:ssh"]
+        capabilities = {"features": features, "users": ["carillon", "*"]}
+        hello = self.world.hello() | {"capabilities": capabilities}
+        self.sessions["any"] = self.api("OpenSession", hello=hello)["welcome"]["session"]
+        remote = {"user": "deploy", "launcher": "ssh", "launcher_options": {"host": "db1"}}
+        ways = {"environment": "A", "file": "B", "descriptor": 5}
+        secrets = [{"name": way, way: value} for way, value in ways.items()]
+        steps = [
+            {"name": "a", "command": "a", "environment": {"MODE": "fast"}} | remote,
+            {"name": "b", "command": "b", "needs": ["a"], "secrets": secrets},
+        ]
+        first, second = self.finish(self.begin(steps, environment={"MODE": "safe"}))
+        self.assertEqual({key: first["launch"].get(key) for key in remote}, remote)
+        self.assertFalse(remote.keys() & second["launch"].keys())
+        self.assertEqual([variables(one)["MODE"] for one in (first, second)], ["fast", "safe"])
+        self.assertEqual([one.get("secrets") for one in (first, second)], [None, secrets])
+
     def test_a_step_fans_out_over_a_list(self):
         self.add_hosts("web", "web1")
         items = ["a b", {"n": 1}, "", "nul\0"]

@@ -89,17 +89,21 @@ class RollingRestart(FlowCase):
         (self.folder / "web1.stop.holds").unlink()
         end = self.end_of(run)
         self.assertEqual((end["state"], end["failedPart"]["path"]), ("FAILED", "web4/check"))
-        # The failed host is put back like the others, and the last wave does not begin.
+        # The failed host stays out of the balancer, and the last wave does not begin.
         first = self.trace()
-        self.assertEqual(by_host(first), {host: commands(host) for host in HOSTS[:4]})
+        healthy = {host: commands(host) for host in HOSTS[:3]}
+        self.assertEqual(by_host(first), healthy | {"web4": commands("web4")[:-1]})
         changes = (("lbctl disable" in line) - ("lbctl enable" in line) for line in first)
         self.assertEqual(max(itertools.accumulate(changes)), 2)
 
-        # A new approval covers the new commands. The failed host starts again with its first step.
+        # A new approval covers the new commands. The failed host returns once its check passes.
         (self.folder / "web4.check.fails").unlink()
         self.ctl("execution", "requeue", run)
         self.assertEqual(self.end_of(self.approve())["state"], "COMPLETED")
         self.assertEqual(
             by_host(self.trace()[len(first) :]),
-            {host: commands(host, "shop=2", "sudo ") for host in HOSTS[3:]},
+            {
+                "web4": commands("web4", prefix="sudo ")[-2:],
+                "web5": commands("web5", "shop=2", "sudo "),
+            },
         )

@@ -188,7 +188,9 @@ struct RunComparison: Sendable {
     -> QueryStep
   {
     let runs = [before, after]
-    guard runs.allSatisfy({ $0.options.flow?.parent ?? .none == .none }) else { return next(self) }
+    guard runs.allSatisfy({ ($0.options.flow?.parent ?? RecordID.none) == RecordID.none }) else {
+      return next(self)
+    }
     return .read(
       runs.map { .get(RevisionRecord.key($0.job, $0.version)) },
       QueryRun { found in

@@ -35,6 +35,17 @@ enum FanOutList {
     return items
   }
 
+  /// Returns `path` as a path into the payload of an event, if `json` is an event and `path` does not
+  /// lead to a list in the event itself.
+  static func path(_ path: [Bytes], in json: Bytes, at version: UInt32) -> [Bytes] {
+    var cursor = JSONCursor(json)
+    guard version.follows(.listsInEvents),
+      !(path.allSatisfy { cursor.enter($0) } && cursor.consume("[")),
+      JobParameters.members(of: json).map(JobParameters.isEvent) == true
+    else { return path }
+    return [Bytes("payload".utf8)] + path
+  }
+
   /// Returns a short name for an item: the beginning of a string's content, or else of the JSON.
   static func label(of item: Bytes) -> String {
     guard let json = try? JSON(parsing: item) else { return "" }

@@ -205,9 +205,10 @@ extension StateMachine {
     let maxCount = Int(settings.flowWidth)
     for step in steps {
       guard case .payload(let path) = step.listSource else { continue }
+      let json = step.payload.isEmpty ? payload : step.payload
       do {
         _ = try FanOutList.members(
-          at: path, in: step.payload.isEmpty ? payload : step.payload, job: "", maxCount: maxCount)
+          at: FanOutList.path(path, in: json, at: version), in: json, job: "", maxCount: maxCount)
       } catch {
         let rule: FlowRefusal.Rule = error == .notAList ? .notAList : .listTooLong
         throw .flow(FlowRefusal(rule, field, names: [step.name, step.forEach], limit: maxCount))

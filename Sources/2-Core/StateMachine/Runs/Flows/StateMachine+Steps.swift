@@ -7,6 +7,7 @@ extension StateMachine {
 
   /// Gives a planned step its items, or the reason for which it will fail when its turn comes.
   func setList(of member: inout FlowMember, at path: [Bytes], in json: Bytes) {
+    let path = FanOutList.path(path, in: json, at: version)
     do {
       member.inner = try FanOutList.members(
         at: path, in: json, job: member.job, maxCount: Int(settings.flowWidth))

@@ -11,7 +11,7 @@ enum FlowText {
   static func table(_ nodes: [FlowNode], now: Instant) -> Table {
     let titles = ["FLOW", "STATE", "ID", "DURATION", "ORDER", "REASON"]
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
-    let isCancelled = nodes.first?.execution?.state == .cancelled
+    let isCancelled = nodes.first?.execution.map { $0.state == .cancelled || $0.cancelling } == true
     var isDropped = false
     for node in nodes {
       // A cancelled run starts no further host, even while its cleanup steps keep it open.
