@@ -39,8 +39,11 @@ final class Requirements: Sendable, Hashable {
   /// - Parameter other: a placement that replaces the job's, such as the `on` of a step.
   static func of(_ job: Job, under other: Placement? = nil) -> Requirements? {
     let selector = (other ?? job.placement)?.required ?? ""
-    var steps = job.steps.filter { !$0.runsJob && $0.on.utf8.elementsEqual(selector.utf8) }
-    if other == nil || steps.isEmpty { steps += job.steps.filter { !$0.runsJob && $0.on.isEmpty } }
+    let commands = job.steps.filter { !$0.runsJob }.map {
+      $0.undoes.isEmpty ? $0 : job.steps.placed($0.name)
+    }
+    var steps = commands.filter { $0.on.utf8.elementsEqual(selector.utf8) }
+    if other == nil || steps.isEmpty { steps += commands.filter(\.on.isEmpty) }
     func values(_ own: (FlowStep) -> String, or shared: String) -> [String] {
       let all = steps.isEmpty ? [shared] : steps.map(own).map { $0.isEmpty ? shared : $0 }
       return Set(all).filter { !$0.isEmpty }.sorted()
