@@ -44,6 +44,8 @@ extension StateMachine {
     guard let options = executions[slot].options.flow, !options.share.ignoresWindows,
       let scope = windowScope(of: options, in: executions[slot].queue)
     else { return }
+    // A retry of this part joins another group.
+    jobs.invalidateReady(executions[slot], at: slot)
     executions[slot].options.flow?.share.ignoresWindows = true
     flows.update(scope.run, &output) { $0.startedIn.append(scope.key) }
     var open = [scope.run]
