@@ -1,10 +1,10 @@
-import Messages
-import Units
+package import Messages
+package import Units
 
 extension JSON {
   /// An encoding that is identical for two values exactly when JSON Schema considers them equal.
   /// Numbers are compared by value, strings by code points, and objects regardless of member order.
-  var canonicalForm: Bytes {
+  package var canonicalForm: Bytes {
     var bytes = Bytes()
     appendCanonicalForm(to: &bytes)
     return bytes

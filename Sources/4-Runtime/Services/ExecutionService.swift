@@ -1,4 +1,5 @@
 internal import GRPC
+internal import JSONSchema
 internal import Messages
 internal import Node
 internal import StateMachine
@@ -160,6 +161,13 @@ struct ExecutionService {
             "selection.ids", .fieldInvalid,
             "too many executions (\(ids.count)): the limit is 1000 per request")
         }
+        guard request.fingerprints.count <= ExecutionService.requeueLimit,
+          request.fingerprints.allSatisfy({ $0.utf8.count <= 32 })
+        else {
+          throw Failure.field(
+            "fingerprints", .fieldInvalid,
+            "invalid fingerprints: copy them from a dry run, at most 1000")
+        }
         try Checks.json(request.payload, request.contentType, at: "payload")
         let header = try context.header(.requeue, call, method)
         let isPlain = !request.validateOnly && !request.keepDefinition && !request.failedOnly
@@ -208,7 +216,7 @@ struct ExecutionService {
         finding.source.labels =
           context.node.readMachine { $0.ownLabels(of: source) } ?? source.labels
         finding.source.payload = request.payload
-        finding.source.restartsFlow = request.payload != source.payload
+        finding.source.restartsFlow = request.changes(payload: source.payload)
         finding.source.contentType = request.contentType
       }
       gather(ids.dropFirst(), found + [finding], request, header, call)
@@ -248,6 +256,7 @@ struct ExecutionService {
     var command = RequeueCommand(sources: [])
     var options = RequeueCommand.Options(
       isDryRun: request.validateOnly, keepsDefinition: request.keepDefinition)
+    (options.fromStep, options.fingerprints) = (request.fromStep, request.fingerprints)
     for finding in found {
       if request.failedOnly && !finding.hasFailed || !filter.keeps(finding.source.execution) {
         options.leftOut.append(
@@ -261,5 +270,16 @@ struct ExecutionService {
     }
     command.options = options
     return command
+  }
+}
+
+extension RequeueExecutionsRequest {
+  /// JSON payloads are compared by value, so that reformatting one does not restart a flow.
+  fileprivate func changes(payload old: Bytes) -> Bool {
+    guard payload != old else { return false }
+    guard contentType.isEmpty || contentType == "application/json",
+      let before = try? JSON(parsing: old), let after = try? JSON(parsing: payload)
+    else { return true }
+    return before.canonicalForm != after.canonicalForm
   }
 }

@@ -34,7 +34,8 @@ import Units
     #expect(try node.runRound() == ["d(b,c)"])
     #expect(node.flowNodes(second).map(\.kept) == [false, true, true, false, false])
     #expect(node.flowTop(second).state == .completed)
-    #expect(node.flowRecordCount == 1)
+    // The archive, and the store with its holder, four results and the first run's error.
+    #expect(node.flowRecordCount == 8)
     _ = node.repeatFlow(second)
     #expect(try node.runRound() == ["a"])
   }

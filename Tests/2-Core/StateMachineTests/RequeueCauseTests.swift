@@ -83,7 +83,7 @@ import Units
     #expect(first.event == node.events("vm.up").first?.id.text)
   }
 
-  @Test func requeuedRunIsNoneOfTheSchedulesOwnAndWaitsSinceItsRequeue() throws {
+  @Test func requeuedRunCountsOnlyForOverlapAndWaitsSinceItsRequeue() throws {
     var (node, id, session) = try ScheduleTests.node { _ in }
     node.fire(id)
     let first = try failNext(&node, session)
@@ -96,7 +96,7 @@ import Units
     #expect(grant.schedule.isEmpty, "it counts as no start delay")
     node.fire(id)
     let schedule = try #require(node.machine.schedule(id))
-    #expect(schedule.fired == 2 && schedule.skipped == 0 && schedule.live.count == 1)
+    #expect(schedule.fired == 1 && schedule.skipped == 1 && schedule.live.count == 1)
   }
 
   @Test func commandStaysReadableForOlderBuilds() throws {

@@ -89,6 +89,9 @@ def ended(w, answer):
     return w.finished(answer.get("operation", answer)), listed(w, answer)
 
 
+PLANNED = Tested(
+    "InteropTests/fields/test_flow_parts.py:test_a_requeue_runs_the_plan_that_it_listed"
+)
 method(
     "RequeueExecutions",
     lambda w: {"selection": {"ids": [w.failed, w.completed]}},
@@ -96,6 +99,8 @@ method(
         "selection.ids": Acts(),
         "selection.filter": Acts("state = FAILED"),
         "keep_definition": Acts(True, given={"failed_only": outdated}),
+        "from_step": PLANNED,
+        "fingerprints": PLANNED,
         "failed_only": Acts(True),
         "payload": Acts(encoded("[2]")),
         "content_type": Acts("text/plain", given={"payload": encoded("[2]")}),

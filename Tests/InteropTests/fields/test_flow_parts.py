@@ -154,6 +154,26 @@ class FlowParts(unittest.TestCase):
         self.assertEqual([variables(one)["MODE"] for one in (first, second)], ["fast", "safe"])
         self.assertEqual([one.get("secrets") for one in (first, second)], [None, secrets])
 
+    def test_a_requeue_runs_the_plan_that_it_listed(self):
+        self.add_hosts("web", "web1")
+        undo = {"name": "c", "command": "c", "when": "ALWAYS", "undoes": ["a"]}
+        steps = [{"name": "a", "command": "a"}, {"name": "b", "command": "b", "needs": ["a"]}, undo]
+        run = self.begin(steps)
+        self.finish(run)
+        request = {"selection": {"ids": [run]}, "from_step": "b"}
+        plan = self.api("RequeueExecutions", **request, validate_only=True)["items"][0]["plan"]
+        self.assertEqual(
+            [(part["path"], part["reason"], part.get("cause")) for part in plan["parts"]],
+            [("a", "UNDONE", "c"), ("b", "REQUESTED", None), ("c", "FOLLOWS", "b")],
+        )
+        request["fingerprints"] = [plan["fingerprint"]]
+        with self.assertRaisesRegex(Exception, "differ from those that were listed"):
+            self.api("RequeueExecutions", **request | {"from_step": "c"})
+        (item,) = self.api("RequeueExecutions", **request)["items"]
+        self.assertEqual(
+            [lease["step"] for lease in self.finish(item["requeued_as"])], ["a", "b", "c"]
+        )
+
     def test_a_step_fans_out_over_a_list(self):
         self.add_hosts("web", "web1")
         items = ["a b", {"n": 1}, "", "nul\0"]

@@ -313,6 +313,8 @@ public struct VersionRule: Sendable {
   public static let watchdog = VersionRule(since: .v11)
   /// A new run owns its host, its limits and its outcome. See `FlowOptions.isWholeRun`.
   public static let wholeRuns = VersionRule(since: .v11)
+  /// A requeue plans and fixes its flow at once, and respects its schedule's overlap policy.
+  public static let plannedRequeues = VersionRule(since: .v11)
 }
 
 extension UInt32 {

@@ -128,19 +128,16 @@ struct FailingJobsTable {
     if dead == nil, job.deadLetters > 0 {
       dead = try await visit.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
+    let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
     var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
     if job.deadLetters > 0 {
-      func all(_ verb: String) -> Link {
-        (.executions / "-" / verb).with("filter", job.deadLetterFilter)
-      }
-      let one = job.deadLetters == 1 ? dead.map { Link.execution($0.id) / "requeue" } : nil
+      let latest = dead.map { rights.button("Run again…", Link.execution($0.id) / "requeue") }
       actions =
-        rights.button("Run again…", one ?? all("requeue"))
-        + rights.button("Dismiss…", all("discard"))
+        (latest ?? "")
+        + rights.button("Dismiss…", dismiss)
     }
     let shown = failing == nil ? dead : last
     if let shown, shown.failedPart != nil, shown.parent.isEmpty, shown.requeuedAs.isEmpty {
-      let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
       actions =
         rights.button("Run failed parts again…", Link.execution(shown.id) / "requeue")
         + (job.deadLetters > 0 ? rights.button("Dismiss…", dismiss) : "")

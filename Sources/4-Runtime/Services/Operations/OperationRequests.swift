@@ -27,6 +27,11 @@ enum OperationRequests {
         cannot replace the payload of executions selected by a filter: select them by ID instead
         """)
     }
+    guard request.fromStep.isEmpty, request.fingerprints.isEmpty else {
+      throw .field(
+        request.fromStep.isEmpty ? "fingerprints" : "from_step", .fieldInvalid,
+        "this option cannot be used with a filter: select the executions by ID instead")
+    }
     spec.failedOnly = request.failedOnly
     spec.keepsDefinition = request.keepDefinition
     return (spec, request.validateOnly)

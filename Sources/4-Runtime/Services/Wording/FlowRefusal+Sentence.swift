@@ -6,6 +6,8 @@ extension FlowRefusal {
     return switch rule {
     case .cycle:
       "dependency cycle: \(names.joined(separator: " -> ")); remove one of these dependencies"
+    case .unknownStep where names.count == 1:
+      "unknown step '\(first)': there are no steps at this level"
     case .unknownStep:
       "unknown step '\(first)': the steps are \(names.dropFirst().joined(separator: ", "))"
     case .badCondition: "invalid condition '\(first)': \(Self.problem(ofCondition: first))"
@@ -48,6 +50,17 @@ extension FlowRefusal {
       execution \(first) is a child of \(names.last ?? "") and cannot be requeued by itself: \
       requeue the flow's top-level execution, which repeats only the parts that did not complete
       """
+    case .cannotUndo where names.count == 1:
+      "step '\(first)' is not a cleanup step: set its 'when' to failure or always, or remove 'undoes'"
+    case .cannotUndo:
+      "step '\(first)' cannot undo '\(names.last ?? "")': name an ordinary step that it depends on"
+    case .planChanged:
+      """
+      the parts that execution \(first) would run again differ from those that were listed: review the \
+      new list, and confirm again
+      """
+    case .resultsGone:
+      "the results of the steps of execution \(first) are no longer stored: run the whole flow again"
     case .stillEnding:
       "the children of execution \(first) are still being cancelled: try again later"
     case .memoryFull:

@@ -13,7 +13,11 @@ enum ScheduleRole: UInt8, Hashable, Sendable {
   case backfill = 2
   /// A run of a backfill that allows overlap. Regular scheduled runs start alongside it.
   case parallelBackfill = 3
+  /// A requeued run. It waits for the schedule's earlier runs. The overlap policy decides what happens to
+  /// the next scheduled run, which never ends it.
+  case requeue = 4
 
+  var isRegular: Bool { self == .own || self == .delayed }
   var isBackfill: Bool { self == .backfill || self == .parallelBackfill }
 }
 
@@ -28,6 +32,29 @@ extension StateMachine {
       if role != .parallelBackfill { return (id, role) }
     }
     return nil
+  }
+
+  /// Makes a requeued execution take turns with the runs of its schedule, unless they may overlap.
+  mutating func addRequeue(_ slot: Int32, toSchedule id: RecordID, _ output: inout ApplyOutput) {
+    guard let index = schedules.index(of: id), schedules[index].overlap != .allow else { return }
+    let waits = occupant(of: index) != nil
+    schedules[index].live.append(executions[slot].id)
+    changeWaiting(slot, &output) {
+      ($0.schedule, $0.role) = (id, .requeue)
+      if waits { $0.blocks.insert(.overlap) }
+    }
+  }
+
+  /// Lets an execution start if it is a requeue that waits for its turn.
+  mutating func releaseRequeue(_ id: RecordID, _ output: inout ApplyOutput) {
+    guard let slot = executions.slot(of: id), executions[slot].blocks.contains(.overlap) else {
+      return
+    }
+    unblock(slot, from: .overlap, &output)
+  }
+
+  func hasRequeue(_ index: Int) -> Bool {
+    schedules[index].live.contains { parentExecution(of: $0)?.role == .requeue }
   }
 
   /// Whether the overlap policy would skip a run of the schedule that became due now.

@@ -227,8 +227,10 @@ extension StateMachine {
         return .bufferFull
       }
       schedules[index].buffered.append(waiting)
-    // The cleanup steps of an earlier run would undo the work of a run that started at once.
-    case .terminateOther where !schedules[index].live.contains(where: { owesCleanup($0) }):
+    // The cleanup steps of an earlier run would undo the work of a run that started at once, and a
+    // requeue is never ended.
+    case .terminateOther
+    where !hasRequeue(index) && !schedules[index].live.contains(where: { owesCleanup($0) }):
       endLive(index, .terminatedByOverlap, &output)
       return start(index, waiting, &output)
     case .cancelOther, .terminateOther:
@@ -267,7 +269,7 @@ extension StateMachine {
     var left = StateMachine.maxEnded
     for id in schedules[index].live {
       let slot = executions.slot(of: id)
-      if let slot, executions[slot].role.isBackfill { continue }
+      if let slot, !executions[slot].role.isRegular { continue }
       guard left > 0, entry.room > 1_024 else { return }
       left -= 1
       if let slot, executions[slot].cancelling == nil { cancel(slot, reason, &output) }
@@ -354,7 +356,10 @@ extension StateMachine {
     if let known = schedules[index].live.firstIndex(of: ended.id) {
       schedules[index].live.remove(at: known)
     }
-    if state.isFailure, !ended.role.isBackfill, schedules[index].options.pausesOnFailure {
+    if !schedules[index].live.isEmpty, let next = occupant(of: index), next.role == .requeue {
+      releaseRequeue(next.id, &output)
+    }
+    if state.isFailure, ended.role.isRegular, schedules[index].options.pausesOnFailure {
       return pauseSchedule(at: index, after: ended.id, state, &output)
     }
     guard !schedules[index].buffered.isEmpty, occupant(of: index) == nil else { return }

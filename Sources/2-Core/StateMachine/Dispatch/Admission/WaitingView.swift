@@ -8,6 +8,15 @@ extension Rendering {
     let live = machine.executions[slot]
     if live.blocks.contains(.approval) { return waitingForApproval(machine, slot) }
     if live.blocks.contains(.predecessor) { return waitingForPredecessor(machine, slot) }
+    if live.blocks.contains(.overlap), let index = machine.schedules.index(of: live.schedule),
+      let other = machine.occupant(of: index)?.id.text
+    {
+      return Waiting(
+        reason: .predecessor,
+        detail:
+          "execution \(other) has not ended yet, and the schedule does not allow overlapping runs",
+        on: [other])
+    }
     if !live.blocks.isEmpty, let waiting = waitingInFlow(machine, slot) { return waiting }
     let job = machine.jobs[job: live.job]
     let queue = machine.queues[live.queue]

@@ -53,7 +53,7 @@ struct QueueState: Sendable, Hashable {
     blocked += change
     if blocks.contains(.approval) {
       unapproved += change
-    } else if blocks.contains(.predecessor) {
+    } else if !blocks.isDisjoint(with: [.predecessor, .overlap]) {
       succeeding += change
     }
   }

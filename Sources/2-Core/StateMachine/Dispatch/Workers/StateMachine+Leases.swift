@@ -95,7 +95,7 @@ extension StateMachine {
 
   @inline(never)
   private func addDetails(of slot: Int32, version: Int32, to grant: inout Grant) {
-    if executions[slot].schedule != .none, !executions[slot].role.isBackfill,
+    if executions[slot].schedule != .none, executions[slot].role.isRegular,
       let index = schedules.index(of: executions[slot].schedule)
     {
       grant.schedule = schedules[index].name

@@ -175,6 +175,9 @@ public struct RequeueCommand: Hashable, Sendable {
     /// Executions that are not requeued because they did not fail.
     public var leftOut: [SkippedExecution] = []
     var definitions = KeptDefinitions()
+    /// These two fields come from the request, and are empty before machine version 11.
+    public var fromStep = ""
+    public var fingerprints: [String] = []
 
     public struct Origin: Hashable, Sendable {
       public var jobVersion: UInt64
@@ -214,7 +217,11 @@ public struct RequeueCommand: Hashable, Sendable {
         record.id(item.execution)
         record.byte(item.state.rawValue)
       }
-      if !definitions.isEmpty { definitions.write(to: &record) }
+      let hasPlanFields = !fromStep.isEmpty || !fingerprints.isEmpty
+      if !definitions.isEmpty || hasPlanFields { definitions.write(to: &record) }
+      guard hasPlanFields else { return }
+      record.text(fromStep)
+      record.texts(fingerprints)
     }
 
     fileprivate init(from record: inout RecordReader) {
@@ -232,6 +239,7 @@ public struct RequeueCommand: Hashable, Sendable {
         leftOut.append(SkippedExecution(execution: execution, state: state))
       }
       if !record.isAtEnd { definitions = KeptDefinitions(from: &record) }
+      if !record.isAtEnd { (fromStep, fingerprints) = (record.text(), record.texts()) }
     }
   }
 

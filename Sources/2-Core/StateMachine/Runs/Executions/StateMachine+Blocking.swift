@@ -11,6 +11,8 @@ struct Blocks: OptionSet, Hashable, Sendable {
   static let needs = Blocks(rawValue: 4)
   /// The live execution that holds the same deduplication key.
   static let predecessor = Blocks(rawValue: 8)
+  /// The earlier runs of the schedule whose run this execution repeats.
+  static let overlap = Blocks(rawValue: 64)
 }
 
 /// Changes to waiting executions.

@@ -11,7 +11,7 @@ extension StateMachine {
     var letter = DeadLetterRecord(id: failed.id, job: job)
     // Each run of a backfill was requested for its own period, so no later run replaces it.
     letter.isScheduled =
-      version.follows(.scheduledDeadLetters) && failed.schedule != .none && !failed.role.isBackfill
+      version.follows(.scheduledDeadLetters) && failed.schedule != .none && failed.role.isRegular
     if letter.isScheduled {
       let older = deadLetters.oldestScheduled(
         of: job, keeping: Int(settings.scheduledDeadLetters) - 1,

@@ -204,12 +204,13 @@ extension StateMachine {
   mutating func requeueExecutions(
     _ command: RequeueCommand, _ invocation: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let created = try requeue(command, principal: invocation.principal, &output)
+    let (created, plans) = try requeue(command, principal: invocation.principal, &output)
     var response = RequeueExecutionsResponse()
     let options = command.options
     for (index, source) in command.sources.enumerated() {
       var item = RequeueExecutionsResponse.Item(execution: source.execution.text)
       if created.indices.contains(index) { item.requeuedAs = created[index].text }
+      item.plan = plans[index]
       item.newJobVersion = jobs.slot(of: source.job).map { jobs[job: $0].number } ?? 0
       if let options, options.origins.indices.contains(index) {
         item.oldJobVersion = options.origins[index].jobVersion

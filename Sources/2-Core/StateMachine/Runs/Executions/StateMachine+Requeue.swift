@@ -4,16 +4,18 @@ import Units
 extension StateMachine {
   /// Creates new executions from ended ones, with the same payloads, a fresh retry budget and the
   /// job's newest definition, unless the command keeps theirs. Either all are created or none.
-  /// - Returns: The new executions in order, or an empty array for a dry run.
+  /// - Returns: The new executions in order, or none for a dry run, and the plans of the flows by the
+  ///   index of their source.
   mutating func requeue(
     _ command: RequeueCommand, principal: String, _ output: inout ApplyOutput
-  ) throws(Refusal) -> [RecordID] {
+  ) throws(Refusal) -> (created: [RecordID], plans: [Int: RequeuePlan]) {
     let asked = command.sources.count + (command.options?.leftOut.count ?? 0)
     guard (1...RequeueCommand.maximum).contains(asked) else {
       throw .outOfRange(
         "selection", value: Int64(asked), minimum: 1, maximum: Int64(RequeueCommand.maximum))
     }
     var planned: [NewExecution] = []
+    var plans: [Int: RequeuePlan] = [:]
     var kept: [KeptDefinitions.Item?] = []
     for (index, source) in command.sources.enumerated() {
       if let slot = executions.slot(of: source.execution) {
@@ -37,26 +39,35 @@ extension StateMachine {
       new.payload = source.payload
       new.options = source.options
       new.options.flow = try flowOptions(repeating: source)
+      if version.follows(.plannedRequeues) {
+        plans[index] = try planRequeue(of: source, as: &new, kept: kept[index]?.definition, command)
+      }
       planned.append(new)
     }
     guard version.follows(.requeueKeepsKey) else {
-      return try requeueUpToVersion9(planned, command, principal: principal, &output)
+      return (try requeueUpToVersion9(planned, command, principal: principal, &output), [:])
     }
     try checkLimits(of: planned)
     try checkLimits(of: planned.flatMap { unfinishedChildren(in: $0.options.flow?.plan ?? []) })
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
-    if command.options?.isDryRun == true { return [] }
+    if command.options?.isDryRun == true { return ([], plans) }
     var created: [RecordID] = []
     for (index, source) in command.sources.enumerated() {
       var new = planned[index].repeating(source, for: principal)
       // The handler still sees the original schedule, but the execution is not one of its runs, so
-      // the overlap policy and the schedule's counts ignore it.
+      // the schedule's counts ignore it.
       new.inherited = source.cause
       new.dedupKey = dedupKey(of: new, repeating: source)
       if let version = kept[index] { fix(&new, to: version, &output) }
       created.append(createRequeued(new, &output))
+      guard version.follows(.plannedRequeues), let slot = executions.slot(of: created[index]) else {
+        continue
+      }
+      // Later edits must not change which parts run.
+      if flows[created[index]] != nil { fixRun(slot, &output) }
+      if let cause = source.cause { addRequeue(slot, toSchedule: cause.schedule, &output) }
     }
-    return created
+    return (created, plans)
   }
 
   /// Creates the execution, and links the original to it.

@@ -108,6 +108,7 @@ enum FlowCheck {
       }
     }
     _ = try ordered(steps.withImpliedNeedsUpToVersion10, path)
+    try undoes(of: job, path)
   }
 
   /// Validates the fields of a step that machine version 10 added.

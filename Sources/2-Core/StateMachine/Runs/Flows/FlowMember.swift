@@ -128,7 +128,7 @@ struct FlowMember: Sendable, Hashable {
     return member
   }
 
-  fileprivate var unstarted: FlowMember {
+  var unstarted: FlowMember {
     var member = FlowMember(kind: kind, name: name, job: job, input: input, isAdded: isAdded)
     (member.rule, member.hasList) = (rule, hasList)
     if kind == .children, status != .planned, var request = try? EnqueueRequest(decoding: input) {

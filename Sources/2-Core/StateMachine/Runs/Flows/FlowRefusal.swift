@@ -36,6 +36,11 @@ public struct FlowRefusal: Hashable, Sendable {
     /// `names` holds the job of a step that has a setting of command steps.
     case needsCommand = 35
     case outputsTooLarge = 36
+    /// `names` holds a step and, if that is a cleanup step, the step that it claims to undo.
+    case cannotUndo = 40
+    /// `names` holds the execution that was to be requeued.
+    case planChanged = 41
+    case resultsGone = 42
   }
 
   public let rule: Rule
@@ -69,7 +74,9 @@ public struct FlowRefusal: Hashable, Sendable {
       .notAList,
       .listTooLong:
       (.invalidArgument, .fieldInvalid)
-    case .childRequeued: (.failedPrecondition, .fieldInvalid)
+    case .cannotUndo: (.invalidArgument, .fieldInvalid)
+    case .planChanged: (.failedPrecondition, .versionMismatch)
+    case .childRequeued, .resultsGone: (.failedPrecondition, .fieldInvalid)
     case .stillEnding: (.failedPrecondition, .executionLive)
     case .memoryFull: (.resourceExhausted, .quotaExceeded)
     }

@@ -23,7 +23,7 @@ extension StateMachine {
     jobs[version: new.version ?? jobs[job: new.job].current].definition.policy.flow?.value
   }
 
-  private func merge(_ definition: FlowDefinition?, into options: inout FlowOptions, isBoot: Bool)
+  func merge(_ definition: FlowDefinition?, into options: inout FlowOptions, isBoot: Bool)
     -> Flow.Kind
   {
     if options.fanOut != nil { return .items }

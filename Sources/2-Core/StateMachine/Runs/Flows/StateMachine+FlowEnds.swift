@@ -154,8 +154,14 @@ extension StateMachine {
       finishRun(endedParent, flow.progress.parentState, &output)
     }
     release(flow.source.pins, &output)
+    let hasSucceeded =
+      flow.progress.parentState == .completed && !members.contains(where: \.isFailure)
+    // A requeue from a step needs the results of the steps before it.
+    let keepsResults = flow.source.isWholeRun && flow.source.hasSteps && members.hasResults
     if !flow.progress.isDeleted {
-      output.put(Keys.key(.flowArchive, id), FlowArchive.encode(members))
+      let archive = FlowArchive.encode(
+        members, hasSucceeded: hasSucceeded && flow.source.isWholeRun)
+      output.put(Keys.key(.flowArchive, id), archive)
     }
     let options = flow.source.options
     if let index = options.memberIndex {
@@ -168,9 +174,7 @@ extension StateMachine {
           flow.hasFailedCleanup || isWholeRun && $0.rule.isCleanup && $0.isFailure
       }
       flows.wake(options.parent, at: time, &output)
-    } else if flow.progress.isDeleted
-      || flow.progress.parentState == .completed && !members.contains(where: \.isFailure)
-    {
+    } else if flow.progress.isDeleted || hasSucceeded && !keepsResults {
       flows.results.release(by: id, &output)
     }
   }
@@ -232,7 +236,9 @@ extension StateMachine {
     let isPartial = members.contains {
       $0.isFailure || $0.status == .skipped && !members.hasCleanup
     }
-    if store == nil, isPartial { throw .executionGone }
+    if store == nil, isPartial, !FlowArchive.hasSucceeded(source.archive) { throw .executionGone }
+    // `planRequeue` adds the members.
+    if version.follows(.plannedRequeues) { return options }
     if let store, !source.restartsFlow {
       (options.plan, options.store) = (members, store)
     } else {
@@ -247,16 +253,19 @@ extension StateMachine {
 
 /// Encodes the members of a closed flow, including all their descendants.
 enum FlowArchive {
-  static func encode(_ members: [FlowMember]) -> Bytes {
+  /// Whether the archive belongs to a whole run that completed without a failed part.
+  static func hasSucceeded(_ bytes: Bytes) -> Bool { bytes.first == 2 }
+
+  static func encode(_ members: [FlowMember], hasSucceeded: Bool = false) -> Bytes {
     var record = RecordWriter()
-    record.byte(1)
+    record.byte(hasSucceeded ? 2 : 1)
     record.members(members)
     return record.bytes
   }
 
   static func decode(_ bytes: Bytes) -> [FlowMember]? {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    guard (1...2).contains(record.byte()) else { return nil }
     let members = record.members()
     return record.isDamaged ? nil : members
   }

@@ -3,8 +3,8 @@ import Units
 
 /// Plans the steps of a flow.
 extension StateMachine {
-  /// Returns the members for the job's steps. A step keeps its result from the earlier flow if its
-  /// definition is unchanged and all the steps that it needs are kept too.
+  /// Returns the members for the job's steps. A requeued whole run follows the plan of `RequeuePlanner`.
+  /// In earlier runs, a step is kept if it is unchanged and all the steps that it needs are kept too.
   func stepMembers(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
     let job = executions[slot].job
     var definition = jobs[version: executions[slot].version].definition.policy.flow?.value
@@ -13,31 +13,30 @@ extension StateMachine {
     {
       definition = newest
     }
-    let (steps, earlier) = (definition?.steps ?? [], source.options.plan)
-    let repeated = stepsToRepeat(steps, after: earlier)
-    var (members, indexes) = ([FlowMember](), [String: Int]())
-    for step in steps {
-      let name = step.runsJob ? step.jobName : jobs[job: job].name
-      var member = FlowMember(kind: .steps, name: step.name, job: name, input: step.payload)
-      let rule = StepRule(step, namesNeeds: definition?.waitsForAll.contains(step.name) != true)
-      let needs = step.needs.compactMap { indexes[$0] }
-      if let old = earlier.first(where: { $0.name == step.name }), old.job == member.job,
-        old.input == member.input, old.rule == rule, needs.allSatisfy({ members[$0].isKept }),
-        !repeated.contains(step.name)
-      {
-        member = old.repeated
+    let steps = (source.isWholeRun ? definition?.wholeRunSteps : definition?.steps) ?? []
+    let earlier = source.options.plan
+    let repeated = source.isWholeRun ? [] : stepsToRepeat(steps, after: earlier)
+    var members = definition?.members(for: steps, job: jobs[job: job].name) ?? []
+    for (index, step) in steps.enumerated() {
+      var member = members[index]
+      if let old = earlier.first(where: { $0.name == step.name }), old.isDefined(as: member) {
+        if source.isWholeRun {
+          member = old
+        } else if member.needs.allSatisfy({ members[$0].isKept }), !repeated.contains(step.name) {
+          member = old.repeated
+        }
       }
-      (member.needs, member.rule) = (needs, rule)
-      if case .payload(let path) = step.listSource, !member.hasList {
+      member.needs = members[index].needs
+      if case .payload(let path) = step.listSource, !member.hasList, member.status != .skipped {
         setList(of: &member, at: path, in: step.payload.isEmpty ? source.payload : step.payload)
       }
-      indexes[step.name] = members.count
-      members.append(member)
+      members[index] = member
     }
     return members
   }
 
-  /// Returns the names of the steps that a requeue must run again even if they completed.
+  /// Returns the names of the steps that a requeue before machine version 11 runs again even if they
+  /// completed. This code is frozen.
   private func stepsToRepeat(_ steps: [FlowStep], after earlier: [FlowMember]) -> Set<String> {
     var names: Set<String> = []
     // A cleanup step that ran after a failure may have undone the work of the steps before it.
@@ -73,5 +72,50 @@ extension StateMachine {
       if names.count == before { break }
     }
     return names
+  }
+}
+
+extension FlowDefinition {
+  /// Returns a planned member for each of the steps of `job`.
+  func members(for steps: [FlowStep], job: String) -> [FlowMember] {
+    var indexes: [String: Int] = [:]
+    return steps.enumerated().map { index, step in
+      var member = FlowMember(
+        kind: .steps, name: step.name, job: step.runsJob ? step.jobName : job, input: step.payload)
+      member.needs = step.needs.compactMap { indexes[$0] }
+      member.rule = StepRule(step, namesNeeds: !waitsForAll.contains(step.name))
+      indexes[step.name] = index
+      return member
+    }
+  }
+}
+
+extension FlowMember {
+  func isDefined(as other: FlowMember) -> Bool {
+    job == other.job && input == other.input && rule == other.rule
+  }
+}
+
+extension FlowCheck {
+  /// Checks that only cleanup steps declare what they undo, and that they depend on those steps.
+  static func undoes(of job: Job, _ path: String) throws(Refusal) {
+    guard job.steps.contains(where: { $0.undoesNothing || !$0.undoes.isEmpty }),
+      let flow = FlowDefinition(job)
+    else { return }
+    let members = flow.members(for: flow.wholeRunSteps, job: job.name)
+    for (index, step) in job.steps.enumerated() where step.undoesNothing || !step.undoes.isEmpty {
+      let key = field(path, index, "undoes")
+      guard step.isCleanup else { throw .flow(FlowRefusal(.cannotUndo, key, names: [step.name])) }
+      if step.undoesNothing, !step.undoes.isEmpty { throw .exclusive(key, other: "undoes_nothing") }
+      let before = members.firstIndex { $0.name == step.name }.map(members.ancestors) ?? []
+      var seen: Set<String> = []
+      for name in step.undoes {
+        guard before.contains(where: { members[$0].name == name && !members[$0].rule.isCleanup })
+        else {
+          throw .flow(FlowRefusal(.cannotUndo, key, names: [step.name, name.prefix(bytes: 255)]))
+        }
+        guard seen.insert(name).inserted else { throw .givenTwice(key, name: name) }
+      }
+    }
   }
 }

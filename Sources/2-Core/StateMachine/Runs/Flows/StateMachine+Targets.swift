@@ -42,7 +42,7 @@ extension StateMachine {
     let kept = earlier.filter(\.hasCompleted).map(\.repeated)
     let known = matchingHosts(search, target)
     var hosts = known.values.filter { before[$0.name]?.hasCompleted != true }
-    if target.mode == .count {
+    if target.mode == .count, !earlier.resumesHosts {
       let wanted = max(0, Int(target.count) - kept.count)
       guard hosts.count >= wanted else { return [] }
       func rank(_ host: TargetHost) -> (Int, Int, Int, Int) {

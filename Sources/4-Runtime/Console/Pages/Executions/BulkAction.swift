@@ -1,3 +1,4 @@
+import Client
 import Messages
 import Units
 
@@ -57,7 +58,12 @@ enum BulkAction: String, CaseIterable, Sendable {
         rest -= min(rest, count.total)
         parts.append(part(count, state, values))
       }
-      return summary(total, parts)
+      guard self == .requeue,
+        let flows = try? await visit.executions(filter, maximum: 100).requeuedFlows,
+        let plans = try? await visit.requeuePreview(request(flows, values), skipsRequeued: true),
+        !plans.isEmpty
+      else { return summary(total, parts) }
+      return "\(summary(total, parts))<p>The flows among the newest 100 matches:</p>\(plans)"
     }
     return form.submits(title) { values in
       let operation = try await start(Selection(filter: filter), values, isDryRun: false, visit)
@@ -84,6 +90,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     // The node skips executions that it cannot cancel or dismiss, and a resubmitted form must send
     // the same IDs.
     let selection = Selection(ids: (self == .requeue ? chosen : found).map(\.id))
+    let hasFlows = self == .requeue && chosen.contains(where: \.mayHaveParts)
     if !chosen.isEmpty { form.command = command(chosen.map(\.id), form.values) }
     try await form.tryOut(visit) { values in
       var total =
@@ -102,7 +109,8 @@ enum BulkAction: String, CaseIterable, Sendable {
       }
       var table = Table("ticked", ["State", "Job", "Execution"])
       for one in chosen { table.add(one.id, [one.badge, .text(one.job), .execution(one.id)]) }
-      return summary(total, parts) + (table.isEmpty ? "" : table.html)
+      let plans: HTML = hasFlows ? try await visit.requeuePreview(request(selection, values)) : ""
+      return summary(total, parts) + (table.isEmpty ? "" : table.html) + plans
     }
     return form.submits(title) { values in
       guard !selection.ids.isEmpty else {
@@ -110,7 +118,11 @@ enum BulkAction: String, CaseIterable, Sendable {
           self == .requeue ? "completed" : "id", .fieldInvalid,
           "the action applies to none of the selected executions")
       }
-      let done = try await start(selection, values, isDryRun: false, visit).done
+      let done =
+        self == .requeue
+        ? try await UInt64(
+          visit.requeueAsListed(request(selection, values), hasFlows: hasFlows).items.count)
+        : try await start(selection, values, isDryRun: false, visit).done
       let past = self == .requeue ? "Reran" : self == .cancel ? "Cancelled" : "Dismissed"
       return .done("\(past) \(done) of \(ids.count.of("selected execution")).", at: .executions)
     }
@@ -178,6 +190,13 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
   }
 
+  private func request(_ selection: Selection, _ values: FormValues, isDryRun: Bool = false)
+    -> RequeueExecutionsRequest
+  {
+    RequeueExecutionsRequest(
+      selection: selection, keepDefinition: values.flag("keep_definition"), validateOnly: isDryRun)
+  }
+
   private func start(
     _ selection: Selection, _ values: FormValues, isDryRun: Bool, _ visit: RequestContext
   )
@@ -187,12 +206,8 @@ enum BulkAction: String, CaseIterable, Sendable {
     case .requeue:
       let answer: RequeueExecutionsResponse = try await visit.write(
         Methods.ExecutionService.requeueExecutions,
-        RequeueExecutionsRequest(
-          selection: selection, keepDefinition: values.flag("keep_definition"),
-          validateOnly: isDryRun))
-      var byIDs = Operation(total: answer.wouldTouch)
-      byIDs.done = UInt64(answer.items.count { !$0.requeuedAs.isEmpty })
-      return answer.operation ?? byIDs
+        request(selection, values, isDryRun: isDryRun))
+      return answer.operation ?? Operation(total: answer.wouldTouch)
     case .cancel:
       return try await visit.write(
         Methods.ExecutionService.cancelExecutions,

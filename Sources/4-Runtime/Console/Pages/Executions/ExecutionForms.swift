@@ -1,3 +1,4 @@
+import Client
 import Messages
 import Units
 
@@ -13,6 +14,15 @@ enum ExecutionForms {
     let passwords = try await visit.passwords(of: execution)
     let payload = Field("payload", "Payload", .lines(8), stored ?? "").hiding(passwords.hiding(in:))
     if stored != nil { fields.insert(payload, at: 0) }
+    let members = try await visit.members(
+      of: execution.id, maxPages: execution.children > 0 ? 1 : 0)
+    if members.contains(where: { !$0.step.isEmpty || !$0.host.isEmpty && $0.moreChildren }) {
+      fields.append(
+        Field(
+          "from_step", "Repeat from step", .text, "",
+          hint: "Also repeats this step and the steps after it. Write a nested step as outer/inner."
+        ))
+    }
     var form = Form("Run \(execution.job) again", fields, visit, back: .execution(execution.id))
     let earlier = HTML.execution(execution.requeuedAs)
     form.about = """
@@ -20,17 +30,20 @@ enum ExecutionForms {
       \(HTML.execution(execution.id)) is not \
       changed.\(if: !earlier.isEmpty, " It was already run again as \(earlier).")\(if: stored == nil, " The payload cannot be edited here, because it is too large or binary.")
       """
-    form.about += try await FlowSections(execution, visit).requeueNote
     let isEdited = form.values.changed.contains("payload")
-    form.preview = isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
+    let difference: HTML =
+      isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
+    form.preview = difference
     form.command =
       CLICommand("execution requeue", execution.id).option(
         "payload", isEdited ? form["payload"] : ""
       )
       .flag("keep-definition", if: form.values.flag("keep_definition"))
-    return form.submits("Run again") { values in
+      .option("from", form.values.text("from_step"))
+    @Sendable func makeRequest(_ values: FormValues) throws -> RequeueExecutionsRequest {
       var request = RequeueExecutionsRequest(
-        selection: Selection(ids: [execution.id]), keepDefinition: values.flag("keep_definition"))
+        selection: Selection(ids: [execution.id]), keepDefinition: values.flag("keep_definition"),
+        fromStep: values.text("from_step"))
       if isEdited {
         (request.payload, request.contentType) = (values.bytes("payload"), execution.contentType)
         guard !request.payload.isEmpty else {
@@ -38,8 +51,17 @@ enum ExecutionForms {
             "payload", .fieldInvalid, "the payload cannot be removed: enter {} or null instead")
         }
       }
-      let answer: RequeueExecutionsResponse = try await visit.write(
-        Methods.ExecutionService.requeueExecutions, request)
+      return request
+    }
+    if execution.mayHaveParts {
+      try await form.tryOut(visit) { values in
+        let plans = try await visit.requeuePreview(makeRequest(values.restoringPasswords()))
+        return difference + plans
+      }
+    }
+    return form.submits("Run again") { values in
+      let answer = try await visit.requeueAsListed(
+        makeRequest(values), hasFlows: execution.mayHaveParts)
       return .done(
         "Started a new execution.", at: .execution(answer.items.first?.requeuedAs ?? execution.id))
     }

@@ -19,22 +19,6 @@ struct FlowSections {
     members = isParent ? try await visit.members(of: execution.id, maxPages: Self.maxPages) : []
   }
 
-  /// The members that a rerun repeats. If there are none, it repeats the whole flow.
-  private var unfinished: [FlowNode] {
-    let failed = members.unfinished
-    guard hasSteps, !failed.isEmpty else { return failed }
-    var again = Set(failed.map(\.step))
-    // A cleanup step that ran after a failure may have undone the work of the steps before it.
-    for step in members where (step.runsAlways || step.runsOnFailure) && !step.id.isEmpty {
-      let before = members.reversed().reduce(into: Set(step.needs)) {
-        if $0.contains($1.step) { $0.formUnion($1.needs) }
-      }
-      if failed.contains(where: { before.contains($0.step) }) { again.formUnion(before) }
-    }
-    for step in members where step.needs.contains(where: again.contains) { again.insert(step.step) }
-    return members.filter { again.contains($0.step) }
-  }
-
   private var hasHosts: Bool { members.first?.host.isEmpty == false }
   private var hasSteps: Bool { members.first?.step.isEmpty == false }
 
@@ -46,21 +30,9 @@ struct FlowSections {
     }
     if execution.isOneOff { return OneOffForm.againButton(execution, visit) }
     return visit.over(execution).button(
-      unfinished.isEmpty ? "Run again…" : "Run failed parts again…",
+      members.unfinished.isEmpty ? "Run again…" : "Run failed parts again…",
       Link.execution(execution.id) / "requeue",
       isMain: execution.deadLetter && execution.requeuedAs.isEmpty)
-  }
-
-  /// A note for the rerun form about which members will run.
-  var requeueNote: HTML {
-    let again = unfinished
-    guard !again.isEmpty else { return members.isEmpty ? "" : " The whole flow runs again." }
-    let names = HTML(again.prefix(30).map { .excerpt($0.title) }, separator: ", ")
-    return """
-       <b>\(again.count.grouped) of \(members.count.grouped) will run again:</b> \
-      \(names)\(if: again.count > 30, " and more"). The other parts are reused, unless you \
-      change the payload.
-      """
   }
 
   func html() async throws -> HTML {

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Client
 internal import Messages
 internal import Units
 
@@ -102,12 +103,13 @@ struct ExecutionRequeue: ClusterCommand {
     abstract: "Run finished executions again.",
     discussion: """
       Each new execution is linked to the old one. If the old execution has steps, hosts or children, \
-      those that succeeded are not run again. However, everything runs again if all of them succeeded or \
-      if you change the payload.
+      those that succeeded are normally kept. --dry-run lists what would run, and why. In a terminal, \
+      the command asks before it repeats completed parts.
 
       Examples:
         clusterctl execution requeue 0000000D80001
         clusterctl execution requeue D80001 D80002 --failed --dry-run
+        clusterctl execution requeue D80001 --from transform
         clusterctl execution requeue D80001 --payload '{"month":"2027-03"}'
         clusterctl execution requeue --dead-letters --job report --error 'disk quota'
       """, aliases: ["retry", "rerun"])
@@ -130,10 +132,21 @@ struct ExecutionRequeue: ClusterCommand {
       "Use this payload instead, as JSON or @FILE. Requires a single execution.", valueName: "json")
   )
   var payload: String?
+  @Option(
+    help: ArgumentHelp(
+      "Also repeat this step and the steps after it. Write a nested step as OUTER/INNER.",
+      valueName: "step"))
+  var from: String?
+  @Option(
+    help: ArgumentHelp(
+      "Fail unless the plan still has this fingerprint from --dry-run. Repeat it for each flow.",
+      valueName: "hash"))
+  var fingerprint: [String] = []
   @Flag(help: "Follow the new execution until it finishes. Requires a single execution.") var wait =
     false
 
   func validate() throws {
+    if from == "" { throw ValidationError("--from requires the name of a step") }
     if wait, targets.executions.count != 1 || options.dryRun {
       throw ValidationError(
         "--wait requires exactly one execution, and cannot be used with --dry-run")
@@ -155,9 +168,14 @@ struct ExecutionRequeue: ClusterCommand {
     let payload = try newPayload()
     let selection = try await targets.selection(on: cluster)
     guard selection.ids.isEmpty else {
-      let answer = try await requeue(selection, options.dryRun, payload: payload, on: cluster)
+      let confirmed = try await confirmPlans(selection, payload: payload, on: cluster)
+      let answer = try await requeue(
+        selection, options.dryRun, payload: payload, confirmed: confirmed, on: cluster)
       guard wait, let id = answer.items.first?.requeuedAs, !id.isEmpty else {
         return try report(answer, on: cluster)
+      }
+      if confirmed.isEmpty, answer.repeatsWork {
+        Terminal.printError(answer.planLines.joined(separator: "\n"))
       }
       let made: Execution = try await cluster.read(
         Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
@@ -173,8 +191,23 @@ struct ExecutionRequeue: ClusterCommand {
           "the cluster did not say whether the operation started: see 'clusterctl operation list'",
           status: .software)
       }
+      if validateOnly, operation.total > 0 {
+        try? await printPlans(matching: selection?.filter ?? "", on: cluster)
+      }
       return operation
     }
+  }
+
+  private func printPlans(matching filter: String, on cluster: Cluster) async throws {
+    let page: ListExecutionsResponse = try await cluster.read(
+      Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 100, filter: filter))
+    guard let flows = page.requeuedFlows else { return }
+    var listed = try await requeue(flows, true, on: cluster)
+    listed.items.removeAll { !$0.requeuedBefore.isEmpty }
+    let lines = listed.planLines
+    let note =
+      page.nextPageToken.isEmpty ? [] : ["note: these plans cover only the newest 100 matches"]
+    if !lines.isEmpty { Terminal.printError((lines + note).joined(separator: "\n")) }
   }
 
   /// Completed executions would repeat their work, so a selection by flags includes them only on request.
@@ -199,18 +232,38 @@ struct ExecutionRequeue: ClusterCommand {
     return Selection(filter: FilterText.all([selection.filter, "state != COMPLETED"]))
   }
 
+  /// Asks a user at a terminal before completed parts are repeated.
+  /// - Returns: the fingerprints of the plans that were checked.
+  private func confirmPlans(_ selection: Selection, payload: Bytes, on cluster: Cluster)
+    async throws -> [String]
+  {
+    guard !options.dryRun, !options.confirmation.yes, fingerprint.isEmpty, Terminal.isInputTerminal,
+      Terminal.isOutputTerminal, Terminal.isErrorTerminal
+    else { return [] }
+    let listed = try await requeue(selection, true, payload: payload, on: cluster)
+    if listed.repeatsWork {
+      Terminal.printError(listed.planLines.joined(separator: "\n"))
+      try options.confirmation.ask("repeat parts that have already completed")
+    }
+    return listed.items.compactMap { $0.plan?.fingerprint }
+  }
+
   private func requeue(
-    _ selection: Selection?, _ validateOnly: Bool, payload: Bytes = [], on cluster: Cluster
+    _ selection: Selection?, _ validateOnly: Bool, payload: Bytes = [], confirmed: [String] = [],
+    on cluster: Cluster
   ) async throws -> RequeueExecutionsResponse {
     try await cluster.write(
       Methods.ExecutionService.requeueExecutions,
       RequeueExecutionsRequest(
         selection: selection, keepDefinition: keepDefinition, failedOnly: failedOnly,
-        payload: payload, validateOnly: validateOnly))
+        payload: payload, validateOnly: validateOnly, fromStep: from ?? "",
+        fingerprints: fingerprint + confirmed))
   }
 
   private func report(_ answer: RequeueExecutionsResponse, on cluster: Cluster) throws {
-    Printer(format: cluster.output).list(answer.items, names: \.requeuedAs) { items, _ in
+    let footer = options.dryRun || answer.repeatsWork ? answer.planLines : []
+    Printer(format: cluster.output).list(answer.items, names: \.requeuedAs, footer: footer) {
+      items, _ in
       var table = Table([.init("OLD"), .init("NEW"), .init("NOTE")])
       for item in items {
         var note = item.error?.message ?? ""
@@ -225,6 +278,23 @@ struct ExecutionRequeue: ClusterCommand {
     if !failedOnly, let item = answer.items.last(where: { $0.error != nil }), let error = item.error
     {
       throw Problem("\(item.execution): \(error.message)", code: error.reason, status: .data)
+    }
+  }
+}
+
+extension RequeueExecutionsResponse {
+  fileprivate var repeatsWork: Bool {
+    items.contains { $0.plan?.parts.contains(where: \.repeatsWork) == true }
+  }
+
+  fileprivate var planLines: [String] {
+    items.flatMap { item -> [String] in
+      guard let plan = item.plan, !plan.parts.isEmpty else { return [] }
+      var table = Table([.init("PART"), .init("ACTION"), .init("REASON")])
+      for part in plan.parts { table.add([part.path, part.action, part.explanation]) }
+      let rest = plan.omittedParts > 0 ? ["and \(plan.omittedParts) more"] : []
+      return ["", "plan for \(item.execution) (fingerprint \(plan.fingerprint))"] + table.lines
+        + rest
     }
   }
 }

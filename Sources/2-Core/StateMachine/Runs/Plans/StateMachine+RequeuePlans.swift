@@ -1,0 +1,99 @@
+import Messages
+import Units
+
+/// Checks the request to requeue a flow, and ties the new run to the plan that the user saw.
+extension StateMachine {
+  /// The maximum number of parts that one response lists. Responses are stored for retried requests.
+  private static let maxListedParts = 1_000
+
+  func newestFlow(ofPart name: String) -> FlowDefinition? {
+    newestVersion(ofPart: name).flatMap { jobs[version: $0].definition.policy.flow?.value }
+  }
+
+  /// Gives the new execution the members that it runs and keeps.
+  /// - Returns: the description of those members, or nil if the execution is not a flow.
+  func planRequeue(
+    of source: RequeueSource, as new: inout NewExecution, kept: JobDefinition?,
+    _ command: RequeueCommand
+  ) throws(Refusal) -> RequeuePlan? {
+    let definition = kept.map { $0.policy.flow?.value } ?? flowDefinition(of: new.job)
+    let from = try path(to: command.options?.fromStep ?? "", in: definition)
+    guard definition != nil || !source.archive.isEmpty else { return nil }
+    if source.restartsFlow, !from.isEmpty { throw .exclusive("from_step", other: "payload") }
+    var options = new.options.flow ?? FlowOptions()
+    let planner = RequeuePlanner(self, job: jobs[job: new.job].name, definition, options)
+    guard planner.kind != .children || !source.archive.isEmpty else { return nil }
+    let (earlier, store) = (
+      FlowArchive.decode(source.archive) ?? [], flows.results.store(of: source.execution)
+    )
+    let hasSucceeded = store == nil && !earlier.isEmpty || FlowArchive.hasSucceeded(source.archive)
+    let restarts = source.restartsFlow || hasSucceeded && from.isEmpty
+    let plan =
+      restarts
+      ? planner.restart(earlier, because: source.restartsFlow ? .payloadChanged : .allCompleted)
+      : planner.resume(earlier, from: from[...])
+    if store == nil, plan.members.hasResults {
+      throw .flow(FlowRefusal(.resultsGone, names: [source.execution.text]))
+    }
+    guard flows.hasRoom(for: plan.members.size) else {
+      throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
+    }
+    (options.plan, options.store) = (plan.members, restarts ? .none : store ?? .none)
+    new.options.flow = options
+
+    let fingerprint = fingerprint(of: plan.parts, definition, source.execution)
+    if let seen = command.options?.fingerprints, !seen.isEmpty, !seen.contains(fingerprint) {
+      throw .flow(FlowRefusal(.planChanged, names: [source.execution.text]))
+    }
+    func rank(_ index: Int) -> (Int, Int) {
+      (plan.parts[index].repeatsWork ? 0 : plan.parts[index].runs ? 1 : 2, index)
+    }
+    let listed = plan.parts.indices.sorted { rank($0) < rank($1) }.prefix(
+      Self.maxListedParts / command.sources.count)
+    return RequeuePlan(
+      parts: listed.sorted().map { plan.parts[$0] },
+      omittedParts: UInt32(plan.parts.count - listed.count),
+      fingerprint: fingerprint)
+  }
+
+  /// Splits `OUTER/INNER` into the names of steps, and checks that these steps exist.
+  private func path(to text: String, in definition: FlowDefinition?) throws(Refusal) -> [String] {
+    guard !text.isEmpty else { return [] }
+    try Bounds.check(text: text, "from_step", 4_096)
+    var steps = definition?.steps ?? []
+    let names = text.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+      .map { String(decoding: $0, as: UTF8.self) }
+    for name in names {
+      guard let step = steps.first(where: { $0.name == name }) else {
+        throw .flow(
+          FlowRefusal(
+            .unknownStep, "from_step", names: [name.prefix(bytes: 255)] + steps.map(\.name)))
+      }
+      steps = step.runsJob ? newestFlow(ofPart: step.jobName)?.steps ?? [] : []
+    }
+    return names
+  }
+
+  /// The hash omits commands and settings, because correcting them is the usual prelude to a requeue.
+  private func fingerprint(
+    of parts: [RequeuePlan.Part], _ definition: FlowDefinition?, _ id: RecordID
+  ) -> String {
+    var record = RecordWriter()
+    record.id(id)
+    for part in parts where part.runs {
+      record.text(part.path)
+      record.flag(part.repeatsWork)
+    }
+    // A part that runs from its beginning stands for all its steps and hosts.
+    for flow in [definition] + jobsOfSteps(definition?.steps ?? []).map(newestFlow) {
+      record.texts(flow?.steps.map(\.name) ?? [])
+      record.target(flow?.target.map { Target(mode: $0.mode, count: $0.count) })
+    }
+    return ContentHash(of: record.bytes).description.prefix(bytes: 32)
+  }
+}
+
+extension [FlowMember] {
+  /// Whether any member, at any depth, has a record in the flow's result store.
+  var hasResults: Bool { contains { $0.result != 0 || $0.inner.hasResults } }
+}
