@@ -197,6 +197,11 @@ struct RunOracle {
       run.schedule = "the schedule \(record.schedule) of \(part.job)"
     }
     (runs[id], parts[id]) = (run, part)
+    if run.isRequeued, isFlow(id), follower.machine.version.follows(.plannedRequeues) {
+      // The requeue has fixed the run at some point of this entry.
+      let definitions = duringEntry
+      runs[id]?.definitions = definitions
+    }
     if let schedule = run.schedule { claim(schedule, for: id) }
   }
 
