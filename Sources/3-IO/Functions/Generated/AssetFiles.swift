@@ -82,6 +82,10 @@ declare module "carillon-handler" {
     job: string;
     /** The parent execution's ID if this is a step, a per-host run or a child. */
     parent: string | null;
+    /** The ID of the top-level execution, if this one belongs to a flow. */
+    run: string | null;
+    /** The directory that the parts of the run share, if the job has a workspace. */
+    workspace: string | null;
     step: string | null;
     /** The host that this execution runs for in a run on many hosts, and otherwise the worker's host. */
     host: string;
@@ -271,6 +275,8 @@ class Context(Generic[Payload, Config]):
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
+        self.run = env.get("CARILLON_RUN")
+        self.workspace = env.get("CARILLON_WORKSPACE")
         self.step = env.get("CARILLON_STEP")
         #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
         self.host = env["CARILLON_HOST"]
@@ -1696,6 +1702,8 @@ function readFlow() {
   );
   return {
     parent: env.CARILLON_PARENT ?? null,
+    run: env.CARILLON_RUN ?? null,
+    workspace: env.CARILLON_WORKSPACE ?? null,
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,
     item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),

@@ -840,6 +840,7 @@ td:has(> .names) { max-width: none; padding-block: 4px }
   grid-column: 1 / -1;
 }
 .step-card:has([data-part=runs] [value=command]:checked) [data-part=job],
+.step-card:has([data-part=runs] [value=""]:checked) details:has([data-part=user]),
 .step-card:has([data-part=runs] [value=""]:checked) [data-part=command] { display: none }
 #step-graph {
   max-height: 60vh; margin: 0 0 16px; overflow: auto;
@@ -2049,6 +2050,16 @@ function followRename(card) {
     const list = other.querySelector("[data-part=for_each] input");
     const [, root, step, ...rest] = list.value.trim().split("/");
     if (root === "results" && step === old) list.value = ["", root, name, ...rest].join("/");
+    const undoes = other.querySelector("[data-part=undoes] input");
+    if (undoes.value !== "none") {
+      undoes.value = undoes.value.replace(/[^\s,]+/g, (one) => (one === old ? name : one));
+    }
+    const filter = other.querySelector("[data-part=condition] input");
+    filter.value = filter.value.replace(/"[^"]*"|'[^']*'|\w[\w.-]*/g, (word) => {
+      const path = word.split(".");
+      if (["results", "outputs"].includes(path[0]) && path[1] === old) path[1] = name;
+      return path.join(".");
+    });
   }
   offerNeeds();
 }
