@@ -15,6 +15,7 @@ import Units
   private mutating func addWorker(on host: String, _ features: String..., user: String = "carillon")
   {
     node.worker(on: host) {
+      $0.name = "\(host)-\(user)-\(features.joined().count)"
       $0.capabilities = Capabilities(features: ["commands", "launch"] + features, users: [user])
     }
   }

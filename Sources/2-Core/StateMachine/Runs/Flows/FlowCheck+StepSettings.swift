@@ -2,6 +2,9 @@ import Messages
 import Units
 
 extension FlowCheck {
+  /// The limit on the different secrets of a job and its steps. Each ended part records their versions.
+  private static let maxSecrets = 128
+
   /// Validates the conditions and the own settings of steps, after the rest of the job is known to be
   /// valid.
   static func stepSettings(of job: Job, _ path: String) throws(Refusal) {
@@ -42,6 +45,11 @@ extension FlowCheck {
         let setting = own.environment.contains { $0.key == name } ? "environment" : "secrets"
         throw .badLaunch(key(setting), rule: .parameterIsVariable, text: name)
       }
+    }
+    let secrets = Set(job.allSecrets.map(\.name)).count
+    guard secrets <= maxSecrets else {
+      let field = path + (isManifest ? "" : ".secrets")
+      throw .tooMany(field, count: secrets, maximum: maxSecrets)
     }
   }
 
