@@ -83,6 +83,10 @@ import Units
     for round in 0..<400 where node.machine.executions.count > 0 {
       // A step that names its host waits for that host indefinitely, as any placed job does.
       if round == 200 { node.worker(on: "h1") }
+      // A cleanup step waits for the host of its work until that host is forgotten.
+      for host in ["h2", "h3"] where round == 20 {
+        node.send(.forgetHost, ForgetHostRequest(host: host))
+      }
       for job in jobs { node.send(.enableJob, EnableJobRequest(job: job)) }
       for grant in node.dispatch(node.machine.allSessions.map(\.id)) { node.complete(grant) }
       node.tick(after: .minutes(6))

@@ -57,6 +57,7 @@ struct RunPart {
   var isRejected = false
   var isLive = true
   var hasCompleted = false
+  var hasStarted = false
 }
 
 /// What an execution has to do according to the definitions of its run.
@@ -112,13 +113,13 @@ enum PartRole {
 
 extension [FlowStep] {
   /// Returns the steps that a step waits for, directly or indirectly. It follows the manual instead
-  /// of calling the code under test.
+  /// of calling the code under test. In `RunJobs`, only the last step can be a cleanup step
+  /// without needs.
   func steps(before step: FlowStep) -> [FlowStep] {
-    if step.isCleanup, step.needs.isEmpty {
-      return filter { !$0.isCleanup && !steps(before: $0).contains(where: \.isCleanup) }
-    }
     let needs = filter {
-      step.needs.contains($0.name) || step.forEach == "/results/\($0.name)/list"
+      step.isCleanup && step.needs.isEmpty
+        ? !$0.isCleanup || $0.when == .failure && step.when == .always
+        : step.needs.contains($0.name) || step.forEach == "/results/\($0.name)/list"
     }
     return needs + needs.flatMap { steps(before: $0) }
   }

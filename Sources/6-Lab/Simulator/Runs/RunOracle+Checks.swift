@@ -137,8 +137,8 @@ extension RunOracle {
     guard execution.endReason == "FLOW_ENDED", let parent = part.parent else { return }
     check(parent) { _, role, _ in
       guard case .steps(let job) = role else { return nil }
-      let isAlways = job.steps.contains { $0.name == part.step && $0.when == .always }
-      return isAlways ? "has cancelled step \(part.step), which must always run" : nil
+      let isCleanup = job.steps.contains { $0.name == part.step && $0.isCleanup }
+      return isCleanup ? "has cancelled the cleanup step \(part.step)" : nil
     }
   }
 
@@ -161,11 +161,16 @@ extension RunOracle {
   /// Checks that each `always` step has run if a step before it has. Call it when nothing is live.
   mutating func checkCleanup() {
     for id in parts.keys.sorted() where !children(of: id).isEmpty {
+      // A requeue that only retries cleanup, even inside a job step, keeps later cleanup steps.
+      let isRequeued = parts[id].flatMap { runs[$0.run] }?.isRequeued == true
       check(id) { oracle, role, _ in
         guard case .steps(let job) = role else { return nil }
         return job.steps.first { step in
           step.when == .always && oracle.child(step, of: id) == nil
-            && job.steps.steps(before: step).contains { oracle.child($0, of: id) != nil }
+            && job.steps.steps(before: step).contains {
+              !(isRequeued && ($0.isCleanup || $0.runsJob))
+                && oracle.child($0, of: id).map(oracle.hasStarted) == true
+            }
         }.map { "has never run step \($0.name), which must always run" }
       }
     }
@@ -177,6 +182,10 @@ extension RunOracle {
 
   private func child(_ step: FlowStep, of flow: RecordID) -> RecordID? {
     children(of: flow).first { parts[$0]?.step == step.name }
+  }
+
+  private func hasStarted(_ id: RecordID) -> Bool {
+    parts[id]?.hasStarted == true || children(of: id).contains(where: hasStarted)
   }
 
   private func isInProgress(_ id: RecordID) -> Bool {

@@ -131,6 +131,10 @@ struct RunOracle {
 
   private mutating func define(_ jobs: [Job], removing names: [String] = []) {
     current.removed.formUnion(names)
+    // A job's schedules are deleted with it, so its requeued runs no longer take turns.
+    for (id, run) in runs where run.isRequeued && names.contains(run.job) {
+      runs[id]?.schedule = nil
+    }
     for job in jobs {
       current.jobs[job.name] = job
       current.removed.remove(job.name)
@@ -199,8 +203,10 @@ struct RunOracle {
     (runs[id], parts[id]) = (run, part)
     if run.isRequeued, isFlow(id), follower.machine.version.follows(.plannedRequeues) {
       // The requeue has fixed the run at some point of this entry.
-      let definitions = duringEntry
+      let (definitions, schedule) = (duringEntry, runs[source]?.schedule)
       runs[id]?.definitions = definitions
+      // The run waits for its turn, so it claims its schedule only when it starts a part.
+      if current.has(run.job) { runs[id]?.schedule = schedule }
     }
     if let schedule = run.schedule { claim(schedule, for: id) }
   }
@@ -209,6 +215,7 @@ struct RunOracle {
     guard let execution = follower.execution(id) else { return fail("\(id) cannot be read") }
     notes?.append("\(id) ends: \(execution.state) \(execution.endReason) \(execution.error)")
     parts[id]?.isLive = false
+    parts[id]?.hasStarted = execution.attempt > 0
     parts[id]?.hasCompleted = execution.state == .completed
     if execution.endReason == "APPROVAL_EXPIRED" { parts[id]?.isRejected = true }
     live.removeAll { $0 == id }
