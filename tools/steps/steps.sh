@@ -124,6 +124,7 @@ step_simulator() {
   local first=$((block * 200)) seed
   if [ "$full" = yes ]; then
     tests tools/simulate --seeds 0..1999
+    tests tools/simulate graphs --count 2000
     tests tools/simulate --determinism --seeds 0..23
   else
     tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))

@@ -21,6 +21,8 @@ package struct Bug: Sendable {
   package var needs: [FaultKind] = []
   /// Whether only the operators of flows can expose the bug.
   package var needsFlows = false
+  /// Whether the bug is sought with `GraphRuns` instead of a whole cluster.
+  var needsGraphs = false
 
   private static func raft(
     _ name: String, _ mutation: RaftMutations, _ effect: String, needs: [FaultKind] = []
@@ -43,6 +45,12 @@ package struct Bug: Sendable {
   private static func flows(_ name: String, _ mutation: StateMutations, _ effect: String) -> Bug {
     var bug = state(name, mutation, effect)
     bug.needsFlows = true
+    return bug
+  }
+
+  private static func graphs(_ name: String, _ mutation: StateMutations, _ effect: String) -> Bug {
+    var bug = state(name, mutation, effect)
+    bug.needsGraphs = true
     return bug
   }
 
@@ -224,6 +232,12 @@ package struct Bug: Sendable {
     flows(
       "approves-own-requests", .approvesOwnRequests,
       "A requester can approve their own execution although its job forbids that"),
+    graphs("cleans-up-anywhere", .cleansUpAnywhere, "A cleanup step runs on any matching host"),
+    graphs("interleaves-runs", .interleavesRuns, "A run begins while other runs hold its limits"),
+    graphs("cancels-cleanup", .cancelsCleanup, "Cancelling a run also cancels its cleanup steps"),
+    graphs(
+      "repeats-completed-work", .repeatsCompletedWork,
+      "A requeue repeats completed work although only cleanup steps failed"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),
@@ -356,14 +370,15 @@ package struct Bug: Sendable {
   package func findSeed(
     from first: UInt64 = 0, through last: UInt64
   ) -> (seeds: Int, seed: UInt64, violation: String)? {
-    for seed in first...max(first, last) {
+    func run(_ seed: UInt64, _ mutations: SimulatorMutations) -> String? {
+      if needsGraphs { return GraphRuns(seed: seed, mutations: mutations.state).run() }
       var options = options
-      guard let violation = Simulation(seed: seed, options: options).run().violation else {
-        continue
-      }
+      options.mutations = mutations
+      return Simulation(seed: seed, options: options).run().violation
+    }
+    for seed in first...max(first, last) {
       // A seed that also fails without the bug proves nothing.
-      options.mutations = SimulatorMutations()
-      if Simulation(seed: seed, options: options).run().violation == nil {
+      if let violation = run(seed, mutations), run(seed, SimulatorMutations()) == nil {
         return (Int(seed - first) + 1, seed, violation)
       }
     }

@@ -58,6 +58,15 @@ struct LogFollower {
     return (accepted, output)
   }
 
+  /// Applies a command in an entry of its own, as the only node of a cluster would.
+  mutating func apply(_ command: Command, at time: Instant, term: Term) -> ApplyOutput {
+    var batch = CommandBatch()
+    batch.append(command)
+    batch.stamp(time: max(time, machine.time + .microseconds(1)), seed: machine.index.rawValue)
+    let entry = Entry(index: machine.index.next(), term: term, batch: batch.bytes)
+    return apply(entry, wantsAnswers: true).output
+  }
+
   /// Rebuilds the machine from its records. The follower must have applied the whole log.
   mutating func reload(with mutations: StateMutations) throws {
     store.write([Change(key: Keys.meta, value: machine.metaRecord(), isFresh: false)], [])

@@ -121,12 +121,7 @@ package final class Year {
 
   /// Applies a command in an entry of its own, and returns the response. A rejection is a violation.
   @discardableResult func apply(_ command: Command, at time: Instant? = nil) -> Bytes {
-    var batch = CommandBatch()
-    batch.append(command)
-    batch.stamp(
-      time: max(time ?? now, machine.time + .microseconds(1)), seed: machine.index.rawValue)
-    let entry = LogFollower.Entry(index: machine.index.next(), term: term, batch: batch.bytes)
-    let output = node.apply(entry, wantsAnswers: true).output
+    let output = node.apply(command, at: time ?? now, term: term)
     for effect in output.leaderEffects {
       if case .granted(let grant) = effect { running.append(grant) }
     }
