@@ -53,19 +53,22 @@ extension StateMachine {
     of id: RecordID, remaining: [FlowStep.When]? = nil, _ output: inout ApplyOutput
   ) -> [Int] {
     guard let source = flows[id]?.source else { return [] }
-    let hasCleanup = source.kind == .steps && flows[id]?.members.hasCleanup == true
+    // Without cleanup steps and kept steps, the direct needs of a step stand for all its ancestors.
+    let usesAncestors =
+      source.kind == .steps
+      && flows[id]?.members.contains { $0.rule.isCleanup || source.isWholeRun && $0.isKept } == true
     var limit = StateMachine.flowWorkPerEntry + 1
     if let parallel = source.options.fanOut, parallel > 0 {
       limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
     }
-    var outcome = hasCleanup && source.isWholeRun ? flows[id]?.outcome : nil
+    var outcome = usesAncestors && source.isWholeRun ? flows[id]?.outcome : nil
     if remaining != nil, flows[id].map({ hasTimedOut($0, $0.progress.parentState) }) == true {
       outcome = .timeout
     }
     var ready: [Int] = []
     for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
       guard ready.count < limit else { break }
-      switch verdict(on: index, flows[id]?.members ?? [], source, hasCleanup, remaining, outcome)
+      switch verdict(on: index, flows[id]?.members ?? [], source, usesAncestors, remaining, outcome)
       {
       case .wait: break
       case .run: if !bypass(step: index, of: id, &output) { ready.append(index) }
@@ -78,17 +81,17 @@ extension StateMachine {
   }
 
   private func verdict(
-    on index: Int, _ members: [FlowMember], _ source: Flow.Source, _ hasCleanup: Bool,
+    on index: Int, _ members: [FlowMember], _ source: Flow.Source, _ usesAncestors: Bool,
     _ remaining: [FlowStep.When]?, _ outcome: ExecutionState?
   ) -> Verdict {
     let (rule, needs) = (members[index].rule, members[index].needs.map { members[$0] })
     let isDue = needs.allSatisfy(\.isOver)
     // A cleanup step waits for the steps that it needs. If those were skipped early, it could start
     // while the steps before them still run.
-    if hasCleanup, !isDue { return .wait }
+    if usesAncestors, !isDue { return .wait }
     if let remaining, !remaining.contains(rule.when) { return .skip }
-    let before = hasCleanup ? members.ancestors(of: index).map { members[$0] } : needs
-    if source.isWholeRun, hasCleanup {
+    let before = usesAncestors ? members.ancestors(of: index).map { members[$0] } : needs
+    if source.isWholeRun, usesAncestors {
       // A requeue can keep a step between two steps that run again.
       if !before.allSatisfy(\.isOver) { return .wait }
       if rule.isCleanup, hasNothingToClean(members[index], after: before, outcome) { return .skip }
