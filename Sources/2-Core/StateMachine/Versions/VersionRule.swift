@@ -311,6 +311,8 @@ public struct VersionRule: Sendable {
   public static let listsInEvents = VersionRule(since: .v11)
   /// The leader's watchdog reports missing successes and forgotten stops, and a stop can be permanent.
   public static let watchdog = VersionRule(since: .v11)
+  /// A job and all its schedules are applied, versioned and rolled back together.
+  public static let jobUnits = VersionRule(since: .v11)
   /// Whoever chose a run's time or values is its requester, and needs the rights for all that it causes.
   public static let rightsFollowWork = VersionRule(since: .v11)
   /// A new run owns its host, its limits and its outcome. See `FlowOptions.isWholeRun`.
