@@ -13,7 +13,8 @@ public struct Token: WireMessage {
   public var id: String = ""
   /// A token changes only through RotateToken, which sets `expire_time`.
   public var version: UInt64 = 0
-  /// The name of the person or program that the token authenticates. Required.
+  /// The name of the person or program that the token authenticates. Required. To tie the token to a
+  /// user of an issuer, give `user:ISSUER/SUBJECT`.
   public var principal: String = ""
   /// Roles belong to principals, not to tokens. Use a binding.
   public var role: Access.Role = .unspecified
@@ -176,7 +177,8 @@ public struct RevokeTokenRequest: WireMessage {
   /// The ID of the token to revoke.
   public var token: String = ""
   /// A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead
-  /// of `token`.
+  /// of `token`. A user of an issuer may be given by email address, and can no longer sign in with ID
+  /// tokens that were issued earlier.
   public var principal: String = ""
 
   public init(token: String = "", principal: String = "") {
@@ -229,6 +231,8 @@ public struct Binding: WireMessage {
   public var queues: [String] = []
   /// Limits on the principal's use of the API.
   public var quota: Binding.Quota?
+  /// The owner whose set of jobs a syncer may apply. The syncer role requires it, and no other role has it.
+  public var owner: String = ""
   /// Output only. When the binding was created.
   public var createTime: Instant?
   /// Output only. When the binding was last changed.
@@ -238,7 +242,7 @@ public struct Binding: WireMessage {
   /// Output only. The principal that created the binding.
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, owner: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -248,6 +252,7 @@ public struct Binding: WireMessage {
     self.names = names
     self.queues = queues
     self.quota = quota
+    self.owner = owner
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -325,10 +330,16 @@ public struct SignInRequest: WireMessage {
   /// If true, the call creates a ticket for a sign-in link instead. A ticket is valid for two minutes
   /// and for only one SignIn.
   public var ticket: Bool = false
+  /// The `id` of a `BrowserLogin` to confirm. Use this field instead of `secret_hash` and `ticket`.
+  public var login: String = ""
+  /// The `code` of that login, as the user typed it.
+  public var loginCode: String = ""
 
-  public init(secretHash: Bytes = [], ticket: Bool = false) {
+  public init(secretHash: Bytes = [], ticket: Bool = false, login: String = "", loginCode: String = "") {
     self.secretHash = secretHash
     self.ticket = ticket
+    self.login = login
+    self.loginCode = loginCode
   }
 
   public init() {}
@@ -507,9 +518,13 @@ public struct GetSignInOptionsRequest: WireMessage {
   /// The name of an issuer whose `authorization_url` to return. The call then fails if the provider's
   /// configuration or keys cannot be read.
   public var issuer: String = ""
+  /// If true, the response describes a browser login for the call's bearer token, which the caller has
+  /// just generated. Repeat the call until the login is confirmed.
+  public var browserLogin: Bool = false
 
-  public init(issuer: String = "") {
+  public init(issuer: String = "", browserLogin: Bool = false) {
     self.issuer = issuer
+    self.browserLogin = browserLogin
   }
 
   public init() {}
@@ -522,10 +537,134 @@ public struct SignInOptions: WireMessage {
   /// The URL that begins the code flow at the requested issuer. The client appends `redirect_uri`,
   /// `state`, `nonce`, `code_challenge` and `code_challenge_method` to its query.
   public var authorizationUrl: String = ""
+  /// The login that `browser_login` asked for. It is absent until all nodes support browser logins.
+  public var login: BrowserLogin?
 
-  public init(issuers: [String] = [], authorizationUrl: String = "") {
+  public init(issuers: [String] = [], authorizationUrl: String = "", login: BrowserLogin? = nil) {
     self.issuers = issuers
     self.authorizationUrl = authorizationUrl
+    self.login = login
+  }
+
+  public init() {}
+}
+
+/// A request to make a program's token valid, which a user confirms at `CONSOLE_URL/login/ID`. It can be
+/// confirmed once, within ten minutes.
+public struct BrowserLogin: WireMessage {
+  /// The ID of the login.
+  public var id: String = ""
+  /// The code that the user must type.
+  public var code: String = ""
+  /// The URL of the console. It is empty if the node knows of no console.
+  public var consoleUrl: String = ""
+  /// Whether the token is now valid.
+  public var confirmed: Bool = false
+
+  public init(id: String = "", code: String = "", consoleUrl: String = "", confirmed: Bool = false) {
+    self.id = id
+    self.code = code
+    self.consoleUrl = consoleUrl
+    self.confirmed = confirmed
+  }
+
+  public init() {}
+}
+
+/// A user of an issuer, or another principal that is locked out.
+public struct Person: WireMessage {
+  /// The person's principal.
+  public var principal: String = ""
+  /// The email address or name that the issuer last reported.
+  public var displayName: String = ""
+  /// The person's groups that had a binding at the last sign-in.
+  public var groups: [String] = []
+  /// The person's bindings, including those of the groups.
+  public var bindings: [Binding] = []
+  /// When the person last signed in through the issuer.
+  public var signInTime: Instant?
+  /// Whether the person is locked out.
+  public var locked: Bool = false
+
+  public init(principal: String = "", displayName: String = "", groups: [String] = [], bindings: [Binding] = [], signInTime: Instant? = nil, locked: Bool = false) {
+    self.principal = principal
+    self.displayName = displayName
+    self.groups = groups
+    self.bindings = bindings
+    self.signInTime = signInTime
+    self.locked = locked
+  }
+
+  public init() {}
+}
+
+public struct SetLockOutRequest: WireMessage {
+  /// A principal, or the email address of exactly one person. Required.
+  public var principal: String = ""
+  /// True locks the principal out, and false ends the lock-out.
+  public var locked: Bool = false
+
+  public init(principal: String = "", locked: Bool = false) {
+    self.principal = principal
+    self.locked = locked
+  }
+
+  public init() {}
+}
+
+public struct ListPeopleRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
+  public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`, by the last sign-in.
+  public var orderBy: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.filter = filter
+    self.orderBy = orderBy
+  }
+
+  public init() {}
+}
+
+public struct ListPeopleResponse: WireMessage {
+  /// The people in this page.
+  public var people: [Person] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+
+  public init(people: [Person] = [], nextPageToken: String = "") {
+    self.people = people
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct GetDisplayNamesRequest: WireMessage {
+  /// The principals, at most 1,000.
+  public var principals: [String] = []
+
+  public init(principals: [String] = []) {
+    self.principals = principals
+  }
+
+  public init() {}
+}
+
+/// The names to show for principals.
+public struct DisplayNames: WireMessage {
+  /// One name for each principal, in the order of the request. It is the user's email address if no
+  /// other person has that address. Otherwise, it contains the principal.
+  public var names: [String] = []
+
+  public init(names: [String] = []) {
+    self.names = names
   }
 
   public init() {}
@@ -767,8 +906,15 @@ public struct AuditEvent: WireMessage {
   public var count: UInt64 = 0
   /// For a user of an issuer, the email address or name that the user had at the time.
   public var displayName: String = ""
+  /// The settings that the call changed, or the values of the work that it started or approved.
+  /// Passwords are masked.
+  public var changes: [FieldChange] = []
+  /// The ID of the execution that the call started or acted on, if there is only one.
+  public var execution: String = ""
+  /// Whether some values were too large to record, and are shortened or missing in `changes`.
+  public var truncated: Bool = false
 
-  public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "", count: UInt64 = 0, displayName: String = "") {
+  public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "", count: UInt64 = 0, displayName: String = "", changes: [FieldChange] = [], execution: String = "", truncated: Bool = false) {
     self.id = id
     self.time = time
     self.principal = principal
@@ -780,6 +926,9 @@ public struct AuditEvent: WireMessage {
     self.note = note
     self.count = count
     self.displayName = displayName
+    self.changes = changes
+    self.execution = execution
+    self.truncated = truncated
   }
 
   public init() {}
@@ -1296,6 +1445,7 @@ extension Binding: @unsafe ProtobufCBacked {
     if unsafe c.pointee.quota != nil {
       self.quota = try unsafe Reading.message(c.pointee.quota, "quota")
     }
+    if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -1333,6 +1483,9 @@ extension Binding: @unsafe ProtobufCBacked {
     if let quota {
       unsafe c.pointee.quota = Writing.message(quota)
     }
+    if !owner.isEmpty {
+      unsafe c.pointee.owner = Writing.bytes(owner)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -1363,6 +1516,7 @@ extension Binding: @unsafe ProtobufCBacked {
     writer.field("names", names)
     writer.field("queues", queues)
     writer.field("quota", quota)
+    writer.field("owner", owner)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -1622,6 +1776,8 @@ extension SignInRequest: @unsafe ProtobufCBacked {
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
     self.ticket = unsafe c.pointee.ticket != 0
+    if unsafe c.pointee.login.len > 0 { self.login = try unsafe Reading.text(c.pointee.login, "login") }
+    if unsafe c.pointee.login_code.len > 0 { self.loginCode = try unsafe Reading.text(c.pointee.login_code, "login_code") }
   }
 
   @inline(never)
@@ -1631,11 +1787,19 @@ extension SignInRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
     }
     unsafe c.pointee.ticket = ticket ? 1 : 0
+    if !login.isEmpty {
+      unsafe c.pointee.login = Writing.bytes(login)
+    }
+    if !loginCode.isEmpty {
+      unsafe c.pointee.login_code = Writing.bytes(loginCode)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("ticket", ticket)
+    writer.field("login", login)
+    writer.field("loginCode", loginCode)
     writer.endObject()
   }
 }
@@ -2114,6 +2278,7 @@ extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.issuer.len > 0 { self.issuer = try unsafe Reading.text(c.pointee.issuer, "issuer") }
+    self.browserLogin = unsafe c.pointee.browser_login != 0
   }
 
   @inline(never)
@@ -2122,11 +2287,13 @@ extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
     if !issuer.isEmpty {
       unsafe c.pointee.issuer = Writing.bytes(issuer)
     }
+    unsafe c.pointee.browser_login = browserLogin ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("issuer", issuer)
+    writer.field("browserLogin", browserLogin)
     writer.endObject()
   }
 }
@@ -2156,6 +2323,9 @@ extension SignInOptions: @unsafe ProtobufCBacked {
       self.issuers = try unsafe Reading.texts(c.pointee.n_issuers, c.pointee.issuers, "issuers")
     }
     if unsafe c.pointee.authorization_url.len > 0 { self.authorizationUrl = try unsafe Reading.text(c.pointee.authorization_url, "authorization_url") }
+    if unsafe c.pointee.login != nil {
+      self.login = try unsafe Reading.message(c.pointee.login, "login")
+    }
   }
 
   @inline(never)
@@ -2168,12 +2338,361 @@ extension SignInOptions: @unsafe ProtobufCBacked {
     if !authorizationUrl.isEmpty {
       unsafe c.pointee.authorization_url = Writing.bytes(authorizationUrl)
     }
+    if let login {
+      unsafe c.pointee.login = Writing.message(login)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("issuers", issuers)
     writer.field("authorizationUrl", authorizationUrl)
+    writer.field("login", login)
+    writer.endObject()
+  }
+}
+
+extension BrowserLogin: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__BrowserLogin
+  public static var typeName: String { "carillon.v1.BrowserLogin" }
+  public static var rules: MessageRules { MessageRules(54) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__browser_login()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    if unsafe c.pointee.code.len > 0 { self.code = try unsafe Reading.text(c.pointee.code, "code") }
+    if unsafe c.pointee.console_url.len > 0 { self.consoleUrl = try unsafe Reading.text(c.pointee.console_url, "console_url") }
+    self.confirmed = unsafe c.pointee.confirmed != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__browser_login__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    if !code.isEmpty {
+      unsafe c.pointee.code = Writing.bytes(code)
+    }
+    if !consoleUrl.isEmpty {
+      unsafe c.pointee.console_url = Writing.bytes(consoleUrl)
+    }
+    unsafe c.pointee.confirmed = confirmed ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("code", code)
+    writer.field("consoleUrl", consoleUrl)
+    writer.field("confirmed", confirmed)
+    writer.endObject()
+  }
+}
+
+extension Person: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Person
+  public static var typeName: String { "carillon.v1.Person" }
+  public static var rules: MessageRules { MessageRules(55) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__person()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
+    if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
+    if unsafe c.pointee.n_groups > 0 {
+      self.groups = try unsafe Reading.texts(c.pointee.n_groups, c.pointee.groups, "groups")
+    }
+    if unsafe c.pointee.n_bindings > 0 {
+      self.bindings = try unsafe Reading.messages(c.pointee.n_bindings, c.pointee.bindings, "bindings")
+    }
+    if unsafe c.pointee.sign_in_time != nil { self.signInTime = try unsafe Reading.instant(c.pointee.sign_in_time, "sign_in_time") }
+    self.locked = unsafe c.pointee.locked != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__person__init(c)
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
+    if !displayName.isEmpty {
+      unsafe c.pointee.display_name = Writing.bytes(displayName)
+    }
+    if !groups.isEmpty {
+      unsafe c.pointee.n_groups = groups.count
+      unsafe c.pointee.groups = Writing.all(groups)
+    }
+    if !bindings.isEmpty {
+      unsafe c.pointee.n_bindings = bindings.count
+      unsafe c.pointee.bindings = Writing.messages(bindings)
+    }
+    if let signInTime {
+      unsafe c.pointee.sign_in_time = Writing.instant(signInTime)
+    }
+    unsafe c.pointee.locked = locked ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("principal", principal)
+    writer.field("displayName", displayName)
+    writer.field("groups", groups)
+    writer.field("bindings", bindings)
+    writer.field("signInTime", signInTime)
+    writer.field("locked", locked)
+    writer.endObject()
+  }
+}
+
+extension SetLockOutRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__SetLockOutRequest
+  public static var typeName: String { "carillon.v1.SetLockOutRequest" }
+  public static var rules: MessageRules { MessageRules(56) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__set_lock_out_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
+    self.locked = unsafe c.pointee.locked != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__set_lock_out_request__init(c)
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
+    unsafe c.pointee.locked = locked ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("principal", principal)
+    writer.field("locked", locked)
+    writer.endObject()
+  }
+}
+
+extension ListPeopleRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListPeopleRequest
+  public static var typeName: String { "carillon.v1.ListPeopleRequest" }
+  public static var rules: MessageRules { MessageRules(57) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_people_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
+    if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_people_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !filter.isEmpty {
+      unsafe c.pointee.filter = Writing.bytes(filter)
+    }
+    if !orderBy.isEmpty {
+      unsafe c.pointee.order_by = Writing.bytes(orderBy)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.endObject()
+  }
+}
+
+extension ListPeopleResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListPeopleResponse
+  public static var typeName: String { "carillon.v1.ListPeopleResponse" }
+  public static var rules: MessageRules { MessageRules(58) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_people_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_people > 0 {
+      self.people = try unsafe Reading.messages(c.pointee.n_people, c.pointee.people, "people")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_people_response__init(c)
+    if !people.isEmpty {
+      unsafe c.pointee.n_people = people.count
+      unsafe c.pointee.people = Writing.messages(people)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("people", people)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetDisplayNamesRequest
+  public static var typeName: String { "carillon.v1.GetDisplayNamesRequest" }
+  public static var rules: MessageRules { MessageRules(59) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_display_names_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_principals > 0 {
+      self.principals = try unsafe Reading.texts(c.pointee.n_principals, c.pointee.principals, "principals")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_display_names_request__init(c)
+    if !principals.isEmpty {
+      unsafe c.pointee.n_principals = principals.count
+      unsafe c.pointee.principals = Writing.all(principals)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("principals", principals)
+    writer.endObject()
+  }
+}
+
+extension DisplayNames: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__DisplayNames
+  public static var typeName: String { "carillon.v1.DisplayNames" }
+  public static var rules: MessageRules { MessageRules(60) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__display_names()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_names > 0 {
+      self.names = try unsafe Reading.texts(c.pointee.n_names, c.pointee.names, "names")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__display_names__init(c)
+    if !names.isEmpty {
+      unsafe c.pointee.n_names = names.count
+      unsafe c.pointee.names = Writing.all(names)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("names", names)
     writer.endObject()
   }
 }
@@ -2181,7 +2700,7 @@ extension SignInOptions: @unsafe ProtobufCBacked {
 extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExchangeTokenRequest
   public static var typeName: String { "carillon.v1.ExchangeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(61) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exchange_token_request()
   }
@@ -2249,7 +2768,7 @@ extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
 extension WhoAmIRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(62) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -2283,7 +2802,7 @@ extension WhoAmIRequest: @unsafe ProtobufCBacked {
 extension WhoAmIResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -2351,7 +2870,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
 extension EnableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(57) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -2399,7 +2918,7 @@ extension EnableAccessRequest: @unsafe ProtobufCBacked {
 extension DisableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(58) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -2433,7 +2952,7 @@ extension DisableAccessRequest: @unsafe ProtobufCBacked {
 extension AccessStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(59) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -2477,7 +2996,7 @@ extension AccessStatus: @unsafe ProtobufCBacked {
 extension CheckAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(60) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -2526,7 +3045,7 @@ extension CheckAccessRequest: @unsafe ProtobufCBacked {
 extension CheckAccessResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(61) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -2576,7 +3095,7 @@ extension CheckAccessResponse: @unsafe ProtobufCBacked {
 extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(62) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -2610,7 +3129,7 @@ extension GetAccessReportRequest: @unsafe ProtobufCBacked {
 extension AccessReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -2679,7 +3198,7 @@ extension AccessReport: @unsafe ProtobufCBacked {
 extension AccessReport.Caller: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -2737,7 +3256,7 @@ extension AccessReport.Caller: @unsafe ProtobufCBacked {
 extension AccessReport.Session: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -2786,7 +3305,7 @@ extension AccessReport.Session: @unsafe ProtobufCBacked {
 extension AuditEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -2815,6 +3334,11 @@ extension AuditEvent: @unsafe ProtobufCBacked {
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     self.count = unsafe c.pointee.count
     if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
+    if unsafe c.pointee.n_changes > 0 {
+      self.changes = try unsafe Reading.messages(c.pointee.n_changes, c.pointee.changes, "changes")
+    }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    self.truncated = unsafe c.pointee.truncated != 0
   }
 
   @inline(never)
@@ -2849,6 +3373,14 @@ extension AuditEvent: @unsafe ProtobufCBacked {
     if !displayName.isEmpty {
       unsafe c.pointee.display_name = Writing.bytes(displayName)
     }
+    if !changes.isEmpty {
+      unsafe c.pointee.n_changes = changes.count
+      unsafe c.pointee.changes = Writing.messages(changes)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    unsafe c.pointee.truncated = truncated ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2864,6 +3396,9 @@ extension AuditEvent: @unsafe ProtobufCBacked {
     writer.field("note", note)
     writer.field("count", count)
     writer.field("displayName", displayName)
+    writer.field("changes", changes)
+    writer.field("execution", execution)
+    writer.field("truncated", truncated)
     writer.endObject()
   }
 }
@@ -2871,7 +3406,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
 extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -2923,7 +3458,7 @@ extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
 extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }

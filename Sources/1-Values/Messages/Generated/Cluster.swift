@@ -472,6 +472,9 @@ public struct Alert: WireMessage {
     case noProgress
     /// The node in `subject` is running, but cannot make progress. See `ClusterMember.impairment`.
     case impairedNode
+    /// The principal in `subject` is locked out, but is an author of schedules that still run. Only admins
+    /// see these alerts.
+    case lockedOutAuthor
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -485,6 +488,7 @@ public struct Alert: WireMessage {
       case 5: self = .expiringToken
       case 6: self = .noProgress
       case 7: self = .impairedNode
+      case 8: self = .lockedOutAuthor
       default: self = .unrecognized(rawValue)
       }
     }
@@ -499,6 +503,7 @@ public struct Alert: WireMessage {
       case .expiringToken: 5
       case .noProgress: 6
       case .impairedNode: 7
+      case .lockedOutAuthor: 8
       case .unrecognized(let value): value
       }
     }
@@ -513,11 +518,12 @@ public struct Alert: WireMessage {
       case .expiringToken: "EXPIRING_TOKEN"
       case .noProgress: "NO_PROGRESS"
       case .impairedNode: "IMPAIRED_NODE"
+      case .lockedOutAuthor: "LOCKED_OUT_AUTHOR"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode]
+    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode, .lockedOutAuthor]
   }
 
   /// The kind of problem.
@@ -1141,7 +1147,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(242) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1340,7 +1346,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
 extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1392,7 +1398,7 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
 extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1435,7 +1441,7 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
 extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1499,7 +1505,7 @@ extension Alert: @unsafe ProtobufCBacked {
 extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1687,7 +1693,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
 extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1721,7 +1727,7 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
 extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1769,7 +1775,7 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
 extension GetEndpointsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEndpointsRequest
   public static var typeName: String { "carillon.v1.GetEndpointsRequest" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_endpoints_request()
   }
@@ -1811,7 +1817,7 @@ extension GetEndpointsRequest: @unsafe ProtobufCBacked {
 extension Endpoints: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Endpoints
   public static var typeName: String { "carillon.v1.Endpoints" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__endpoints()
   }
@@ -1882,7 +1888,7 @@ extension Endpoints: @unsafe ProtobufCBacked {
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(244) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1935,7 +1941,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(245) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1980,7 +1986,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(246) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -2025,7 +2031,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(247) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -2080,7 +2086,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(248) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -2127,7 +2133,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -2166,7 +2172,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -2213,7 +2219,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(258) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -2250,7 +2256,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(259) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2298,7 +2304,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(260) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2355,7 +2361,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeRequest
   public static var typeName: String { "carillon.v1.ConfirmTimeRequest" }
-  public static var rules: MessageRules { MessageRules(254) }
+  public static var rules: MessageRules { MessageRules(261) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_request()
   }
@@ -2392,7 +2398,7 @@ extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
 extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeResponse
   public static var typeName: String { "carillon.v1.ConfirmTimeResponse" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(262) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_response()
   }
@@ -2436,7 +2442,7 @@ extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(256) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2479,7 +2485,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(257) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2539,7 +2545,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(258) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2584,7 +2590,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2633,7 +2639,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2682,7 +2688,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2716,7 +2722,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

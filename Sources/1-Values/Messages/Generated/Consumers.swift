@@ -140,8 +140,11 @@ public struct Consumer: WireMessage {
   /// Output only. Whether the consumer is not paused and its oldest pending event is older than
   /// `lagging_after`. Only GetConsumer and ListConsumers set this field.
   public var lagging: Bool = false
+  /// Output only. The principal that last chose the consumer's job or filter, and is therefore a requester
+  /// of the job's runs. It is recorded only while access control is enabled.
+  public var author: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: TimeSpan? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: TimeSpan? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: TimeSpan? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: TimeSpan? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false, author: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -177,6 +180,7 @@ public struct Consumer: WireMessage {
     self.waiting = waiting
     self.lastDeliveryTime = lastDeliveryTime
     self.lagging = lagging
+    self.author = author
   }
 
   public init() {}
@@ -744,7 +748,7 @@ public struct DiscardDeadLettersRequest: WireMessage {
 extension Consumer: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Consumer
   public static var typeName: String { "carillon.v1.Consumer" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consumer()
   }
@@ -811,6 +815,7 @@ extension Consumer: @unsafe ProtobufCBacked {
     if unsafe c.pointee.waiting.len > 0 { self.waiting = try unsafe Reading.text(c.pointee.waiting, "waiting") }
     if unsafe c.pointee.last_delivery_time != nil { self.lastDeliveryTime = try unsafe Reading.instant(c.pointee.last_delivery_time, "last_delivery_time") }
     self.lagging = unsafe c.pointee.lagging != 0
+    if unsafe c.pointee.author.len > 0 { self.author = try unsafe Reading.text(c.pointee.author, "author") }
   }
 
   @inline(never)
@@ -898,6 +903,9 @@ extension Consumer: @unsafe ProtobufCBacked {
       unsafe c.pointee.last_delivery_time = Writing.instant(lastDeliveryTime)
     }
     unsafe c.pointee.lagging = lagging ? 1 : 0
+    if !author.isEmpty {
+      unsafe c.pointee.author = Writing.bytes(author)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -943,6 +951,7 @@ extension Consumer: @unsafe ProtobufCBacked {
     writer.field("waiting", waiting)
     writer.field("lastDeliveryTime", lastDeliveryTime)
     writer.field("lagging", lagging)
+    writer.field("author", author)
     writer.endObject()
   }
 }
@@ -950,7 +959,7 @@ extension Consumer: @unsafe ProtobufCBacked {
 extension CreateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateConsumerRequest
   public static var typeName: String { "carillon.v1.CreateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(290) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_consumer_request()
   }
@@ -994,7 +1003,7 @@ extension CreateConsumerRequest: @unsafe ProtobufCBacked {
 extension GetConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetConsumerRequest
   public static var typeName: String { "carillon.v1.GetConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_consumer_request()
   }
@@ -1033,7 +1042,7 @@ extension GetConsumerRequest: @unsafe ProtobufCBacked {
 extension ListConsumersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersRequest
   public static var typeName: String { "carillon.v1.ListConsumersRequest" }
-  public static var rules: MessageRules { MessageRules(292) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_request()
   }
@@ -1085,7 +1094,7 @@ extension ListConsumersRequest: @unsafe ProtobufCBacked {
 extension ListConsumersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersResponse
   public static var typeName: String { "carillon.v1.ListConsumersResponse" }
-  public static var rules: MessageRules { MessageRules(293) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_response()
   }
@@ -1132,7 +1141,7 @@ extension ListConsumersResponse: @unsafe ProtobufCBacked {
 extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateConsumerRequest
   public static var typeName: String { "carillon.v1.UpdateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(294) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_consumer_request()
   }
@@ -1184,7 +1193,7 @@ extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
 extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteConsumerRequest
   public static var typeName: String { "carillon.v1.DeleteConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_consumer_request()
   }
@@ -1229,7 +1238,7 @@ extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
 extension PauseConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseConsumerRequest
   public static var typeName: String { "carillon.v1.PauseConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_consumer_request()
   }
@@ -1278,7 +1287,7 @@ extension PauseConsumerRequest: @unsafe ProtobufCBacked {
 extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeConsumerRequest
   public static var typeName: String { "carillon.v1.ResumeConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_consumer_request()
   }
@@ -1317,7 +1326,7 @@ extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
 extension SeekConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SeekConsumerRequest
   public static var typeName: String { "carillon.v1.SeekConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__seek_consumer_request()
   }
@@ -1382,7 +1391,7 @@ extension SeekConsumerRequest: @unsafe ProtobufCBacked {
 extension Delivery: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Delivery
   public static var typeName: String { "carillon.v1.Delivery" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery()
   }
@@ -1439,7 +1448,7 @@ extension Delivery: @unsafe ProtobufCBacked {
 extension FetchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchRequest
   public static var typeName: String { "carillon.v1.FetchRequest" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_request()
   }
@@ -1486,7 +1495,7 @@ extension FetchRequest: @unsafe ProtobufCBacked {
 extension FetchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchResponse
   public static var typeName: String { "carillon.v1.FetchResponse" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(308) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_response()
   }
@@ -1535,7 +1544,7 @@ extension FetchResponse: @unsafe ProtobufCBacked {
 extension DeliveryMark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeliveryMark
   public static var typeName: String { "carillon.v1.DeliveryMark" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(309) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery_mark()
   }
@@ -1575,7 +1584,7 @@ extension DeliveryMark: @unsafe ProtobufCBacked {
 extension ConsumeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest
   public static var typeName: String { "carillon.v1.ConsumeRequest" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(310) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request()
   }
@@ -1649,7 +1658,7 @@ extension ConsumeRequest: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Open
   public static var typeName: String { "carillon.v1.ConsumeRequest.Open" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(311) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__open()
   }
@@ -1688,7 +1697,7 @@ extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Credit
   public static var typeName: String { "carillon.v1.ConsumeRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(312) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__credit()
   }
@@ -1725,7 +1734,7 @@ extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Marks
   public static var typeName: String { "carillon.v1.ConsumeRequest.Marks" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__marks()
   }
@@ -1767,7 +1776,7 @@ extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Rejection
   public static var typeName: String { "carillon.v1.ConsumeRequest.Rejection" }
-  public static var rules: MessageRules { MessageRules(307) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__rejection()
   }
@@ -1822,7 +1831,7 @@ extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
 extension ConsumeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse
   public static var typeName: String { "carillon.v1.ConsumeResponse" }
-  public static var rules: MessageRules { MessageRules(308) }
+  public static var rules: MessageRules { MessageRules(315) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response()
   }
@@ -1893,7 +1902,7 @@ extension ConsumeResponse: @unsafe ProtobufCBacked {
 extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse__Result
   public static var typeName: String { "carillon.v1.ConsumeResponse.Result" }
-  public static var rules: MessageRules { MessageRules(309) }
+  public static var rules: MessageRules { MessageRules(316) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response__result()
   }
@@ -1945,7 +1954,7 @@ extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
 extension AcknowledgeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeRequest
   public static var typeName: String { "carillon.v1.AcknowledgeRequest" }
-  public static var rules: MessageRules { MessageRules(310) }
+  public static var rules: MessageRules { MessageRules(317) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_request()
   }
@@ -1995,7 +2004,7 @@ extension AcknowledgeRequest: @unsafe ProtobufCBacked {
 extension AcknowledgeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeResponse
   public static var typeName: String { "carillon.v1.AcknowledgeResponse" }
-  public static var rules: MessageRules { MessageRules(311) }
+  public static var rules: MessageRules { MessageRules(318) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_response()
   }
@@ -2040,7 +2049,7 @@ extension AcknowledgeResponse: @unsafe ProtobufCBacked {
 extension RejectRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectRequest
   public static var typeName: String { "carillon.v1.RejectRequest" }
-  public static var rules: MessageRules { MessageRules(312) }
+  public static var rules: MessageRules { MessageRules(319) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_request()
   }
@@ -2100,7 +2109,7 @@ extension RejectRequest: @unsafe ProtobufCBacked {
 extension RejectResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectResponse
   public static var typeName: String { "carillon.v1.RejectResponse" }
-  public static var rules: MessageRules { MessageRules(313) }
+  public static var rules: MessageRules { MessageRules(320) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_response()
   }
@@ -2142,7 +2151,7 @@ extension RejectResponse: @unsafe ProtobufCBacked {
 extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseDeliveriesRequest
   public static var typeName: String { "carillon.v1.ReleaseDeliveriesRequest" }
-  public static var rules: MessageRules { MessageRules(314) }
+  public static var rules: MessageRules { MessageRules(321) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_deliveries_request()
   }
@@ -2189,7 +2198,7 @@ extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
 extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseDeliveriesResponse
   public static var typeName: String { "carillon.v1.ReleaseDeliveriesResponse" }
-  public static var rules: MessageRules { MessageRules(315) }
+  public static var rules: MessageRules { MessageRules(322) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_deliveries_response()
   }
@@ -2231,7 +2240,7 @@ extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
 extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendDeliveriesRequest
   public static var typeName: String { "carillon.v1.ExtendDeliveriesRequest" }
-  public static var rules: MessageRules { MessageRules(316) }
+  public static var rules: MessageRules { MessageRules(323) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_deliveries_request()
   }
@@ -2283,7 +2292,7 @@ extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
 extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendDeliveriesResponse
   public static var typeName: String { "carillon.v1.ExtendDeliveriesResponse" }
-  public static var rules: MessageRules { MessageRules(317) }
+  public static var rules: MessageRules { MessageRules(324) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_deliveries_response()
   }
@@ -2330,7 +2339,7 @@ extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
 extension DeadLetter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
-  public static var rules: MessageRules { MessageRules(318) }
+  public static var rules: MessageRules { MessageRules(325) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__dead_letter()
   }
@@ -2384,7 +2393,7 @@ extension DeadLetter: @unsafe ProtobufCBacked {
 extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(319) }
+  public static var rules: MessageRules { MessageRules(326) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_request()
   }
@@ -2441,7 +2450,7 @@ extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
 extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
-  public static var rules: MessageRules { MessageRules(320) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_response()
   }
@@ -2488,7 +2497,7 @@ extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
 extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(321) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_dead_letters_request()
   }
@@ -2537,7 +2546,7 @@ extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
 extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(322) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_dead_letters_request()
   }

@@ -213,7 +213,7 @@ public struct ForgetHostResponse: WireMessage {
 extension Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host
   public static var typeName: String { "carillon.v1.Host" }
-  public static var rules: MessageRules { MessageRules(323) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host()
   }
@@ -317,7 +317,7 @@ extension Host: @unsafe ProtobufCBacked {
 extension ListHostsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsRequest
   public static var typeName: String { "carillon.v1.ListHostsRequest" }
-  public static var rules: MessageRules { MessageRules(324) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_request()
   }
@@ -364,7 +364,7 @@ extension ListHostsRequest: @unsafe ProtobufCBacked {
 extension ListHostsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsResponse
   public static var typeName: String { "carillon.v1.ListHostsResponse" }
-  public static var rules: MessageRules { MessageRules(325) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_response()
   }
@@ -426,7 +426,7 @@ extension ListHostsResponse: @unsafe ProtobufCBacked {
 extension GetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetHostRequest
   public static var typeName: String { "carillon.v1.GetHostRequest" }
-  public static var rules: MessageRules { MessageRules(326) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_host_request()
   }
@@ -465,7 +465,7 @@ extension GetHostRequest: @unsafe ProtobufCBacked {
 extension ForgetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostRequest
   public static var typeName: String { "carillon.v1.ForgetHostRequest" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_request()
   }
@@ -504,7 +504,7 @@ extension ForgetHostRequest: @unsafe ProtobufCBacked {
 extension ForgetHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostResponse
   public static var typeName: String { "carillon.v1.ForgetHostResponse" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_response()
   }

@@ -451,7 +451,7 @@ public struct JobRevision: WireMessage {
     case enabled
     /// The job was disabled.
     case disabled
-    /// The job's default schedule was changed.
+    /// One of the job's schedules was created, changed or deleted.
     case scheduleChanged
     /// An earlier version was restored.
     case rolledBack
@@ -517,8 +517,18 @@ public struct JobRevision: WireMessage {
   public var changes: [FieldChange] = []
   /// The job's definition at this version. Only GetJobVersion sets this field.
   public var job: Job?
+  /// Whether the version includes all of the job's schedules. It does not if release 0.4.0 stored it, or if
+  /// the job had more than 100 schedules or 256 KiB of them.
+  public var schedulesRecorded: Bool = false
+  /// The job's schedules at this version. Only GetJobVersion sets this field.
+  public var schedules: [Schedule] = []
+  /// What a rollback to this version would change now. Only GetJobVersion sets this field, and only if
+  /// `schedules_recorded` is true.
+  public var rollbackChanges: [FieldChange] = []
+  /// The `commit` of the ApplyJobs call that made this version.
+  public var commit: String = ""
 
-  public init(version: UInt64 = 0, createTime: Instant? = nil, author: String = "", cause: JobRevision.Cause = .unspecified, restoredVersion: UInt64 = 0, changes: [FieldChange] = [], job: Job? = nil) {
+  public init(version: UInt64 = 0, createTime: Instant? = nil, author: String = "", cause: JobRevision.Cause = .unspecified, restoredVersion: UInt64 = 0, changes: [FieldChange] = [], job: Job? = nil, schedulesRecorded: Bool = false, schedules: [Schedule] = [], rollbackChanges: [FieldChange] = [], commit: String = "") {
     self.version = version
     self.createTime = createTime
     self.author = author
@@ -526,6 +536,10 @@ public struct JobRevision: WireMessage {
     self.restoredVersion = restoredVersion
     self.changes = changes
     self.job = job
+    self.schedulesRecorded = schedulesRecorded
+    self.schedules = schedules
+    self.rollbackChanges = rollbackChanges
+    self.commit = commit
   }
 
   public init() {}
@@ -1090,13 +1104,33 @@ public struct ApplyJobsRequest: WireMessage {
   /// call. Their stored payloads do not have to match a new `payload_schema`. This call does not change
   /// them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
   public var outdatedSchedules: [String] = []
+  /// If true, each job is applied together with all its schedules, as `clusterctl job apply` does. The
+  /// job's schedules that are not in `schedules` are deleted, and `Job.schedule` must be empty. What such a
+  /// request has disabled is enabled again if `enabled` is absent. A job that a manifest defines gets no
+  /// owner, and live executions do not prevent pruning. Only deleted jobs have `before` in the response.
+  public var withSchedules: Bool = false
+  /// The schedules of `jobs`, at most 5,000. Each names its job. This requires `with_schedules`.
+  public var schedules: [Schedule] = []
+  /// If this is not empty, `prune` deletes only jobs with these names, such as those that a dry run showed.
+  public var pruneOnly: [String] = []
+  /// The commit that the jobs come from, which the new versions record. At most 128 letters, digits and
+  /// punctuation marks of ASCII.
+  public var commit: String = ""
+  /// If true, `validate_only` does not check whether the caller may make the changes. This is implied for a
+  /// viewer of the whole cluster that may not apply any jobs.
+  public var compareOnly: Bool = false
 
-  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = []) {
+  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = [], withSchedules: Bool = false, schedules: [Schedule] = [], pruneOnly: [String] = [], commit: String = "", compareOnly: Bool = false) {
     self.jobs = jobs
     self.prune = prune
     self.owner = owner
     self.validateOnly = validateOnly
     self.outdatedSchedules = outdatedSchedules
+    self.withSchedules = withSchedules
+    self.schedules = schedules
+    self.pruneOnly = pruneOnly
+    self.commit = commit
+    self.compareOnly = compareOnly
   }
 
   public init() {}
@@ -1155,7 +1189,8 @@ public struct ApplyJobsResponse: WireMessage {
     public var job: String = ""
     /// What happened to the job.
     public var change: ApplyJobsResponse.Item.Change = .unspecified
-    /// The paths of the fields that changed.
+    /// The paths of the fields that changed. With `with_schedules`, they include `schedules.NAME` for a
+    /// schedule that was created or deleted, and `schedules.NAME.FIELD` for one that was updated.
     public var changedFields: [String] = []
     /// The job before the change.
     public var before: Job?
@@ -1187,7 +1222,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -1640,7 +1675,7 @@ extension Job: @unsafe ProtobufCBacked {
 extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -1797,7 +1832,7 @@ extension FlowStep: @unsafe ProtobufCBacked {
 extension JobRevision: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobRevision
   public static var typeName: String { "carillon.v1.JobRevision" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_revision()
   }
@@ -1826,6 +1861,14 @@ extension JobRevision: @unsafe ProtobufCBacked {
     if unsafe c.pointee.job != nil {
       self.job = try unsafe Reading.message(c.pointee.job, "job")
     }
+    self.schedulesRecorded = unsafe c.pointee.schedules_recorded != 0
+    if unsafe c.pointee.n_schedules > 0 {
+      self.schedules = try unsafe Reading.messages(c.pointee.n_schedules, c.pointee.schedules, "schedules")
+    }
+    if unsafe c.pointee.n_rollback_changes > 0 {
+      self.rollbackChanges = try unsafe Reading.messages(c.pointee.n_rollback_changes, c.pointee.rollback_changes, "rollback_changes")
+    }
+    if unsafe c.pointee.commit.len > 0 { self.commit = try unsafe Reading.text(c.pointee.commit, "commit") }
   }
 
   @inline(never)
@@ -1847,6 +1890,18 @@ extension JobRevision: @unsafe ProtobufCBacked {
     if let job {
       unsafe c.pointee.job = Writing.message(job)
     }
+    unsafe c.pointee.schedules_recorded = schedulesRecorded ? 1 : 0
+    if !schedules.isEmpty {
+      unsafe c.pointee.n_schedules = schedules.count
+      unsafe c.pointee.schedules = Writing.messages(schedules)
+    }
+    if !rollbackChanges.isEmpty {
+      unsafe c.pointee.n_rollback_changes = rollbackChanges.count
+      unsafe c.pointee.rollback_changes = Writing.messages(rollbackChanges)
+    }
+    if !commit.isEmpty {
+      unsafe c.pointee.commit = Writing.bytes(commit)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1858,6 +1913,10 @@ extension JobRevision: @unsafe ProtobufCBacked {
     writer.field("restoredVersion", restoredVersion)
     writer.field("changes", changes)
     writer.field("job", job)
+    writer.field("schedulesRecorded", schedulesRecorded)
+    writer.field("schedules", schedules)
+    writer.field("rollbackChanges", rollbackChanges)
+    writer.field("commit", commit)
     writer.endObject()
   }
 }
@@ -1865,7 +1924,7 @@ extension JobRevision: @unsafe ProtobufCBacked {
 extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsRequest
   public static var typeName: String { "carillon.v1.ListJobVersionsRequest" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_request()
   }
@@ -1912,7 +1971,7 @@ extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
 extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsResponse
   public static var typeName: String { "carillon.v1.ListJobVersionsResponse" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_response()
   }
@@ -1959,7 +2018,7 @@ extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
 extension GetJobVersionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobVersionRequest
   public static var typeName: String { "carillon.v1.GetJobVersionRequest" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_version_request()
   }
@@ -2001,7 +2060,7 @@ extension GetJobVersionRequest: @unsafe ProtobufCBacked {
 extension RollbackJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackJobRequest
   public static var typeName: String { "carillon.v1.RollbackJobRequest" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_job_request()
   }
@@ -2049,7 +2108,7 @@ extension RollbackJobRequest: @unsafe ProtobufCBacked {
 extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -2093,7 +2152,7 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
 extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -2137,7 +2196,7 @@ extension EndedExecution: @unsafe ProtobufCBacked {
 extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -2181,7 +2240,7 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
 extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -2220,7 +2279,7 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
 extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -2285,7 +2344,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
 extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -2347,7 +2406,7 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
 extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -2412,7 +2471,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -2472,7 +2531,7 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
 extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -2622,7 +2681,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
 extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -2674,7 +2733,7 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -2718,7 +2777,7 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -2767,7 +2826,7 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -2830,7 +2889,7 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -2882,7 +2941,7 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(357) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -2930,7 +2989,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(358) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -2972,7 +3031,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(359) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -3022,7 +3081,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(360) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -3114,7 +3173,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(354) }
+  public static var rules: MessageRules { MessageRules(361) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -3141,6 +3200,15 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_outdated_schedules > 0 {
       self.outdatedSchedules = try unsafe Reading.texts(c.pointee.n_outdated_schedules, c.pointee.outdated_schedules, "outdated_schedules")
     }
+    self.withSchedules = unsafe c.pointee.with_schedules != 0
+    if unsafe c.pointee.n_schedules > 0 {
+      self.schedules = try unsafe Reading.messages(c.pointee.n_schedules, c.pointee.schedules, "schedules")
+    }
+    if unsafe c.pointee.n_prune_only > 0 {
+      self.pruneOnly = try unsafe Reading.texts(c.pointee.n_prune_only, c.pointee.prune_only, "prune_only")
+    }
+    if unsafe c.pointee.commit.len > 0 { self.commit = try unsafe Reading.text(c.pointee.commit, "commit") }
+    self.compareOnly = unsafe c.pointee.compare_only != 0
   }
 
   @inline(never)
@@ -3159,6 +3227,19 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_outdated_schedules = outdatedSchedules.count
       unsafe c.pointee.outdated_schedules = Writing.all(outdatedSchedules)
     }
+    unsafe c.pointee.with_schedules = withSchedules ? 1 : 0
+    if !schedules.isEmpty {
+      unsafe c.pointee.n_schedules = schedules.count
+      unsafe c.pointee.schedules = Writing.messages(schedules)
+    }
+    if !pruneOnly.isEmpty {
+      unsafe c.pointee.n_prune_only = pruneOnly.count
+      unsafe c.pointee.prune_only = Writing.all(pruneOnly)
+    }
+    if !commit.isEmpty {
+      unsafe c.pointee.commit = Writing.bytes(commit)
+    }
+    unsafe c.pointee.compare_only = compareOnly ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3168,6 +3249,11 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     writer.field("owner", owner)
     writer.field("validateOnly", validateOnly)
     writer.field("outdatedSchedules", outdatedSchedules)
+    writer.field("withSchedules", withSchedules)
+    writer.field("schedules", schedules)
+    writer.field("pruneOnly", pruneOnly)
+    writer.field("commit", commit)
+    writer.field("compareOnly", compareOnly)
     writer.endObject()
   }
 }
@@ -3175,7 +3261,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(362) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -3217,7 +3303,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(363) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

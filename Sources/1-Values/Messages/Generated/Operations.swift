@@ -299,7 +299,7 @@ public struct WaitOperationRequest: WireMessage {
 extension Operation: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Operation
   public static var typeName: String { "carillon.v1.Operation" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__operation()
   }
@@ -454,7 +454,7 @@ extension Operation: @unsafe ProtobufCBacked {
 extension GetOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetOperationRequest
   public static var typeName: String { "carillon.v1.GetOperationRequest" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_operation_request()
   }
@@ -493,7 +493,7 @@ extension GetOperationRequest: @unsafe ProtobufCBacked {
 extension ListOperationsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsRequest
   public static var typeName: String { "carillon.v1.ListOperationsRequest" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_request()
   }
@@ -545,7 +545,7 @@ extension ListOperationsRequest: @unsafe ProtobufCBacked {
 extension ListOperationsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsResponse
   public static var typeName: String { "carillon.v1.ListOperationsResponse" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_response()
   }
@@ -607,7 +607,7 @@ extension ListOperationsResponse: @unsafe ProtobufCBacked {
 extension CancelOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelOperationRequest
   public static var typeName: String { "carillon.v1.CancelOperationRequest" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_operation_request()
   }
@@ -646,7 +646,7 @@ extension CancelOperationRequest: @unsafe ProtobufCBacked {
 extension WaitOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WaitOperationRequest
   public static var typeName: String { "carillon.v1.WaitOperationRequest" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__wait_operation_request()
   }

@@ -29,6 +29,10 @@ public struct Access: WireMessage {
     case runner
     /// May take backups, which contain the cluster's whole state.
     case backup
+    /// May do what viewers may do, and call ApplyJobs to apply and prune the jobs of the binding's `owner`.
+    case syncer
+    /// May do what viewers may do, and approve or reject the executions that an operator may approve.
+    case approver
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -43,6 +47,8 @@ public struct Access: WireMessage {
       case 6: self = .anyone
       case 7: self = .runner
       case 8: self = .backup
+      case 9: self = .syncer
+      case 10: self = .approver
       default: self = .unrecognized(rawValue)
       }
     }
@@ -58,6 +64,8 @@ public struct Access: WireMessage {
       case .anyone: 6
       case .runner: 7
       case .backup: 8
+      case .syncer: 9
+      case .approver: 10
       case .unrecognized(let value): value
       }
     }
@@ -73,11 +81,13 @@ public struct Access: WireMessage {
       case .anyone: "ANYONE"
       case .runner: "RUNNER"
       case .backup: "BACKUP"
+      case .syncer: "SYNCER"
+      case .approver: "APPROVER"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .viewer, .`operator`, .publisher, .worker, .admin, .anyone, .runner, .backup]
+    public static let allCases: [Self] = [.unspecified, .viewer, .`operator`, .publisher, .worker, .admin, .anyone, .runner, .backup, .syncer, .approver]
   }
 
 

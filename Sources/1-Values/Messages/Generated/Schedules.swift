@@ -223,8 +223,11 @@ public struct Schedule: WireMessage {
   public var liveExecutions: UInt32 = 0
   /// Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
   public var nextRunSkipped: Bool = false
+  /// Output only. The principals that last chose the schedule's times and its payload. They are the
+  /// requesters of its runs. Authors are recorded only while access control is enabled.
+  public var authors: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false, authors: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -271,6 +274,7 @@ public struct Schedule: WireMessage {
     self.warnings = warnings
     self.liveExecutions = liveExecutions
     self.nextRunSkipped = nextRunSkipped
+    self.authors = authors
     self.pauseBox = pause.map { Box($0) }
   }
 
@@ -1080,7 +1084,7 @@ public struct DeleteCalendarRequest: WireMessage {
 extension Schedule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Schedule
   public static var typeName: String { "carillon.v1.Schedule" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__schedule()
   }
@@ -1167,6 +1171,9 @@ extension Schedule: @unsafe ProtobufCBacked {
     }
     self.liveExecutions = unsafe c.pointee.live_executions
     self.nextRunSkipped = unsafe c.pointee.next_run_skipped != 0
+    if unsafe c.pointee.n_authors > 0 {
+      self.authors = try unsafe Reading.texts(c.pointee.n_authors, c.pointee.authors, "authors")
+    }
   }
 
   @inline(never)
@@ -1298,6 +1305,10 @@ extension Schedule: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.live_executions = liveExecutions
     unsafe c.pointee.next_run_skipped = nextRunSkipped ? 1 : 0
+    if !authors.isEmpty {
+      unsafe c.pointee.n_authors = authors.count
+      unsafe c.pointee.authors = Writing.all(authors)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1357,6 +1368,7 @@ extension Schedule: @unsafe ProtobufCBacked {
     writer.field("warnings", warnings)
     writer.field("liveExecutions", liveExecutions)
     writer.field("nextRunSkipped", nextRunSkipped)
+    writer.field("authors", authors)
     writer.endObject()
   }
 }
@@ -1364,7 +1376,7 @@ extension Schedule: @unsafe ProtobufCBacked {
 extension Interval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Interval
   public static var typeName: String { "carillon.v1.Interval" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__interval()
   }
@@ -1409,7 +1421,7 @@ extension Interval: @unsafe ProtobufCBacked {
 extension Pause: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pause
   public static var typeName: String { "carillon.v1.Pause" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(131) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause()
   }
@@ -1466,7 +1478,7 @@ extension Pause: @unsafe ProtobufCBacked {
 extension CreateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateScheduleRequest
   public static var typeName: String { "carillon.v1.CreateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(132) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_schedule_request()
   }
@@ -1510,7 +1522,7 @@ extension CreateScheduleRequest: @unsafe ProtobufCBacked {
 extension GetScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetScheduleRequest
   public static var typeName: String { "carillon.v1.GetScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(133) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_schedule_request()
   }
@@ -1549,7 +1561,7 @@ extension GetScheduleRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesRequest
   public static var typeName: String { "carillon.v1.ListSchedulesRequest" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(134) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_request()
   }
@@ -1606,7 +1618,7 @@ extension ListSchedulesRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesResponse
   public static var typeName: String { "carillon.v1.ListSchedulesResponse" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(135) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_response()
   }
@@ -1668,7 +1680,7 @@ extension ListSchedulesResponse: @unsafe ProtobufCBacked {
 extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateScheduleRequest
   public static var typeName: String { "carillon.v1.UpdateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(129) }
+  public static var rules: MessageRules { MessageRules(136) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_schedule_request()
   }
@@ -1720,7 +1732,7 @@ extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
 extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteScheduleRequest
   public static var typeName: String { "carillon.v1.DeleteScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(130) }
+  public static var rules: MessageRules { MessageRules(137) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_schedule_request()
   }
@@ -1765,7 +1777,7 @@ extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
 extension PauseScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseScheduleRequest
   public static var typeName: String { "carillon.v1.PauseScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(131) }
+  public static var rules: MessageRules { MessageRules(138) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_schedule_request()
   }
@@ -1817,7 +1829,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
 extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeScheduleRequest
   public static var typeName: String { "carillon.v1.ResumeScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(132) }
+  public static var rules: MessageRules { MessageRules(139) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_schedule_request()
   }
@@ -1856,7 +1868,7 @@ extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleRequest
   public static var typeName: String { "carillon.v1.TriggerScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(133) }
+  public static var rules: MessageRules { MessageRules(140) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_request()
   }
@@ -1908,7 +1920,7 @@ extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleResponse
   public static var typeName: String { "carillon.v1.TriggerScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(134) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_response()
   }
@@ -1955,7 +1967,7 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
 extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SkipDueTimesRequest
   public static var typeName: String { "carillon.v1.SkipDueTimesRequest" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip_due_times_request()
   }
@@ -2008,7 +2020,7 @@ extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
 extension ForecastRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastRequest
   public static var typeName: String { "carillon.v1.ForecastRequest" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_request()
   }
@@ -2062,7 +2074,7 @@ extension ForecastRequest: @unsafe ProtobufCBacked {
 extension ForecastResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse
   public static var typeName: String { "carillon.v1.ForecastResponse" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response()
   }
@@ -2109,7 +2121,7 @@ extension ForecastResponse: @unsafe ProtobufCBacked {
 extension ForecastResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse__Item
   public static var typeName: String { "carillon.v1.ForecastResponse.Item" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response__item()
   }
@@ -2179,7 +2191,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
 extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BackfillScheduleRequest
   public static var typeName: String { "carillon.v1.BackfillScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__backfill_schedule_request()
   }
@@ -2243,7 +2255,7 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleRequest
   public static var typeName: String { "carillon.v1.PreviewScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_request()
   }
@@ -2297,7 +2309,7 @@ extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response()
   }
@@ -2355,7 +2367,7 @@ extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse__Item
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse.Item" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response__item()
   }
@@ -2409,7 +2421,7 @@ extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
 extension Skip: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Skip
   public static var typeName: String { "carillon.v1.Skip" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip()
   }
@@ -2481,7 +2493,7 @@ extension Skip: @unsafe ProtobufCBacked {
 extension ListSkipsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsRequest
   public static var typeName: String { "carillon.v1.ListSkipsRequest" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_request()
   }
@@ -2538,7 +2550,7 @@ extension ListSkipsRequest: @unsafe ProtobufCBacked {
 extension ListSkipsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsResponse
   public static var typeName: String { "carillon.v1.ListSkipsResponse" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_response()
   }
@@ -2585,7 +2597,7 @@ extension ListSkipsResponse: @unsafe ProtobufCBacked {
 extension Calendar: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__calendar()
   }
@@ -2693,7 +2705,7 @@ extension Calendar: @unsafe ProtobufCBacked {
 extension CreateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_calendar_request()
   }
@@ -2737,7 +2749,7 @@ extension CreateCalendarRequest: @unsafe ProtobufCBacked {
 extension GetCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_calendar_request()
   }
@@ -2776,7 +2788,7 @@ extension GetCalendarRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_request()
   }
@@ -2828,7 +2840,7 @@ extension ListCalendarsRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_response()
   }
@@ -2875,7 +2887,7 @@ extension ListCalendarsResponse: @unsafe ProtobufCBacked {
 extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_calendar_request()
   }
@@ -2927,7 +2939,7 @@ extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
 extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_calendar_request()
   }

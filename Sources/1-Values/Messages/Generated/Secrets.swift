@@ -29,6 +29,10 @@ public struct Secret: WireMessage {
   public var users: [String] = []
   /// Output only. Human-readable warnings about the secret or the request.
   public var warnings: [String] = []
+  /// If true, the secret is kept from operators. Only admins may change its `modules` and their jobs. The
+  /// value goes only to workers whose role is limited to those modules, and only for runs without a
+  /// payload. This requires `modules`.
+  public var adminOnly: Bool = false
   /// Output only. When the secret was created.
   public var createTime: Instant?
   /// Output only. When the secret was last changed.
@@ -40,7 +44,7 @@ public struct Secret: WireMessage {
   /// Output only. When a worker last received the value, accurate to one minute.
   public var resolveTime: Instant?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", value: Bytes = [], modules: [String] = [], noJobs: Bool = false, key: String = "", users: [String] = [], warnings: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", resolveTime: Instant? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", value: Bytes = [], modules: [String] = [], noJobs: Bool = false, key: String = "", users: [String] = [], warnings: [String] = [], adminOnly: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", resolveTime: Instant? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -51,6 +55,7 @@ public struct Secret: WireMessage {
     self.key = key
     self.users = users
     self.warnings = warnings
+    self.adminOnly = adminOnly
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -322,7 +327,7 @@ public struct ResolveSecretsResponse: WireMessage {
 extension Secret: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Secret
   public static var typeName: String { "carillon.v1.Secret" }
-  public static var rules: MessageRules { MessageRules(421) }
+  public static var rules: MessageRules { MessageRules(428) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret()
   }
@@ -356,6 +361,7 @@ extension Secret: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
+    self.adminOnly = unsafe c.pointee.admin_only != 0
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -397,6 +403,7 @@ extension Secret: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
+    unsafe c.pointee.admin_only = adminOnly ? 1 : 0
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -430,6 +437,7 @@ extension Secret: @unsafe ProtobufCBacked {
     writer.field("key", key)
     writer.field("users", users)
     writer.field("warnings", warnings)
+    writer.field("adminOnly", adminOnly)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -442,7 +450,7 @@ extension Secret: @unsafe ProtobufCBacked {
 extension CreateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSecretRequest
   public static var typeName: String { "carillon.v1.CreateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(422) }
+  public static var rules: MessageRules { MessageRules(429) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_secret_request()
   }
@@ -486,7 +494,7 @@ extension CreateSecretRequest: @unsafe ProtobufCBacked {
 extension GetSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretRequest
   public static var typeName: String { "carillon.v1.GetSecretRequest" }
-  public static var rules: MessageRules { MessageRules(423) }
+  public static var rules: MessageRules { MessageRules(430) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_request()
   }
@@ -525,7 +533,7 @@ extension GetSecretRequest: @unsafe ProtobufCBacked {
 extension ListSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(424) }
+  public static var rules: MessageRules { MessageRules(431) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_request()
   }
@@ -577,7 +585,7 @@ extension ListSecretsRequest: @unsafe ProtobufCBacked {
 extension ListSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(425) }
+  public static var rules: MessageRules { MessageRules(432) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_response()
   }
@@ -624,7 +632,7 @@ extension ListSecretsResponse: @unsafe ProtobufCBacked {
 extension UpdateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(426) }
+  public static var rules: MessageRules { MessageRules(433) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_secret_request()
   }
@@ -676,7 +684,7 @@ extension UpdateSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
-  public static var rules: MessageRules { MessageRules(427) }
+  public static var rules: MessageRules { MessageRules(434) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_request()
   }
@@ -721,7 +729,7 @@ extension DeleteSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretResponse
   public static var typeName: String { "carillon.v1.DeleteSecretResponse" }
-  public static var rules: MessageRules { MessageRules(428) }
+  public static var rules: MessageRules { MessageRules(435) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_response()
   }
@@ -763,7 +771,7 @@ extension DeleteSecretResponse: @unsafe ProtobufCBacked {
 extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretKeysRequest
   public static var typeName: String { "carillon.v1.GetSecretKeysRequest" }
-  public static var rules: MessageRules { MessageRules(429) }
+  public static var rules: MessageRules { MessageRules(436) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_keys_request()
   }
@@ -800,7 +808,7 @@ extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
 extension SecretKeys: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys
   public static var typeName: String { "carillon.v1.SecretKeys" }
-  public static var rules: MessageRules { MessageRules(430) }
+  public static var rules: MessageRules { MessageRules(437) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys()
   }
@@ -858,7 +866,7 @@ extension SecretKeys: @unsafe ProtobufCBacked {
 extension SecretKeys.Key: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Key
   public static var typeName: String { "carillon.v1.SecretKeys.Key" }
-  public static var rules: MessageRules { MessageRules(431) }
+  public static var rules: MessageRules { MessageRules(438) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__key()
   }
@@ -903,7 +911,7 @@ extension SecretKeys.Key: @unsafe ProtobufCBacked {
 extension SecretKeys.Holder: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Holder
   public static var typeName: String { "carillon.v1.SecretKeys.Holder" }
-  public static var rules: MessageRules { MessageRules(432) }
+  public static var rules: MessageRules { MessageRules(439) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__holder()
   }
@@ -958,7 +966,7 @@ extension SecretKeys.Holder: @unsafe ProtobufCBacked {
 extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyRequest
   public static var typeName: String { "carillon.v1.RotateSecretKeyRequest" }
-  public static var rules: MessageRules { MessageRules(433) }
+  public static var rules: MessageRules { MessageRules(440) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_request()
   }
@@ -1000,7 +1008,7 @@ extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
 extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyResponse
   public static var typeName: String { "carillon.v1.RotateSecretKeyResponse" }
-  public static var rules: MessageRules { MessageRules(434) }
+  public static var rules: MessageRules { MessageRules(441) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_response()
   }
@@ -1050,7 +1058,7 @@ extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(435) }
+  public static var rules: MessageRules { MessageRules(442) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_request()
   }
@@ -1105,7 +1113,7 @@ extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(436) }
+  public static var rules: MessageRules { MessageRules(443) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response()
   }
@@ -1147,7 +1155,7 @@ extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse.Value: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
-  public static var rules: MessageRules { MessageRules(437) }
+  public static var rules: MessageRules { MessageRules(444) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response__value()
   }

@@ -83,6 +83,8 @@ public struct Warning: WireMessage {
     case ownerChanged
     /// The response omits further warnings.
     case moreWarnings
+    /// A rollback cannot restore all of the job's schedules.
+    case schedulesNotRestored
     /// A node's system clock has jumped, and the node does not follow it yet. The subject is the node.
     case clockJumped
     /// The cluster's time is ahead of a node's clock. The subject is the node.
@@ -137,6 +139,8 @@ public struct Warning: WireMessage {
     case memberImpaired
     /// Disk syncs are slow, but they finish. The subjects are the affected members.
     case slowSyncs
+    /// The job belongs to an owner, whose next apply or sync undoes this change.
+    case undoneBySync
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -162,6 +166,7 @@ public struct Warning: WireMessage {
       case 17: self = .placementChanged
       case 18: self = .ownerChanged
       case 19: self = .moreWarnings
+      case 90: self = .schedulesNotRestored
       case 37: self = .clockJumped
       case 38: self = .clusterTimeAhead
       case 39: self = .workerFailed
@@ -188,6 +193,7 @@ public struct Warning: WireMessage {
       case 60: self = .noProgress
       case 61: self = .memberImpaired
       case 62: self = .slowSyncs
+      case 91: self = .undoneBySync
       default: self = .unrecognized(rawValue)
       }
     }
@@ -214,6 +220,7 @@ public struct Warning: WireMessage {
       case .placementChanged: 17
       case .ownerChanged: 18
       case .moreWarnings: 19
+      case .schedulesNotRestored: 90
       case .clockJumped: 37
       case .clusterTimeAhead: 38
       case .workerFailed: 39
@@ -240,6 +247,7 @@ public struct Warning: WireMessage {
       case .noProgress: 60
       case .memberImpaired: 61
       case .slowSyncs: 62
+      case .undoneBySync: 91
       case .unrecognized(let value): value
       }
     }
@@ -266,6 +274,7 @@ public struct Warning: WireMessage {
       case .placementChanged: "PLACEMENT_CHANGED"
       case .ownerChanged: "OWNER_CHANGED"
       case .moreWarnings: "MORE_WARNINGS"
+      case .schedulesNotRestored: "SCHEDULES_NOT_RESTORED"
       case .clockJumped: "CLOCK_JUMPED"
       case .clusterTimeAhead: "CLUSTER_TIME_AHEAD"
       case .workerFailed: "WORKER_FAILED"
@@ -292,11 +301,12 @@ public struct Warning: WireMessage {
       case .noProgress: "NO_PROGRESS"
       case .memberImpaired: "MEMBER_IMPAIRED"
       case .slowSyncs: "SLOW_SYNCS"
+      case .undoneBySync: "UNDONE_BY_SYNC"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync]
   }
 
   /// The kind of warning.

@@ -37,14 +37,17 @@ extension Comments {
     carillon.v1.AccessService.EnableAccess Turns access control on, and creates an admin with a token in the same atomic change.
     carillon.v1.AccessService.ExchangeToken Creates a short-lived token for the user that an issuer's signed token or authorization code identifies. The call needs no other credentials. It fails with PERMISSION_DENIED if no binding names the user or one of the user's groups.
     carillon.v1.AccessService.GetAccessReport Lists the callers and workers that would be rejected if access control were turned on.
+    carillon.v1.AccessService.GetDisplayNames Returns the names to show for principals, such as the creators of executions.
     carillon.v1.AccessService.GetIssuer Returns an issuer.
     carillon.v1.AccessService.GetSignInOptions Returns the issuers through which a browser can sign in. The call needs no credentials.
     carillon.v1.AccessService.ListAuditEvents Lists audit events.
     carillon.v1.AccessService.ListBindings Lists role bindings.
     carillon.v1.AccessService.ListIssuers Lists issuers.
+    carillon.v1.AccessService.ListPeople Lists the users who have signed in through an issuer, and the principals that are locked out.
     carillon.v1.AccessService.ListTokens Lists tokens. Their secrets are never returned.
     carillon.v1.AccessService.RevokeToken Revokes one token, or all credentials and bindings of a principal.
     carillon.v1.AccessService.RotateToken Replaces a token's secret. The old secret remains valid during an overlap.
+    carillon.v1.AccessService.SetLockOut Locks a principal out, or lets it in again. A lock-out revokes the principal's tokens and sign-ins, and suspends its roles.
     carillon.v1.AccessService.SignIn Creates a short-lived token for the caller's own principal, so that a browser does not have to store the caller's token. The new token expires after twelve hours, and no later than the token that created it.
     carillon.v1.AccessService.SignOut Revokes the caller's token, which must have been created by SignIn or ExchangeToken.
     carillon.v1.AccessService.UpdateIssuer Changes an issuer. A change of `url`, `client_id`, `audience`, `bound_claims` or `groups_claim` ends the issuer's sign-ins.
@@ -77,16 +80,21 @@ extension Comments {
     carillon.v1.AppendLogsRequest.session The ID of the worker's session.
     carillon.v1.AppendLogsResponse.full Whether the log has reached its size limit, so that further chunks are dropped.
     carillon.v1.AppendLogsResponse.next_offset The offset at which the next chunk must begin.
+    carillon.v1.ApplyJobsRequest.commit The commit that the jobs come from, which the new versions record. At most 128 letters, digits and punctuation marks of ASCII.
+    carillon.v1.ApplyJobsRequest.compare_only If true, `validate_only` does not check whether the caller may make the changes. This is implied for a viewer of the whole cluster that may not apply any jobs.
     carillon.v1.ApplyJobsRequest.jobs The jobs to create or update.
     carillon.v1.ApplyJobsRequest.outdated_schedules The schedules, each as `job/name`, that the caller will delete or give a new payload right after this call. Their stored payloads do not have to match a new `payload_schema`. This call does not change them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
     carillon.v1.ApplyJobsRequest.owner The owner of this set of jobs: the name of a module, or any name that you choose.
     carillon.v1.ApplyJobsRequest.prune If true, the jobs that belong to `owner` and are not in `jobs` are deleted. This requires `owner`.
+    carillon.v1.ApplyJobsRequest.prune_only If this is not empty, `prune` deletes only jobs with these names, such as those that a dry run showed.
+    carillon.v1.ApplyJobsRequest.schedules The schedules of `jobs`, at most 5,000. Each names its job. This requires `with_schedules`.
     carillon.v1.ApplyJobsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ApplyJobsRequest.with_schedules If true, each job is applied together with all its schedules, as `clusterctl job apply` does. The job's schedules that are not in `schedules` are deleted, and `Job.schedule` must be empty. What such a request has disabled is enabled again if `enabled` is absent. A job that a manifest defines gets no owner, and live executions do not prevent pruning. Only deleted jobs have `before` in the response.
     carillon.v1.ApplyJobsResponse.Item The result for one job.
     carillon.v1.ApplyJobsResponse.Item.after The job after the change.
     carillon.v1.ApplyJobsResponse.Item.before The job before the change.
     carillon.v1.ApplyJobsResponse.Item.change What happened to the job.
-    carillon.v1.ApplyJobsResponse.Item.changed_fields The paths of the fields that changed.
+    carillon.v1.ApplyJobsResponse.Item.changed_fields The paths of the fields that changed. With `with_schedules`, they include `schedules.NAME` for a schedule that was created or deleted, and `schedules.NAME.FIELD` for one that was updated.
     carillon.v1.ApplyJobsResponse.Item.job The name of the job.
     carillon.v1.ApplyJobsResponse.items The result for each job.
     carillon.v1.ApplyModuleRequest.bundle The hash of a bundle that has been uploaded.
@@ -119,7 +127,7 @@ extension Comments {
     carillon.v1.ApprovalState.expire_time When the execution expires if no decision has been made.
     carillon.v1.ApprovalState.not_self Whether requesters are barred from approving, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.note The note that was given with the decision.
-    carillon.v1.ApprovalState.requesters The principals that requested the execution, that last replaced its payload, or that published or replayed its event.
+    carillon.v1.ApprovalState.requesters The principals that chose the execution's time or values, directly or through a schedule, a consumer, an event or an earlier execution.
     carillon.v1.ApprovalState.revision The number of times that deduplication has replaced the payload.
     carillon.v1.ApprovalState.role The role that may decide, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.time When the decision was made.
@@ -161,9 +169,11 @@ extension Comments {
     carillon.v1.AttemptReport.peak_memory_bytes The peak memory use of the attempt, in bytes.
     carillon.v1.AttemptReport.unenforced The limits that the host could not enforce.
     carillon.v1.AuditEvent A record of a change, or of rejected calls.
+    carillon.v1.AuditEvent.changes The settings that the call changed, or the values of the work that it started or approved. Passwords are masked.
     carillon.v1.AuditEvent.code The gRPC status code of the call.
     carillon.v1.AuditEvent.count The number of equal calls that this audit event covers.
     carillon.v1.AuditEvent.display_name For a user of an issuer, the email address or name that the user had at the time.
+    carillon.v1.AuditEvent.execution The ID of the execution that the call started or acted on, if there is only one.
     carillon.v1.AuditEvent.id The unique ID of the audit event.
     carillon.v1.AuditEvent.method The method that was called.
     carillon.v1.AuditEvent.note The note or reason that the caller gave, or further details.
@@ -172,6 +182,7 @@ extension Comments {
     carillon.v1.AuditEvent.reason The machine-readable reason, if the call failed.
     carillon.v1.AuditEvent.subject The resource that the call was about.
     carillon.v1.AuditEvent.time When the audit event was recorded.
+    carillon.v1.AuditEvent.truncated Whether some values were too large to record, and are shortened or missing in `changes`.
     carillon.v1.AwaitExecutionRequest.execution The ID of the execution.
     carillon.v1.BackfillScheduleRequest.overlap What happens while an execution of the schedule is live. BUFFER_ALL, the default, starts the runs one after the other. ALLOW starts them without waiting, and SKIP skips them.
     carillon.v1.BackfillScheduleRequest.range The past period whose scheduled times are run. Without an end, it lasts until now.
@@ -191,12 +202,18 @@ extension Comments {
     carillon.v1.Binding.modules Limits the role to these modules.
     carillon.v1.Binding.name The name of the binding. The default is `PRINCIPAL-ROLE`.
     carillon.v1.Binding.names Limits the role to jobs and events whose names match one of these patterns, or to matching handlers for a worker. `*` matches any text.
+    carillon.v1.Binding.owner The owner whose set of jobs a syncer may apply. The syncer role requires it, and no other role has it.
     carillon.v1.Binding.principal The principal that receives the role: a name, `group:ISSUER/GROUP` or `user:ISSUER/SUBJECT`. Required.
     carillon.v1.Binding.queues Limits the role to these queues.
     carillon.v1.Binding.quota Limits on the principal's use of the API.
     carillon.v1.Binding.role The role. Required.
     carillon.v1.Binding.update_time Output only. When the binding was last changed.
     carillon.v1.Binding.version Output only. The version of the binding, which increases with each change.
+    carillon.v1.BrowserLogin A request to make a program's token valid, which a user confirms at `CONSOLE_URL/login/ID`. It can be confirmed once, within ten minutes.
+    carillon.v1.BrowserLogin.code The code that the user must type.
+    carillon.v1.BrowserLogin.confirmed Whether the token is now valid.
+    carillon.v1.BrowserLogin.console_url The URL of the console. It is empty if the node knows of no console.
+    carillon.v1.BrowserLogin.id The ID of the login.
     carillon.v1.Bundle The files of a module, as a tar or zip archive that is identified by its hash.
     carillon.v1.Bundle.complete Whether the upload is complete.
     carillon.v1.Bundle.create_time When the bundle was uploaded.
@@ -427,6 +444,7 @@ extension Comments {
     carillon.v1.Consumer.acknowledge_timeout How long a client has to acknowledge a delivery, from 100 milliseconds to 24 hours. The default is 30 seconds.
     carillon.v1.Consumer.acknowledged Output only. The number of events that have been acknowledged.
     carillon.v1.Consumer.acknowledged_offset Output only. No event up to this offset is pending, except for events that were replayed or requeued.
+    carillon.v1.Consumer.author Output only. The principal that last chose the consumer's job or filter, and is therefore a requester of the job's runs. It is recorded only while access control is enabled.
     carillon.v1.Consumer.backoff The delay before a rejected event is delivered again. By default, it starts at 1 second and doubles each time, up to 5 minutes.
     carillon.v1.Consumer.coalesce If true, only the newest of a key's undelivered events is delivered. It requires the mode KEYED.
     carillon.v1.Consumer.coalesced Output only. The number of events that were replaced by a newer event with the same key.
@@ -598,6 +616,8 @@ extension Comments {
     carillon.v1.DiscardNoticesRequest.recipient An email address, or the name of a channel. Required.
     carillon.v1.DiscardNoticesRequest.rejected_only If true, only REJECTED notifications are discarded, and those that are still being retried are kept.
     carillon.v1.DiscardNoticesResponse.discarded The number of notifications that were discarded.
+    carillon.v1.DisplayNames The names to show for principals.
+    carillon.v1.DisplayNames.names One name for each principal, in the order of the request. It is the user's email address if no other person has that address. Otherwise, it contains the principal.
     carillon.v1.DownloadBundleRequest.hash The SHA-256 hash of the bundle.
     carillon.v1.DownloadBundleRequest.offset The offset in bytes at which the download starts.
     carillon.v1.DownloadBundleResponse.crc32c The CRC-32C checksum of `data`.
@@ -1024,6 +1044,7 @@ extension Comments {
     carillon.v1.GetBundleRequest.hash The SHA-256 hash of the bundle.
     carillon.v1.GetCalendarRequest.calendar The name or ID of the calendar.
     carillon.v1.GetConsumerRequest.consumer The name of the consumer.
+    carillon.v1.GetDisplayNamesRequest.principals The principals, at most 1,000.
     carillon.v1.GetEndpointsRequest.include_urls If true, the response includes `urls`.
     carillon.v1.GetEndpointsRequest.known_tag The `tag` of this node's previous response. If the response would be the same, the node first waits up to 10 seconds for a change.
     carillon.v1.GetEventRequest.event The ID of the event, or `#` followed by its offset.
@@ -1052,6 +1073,7 @@ extension Comments {
     carillon.v1.GetScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.GetSecretKeysRequest.local If true, only the node that responds is examined, which works without a leader.
     carillon.v1.GetSecretRequest.secret The name of the secret.
+    carillon.v1.GetSignInOptionsRequest.browser_login If true, the response describes a browser login for the call's bearer token, which the caller has just generated. Repeat the call until the login is confirmed.
     carillon.v1.GetSignInOptionsRequest.issuer The name of an issuer whose `authorization_url` to return. The call then fails if the provider's configuration or keys cannot be read.
     carillon.v1.GetStatusRequest.alerts If true, the response includes `alerts` and `alert_counts`, based on the state of the node that responds.
     carillon.v1.GetStatusRequest.local If true, the node reports only what it knows itself, without contacting the other nodes.
@@ -1281,9 +1303,13 @@ extension Comments {
     carillon.v1.JobRevision.author The principal that made the change. It is empty if the change predates release 0.4.0.
     carillon.v1.JobRevision.cause The operation that created the version.
     carillon.v1.JobRevision.changes The differences from the previous version.
+    carillon.v1.JobRevision.commit The `commit` of the ApplyJobs call that made this version.
     carillon.v1.JobRevision.create_time When the version was created.
     carillon.v1.JobRevision.job The job's definition at this version. Only GetJobVersion sets this field.
     carillon.v1.JobRevision.restored_version The version that was restored, if the cause is ROLLED_BACK.
+    carillon.v1.JobRevision.rollback_changes What a rollback to this version would change now. Only GetJobVersion sets this field, and only if `schedules_recorded` is true.
+    carillon.v1.JobRevision.schedules The job's schedules at this version. Only GetJobVersion sets this field.
+    carillon.v1.JobRevision.schedules_recorded Whether the version includes all of the job's schedules. It does not if release 0.4.0 stored it, or if the job had more than 100 schedules or 256 KiB of them.
     carillon.v1.JobRevision.version The number of the version.
     carillon.v1.JobService Manages job definitions, and runs jobs on demand.
     carillon.v1.JobService.ApplyJobs Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the differences without applying them.
@@ -1297,7 +1323,7 @@ extension Comments {
     carillon.v1.JobService.ListJobDays Returns daily totals of outcomes and durations. They remain available after retention has deleted the executions.
     carillon.v1.JobService.ListJobVersions Lists the retained versions of a job, newest first, with who changed what.
     carillon.v1.JobService.ListJobs Lists jobs.
-    carillon.v1.JobService.RollbackJob Restores the definition of an earlier version, as a new version of the job.
+    carillon.v1.JobService.RollbackJob Restores the definition and the schedules of an earlier version, as a new version of the job.
     carillon.v1.JobService.SummarizeJobs Returns the health and recent runs of jobs, sorted and counted for an overview.
     carillon.v1.JobService.UpdateJob Updates a job. A job cannot be renamed.
     carillon.v1.JobSummary A job's health and recent history.
@@ -1575,6 +1601,12 @@ extension Comments {
     carillon.v1.ListOutcomesResponse.Minute The number of executions that ended in each final state during one minute.
     carillon.v1.ListOutcomesResponse.Minute.start_time The start of the minute.
     carillon.v1.ListOutcomesResponse.minutes The counts, oldest first. Minutes in which no execution ended are omitted.
+    carillon.v1.ListPeopleRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListPeopleRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`, by the last sign-in.
+    carillon.v1.ListPeopleRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListPeopleRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListPeopleResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListPeopleResponse.people The people in this page.
     carillon.v1.ListPoolsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListPoolsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
     carillon.v1.ListPoolsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
@@ -1869,6 +1901,13 @@ extension Comments {
     carillon.v1.PauseScheduleRequest.permanent If true, the pause is meant to last, so the watchdog does not report it as forgotten. It cannot be combined with `until_time`.
     carillon.v1.PauseScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.PauseScheduleRequest.until_time When the schedule resumes automatically, at most 366 days from now. If it is absent, the pause lasts until ResumeSchedule.
+    carillon.v1.Person A user of an issuer, or another principal that is locked out.
+    carillon.v1.Person.bindings The person's bindings, including those of the groups.
+    carillon.v1.Person.display_name The email address or name that the issuer last reported.
+    carillon.v1.Person.groups The person's groups that had a binding at the last sign-in.
+    carillon.v1.Person.locked Whether the person is locked out.
+    carillon.v1.Person.principal The person's principal.
+    carillon.v1.Person.sign_in_time When the person last signed in through the issuer.
     carillon.v1.Placement Selects the workers that may run an execution.
     carillon.v1.Placement.preferred Prefer workers whose labels match this selector. Other eligible workers run the job if these have no capacity.
     carillon.v1.Placement.required Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default: any worker.	Every worker has the label `host`.
@@ -2101,7 +2140,7 @@ extension Comments {
     carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
     carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.	Such attempts end as LOST, INTERRUPTED or MEMORY.
     carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	Set 0 for no retries. If the field is absent, the default applies.
-    carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`.
+    carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`. A user of an issuer may be given by email address, and can no longer sign in with ID tokens that were issued earlier.
     carillon.v1.RevokeTokenRequest.token The ID of the token to revoke.
     carillon.v1.RollbackJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.RollbackJobRequest.job The name or ID of the job.
@@ -2194,6 +2233,7 @@ extension Comments {
     carillon.v1.SaveSnapshotResponse.header The description of the backup, which is sent first.
     carillon.v1.Schedule A rule that creates executions of a job at certain times.
     carillon.v1.Schedule.at_time The time of a single run.
+    carillon.v1.Schedule.authors Output only. The principals that last chose the schedule's times and its payload. They are the requesters of its runs. Authors are recorded only while access control is enabled.
     carillon.v1.Schedule.buffer_limit The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000.
     carillon.v1.Schedule.buffered Output only. The number of runs that the overlap policy has buffered.
     carillon.v1.Schedule.calendars The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped.
@@ -2262,6 +2302,7 @@ extension Comments {
     carillon.v1.ScheduleService.UpdateCalendar Updates a calendar. The change applies immediately to the schedules that use it.
     carillon.v1.ScheduleService.UpdateSchedule Updates a schedule. A schedule cannot be renamed or moved to another job.
     carillon.v1.Secret A named, encrypted value for jobs, hooks or notifications. This message never contains the value in a response.
+    carillon.v1.Secret.admin_only If true, the secret is kept from operators. Only admins may change its `modules` and their jobs. The value goes only to workers whose role is limited to those modules, and only for runs without a payload. This requires `modules`.
     carillon.v1.Secret.create_time Output only. When the secret was created.
     carillon.v1.Secret.creator Output only. The principal that created the secret.
     carillon.v1.Secret.description A description of the secret.
@@ -2311,6 +2352,8 @@ extension Comments {
     carillon.v1.Selection Selects the records for a bulk action, either by a filter or by ID. Only RequeueExecutions accepts both together.
     carillon.v1.Selection.filter A filter expression in the style of AIP-160.
     carillon.v1.Selection.ids The IDs of the records, at most 1,000.
+    carillon.v1.SetLockOutRequest.locked True locks the principal out, and false ends the lock-out.
+    carillon.v1.SetLockOutRequest.principal A principal, or the email address of exactly one person. Required.
     carillon.v1.SetLogLevelRequest.expires_after How long the change lasts, at most 7 days. The default is one hour.
     carillon.v1.SetLogLevelRequest.label The part of the daemon whose level changes: `node`, `worker`, `gateway` or `daemon`. The default is all parts.
     carillon.v1.SetLogLevelRequest.level The log level, such as `debug`, `info` or `error`. Required.
@@ -2372,6 +2415,9 @@ extension Comments {
     carillon.v1.SignInOptions The ways in which a browser can sign in.
     carillon.v1.SignInOptions.authorization_url The URL that begins the code flow at the requested issuer. The client appends `redirect_uri`, `state`, `nonce`, `code_challenge` and `code_challenge_method` to its query.
     carillon.v1.SignInOptions.issuers The names of the issuers that have a client ID.
+    carillon.v1.SignInOptions.login The login that `browser_login` asked for. It is absent until all nodes support browser logins.
+    carillon.v1.SignInRequest.login The `id` of a `BrowserLogin` to confirm. Use this field instead of `secret_hash` and `ticket`.
+    carillon.v1.SignInRequest.login_code The `code` of that login, as the user typed it.
     carillon.v1.SignInRequest.secret_hash The SHA-256 hash of the new token's secret, as in `CreateTokenRequest`.
     carillon.v1.SignInRequest.ticket If true, the call creates a ticket for a sign-in link instead. A ticket is valid for two minutes and for only one SignIn.
     carillon.v1.Silence A period in which no alerts are sent about a job or a host. Exactly one of `job` and `host` must be set. A silence does not affect which jobs run.
@@ -2456,7 +2502,7 @@ extension Comments {
     carillon.v1.Token.name Tokens have no names. Use `id` and `principal`.
     carillon.v1.Token.parent Output only. For a token that SignIn created, the ID of the token with which it expires at the latest. For a user of an issuer, the ID of the issuer.
     carillon.v1.Token.previous_expire_time Output only. When the previous secret expires, after a rotation.
-    carillon.v1.Token.principal The name of the person or program that the token authenticates. Required.
+    carillon.v1.Token.principal The name of the person or program that the token authenticates. Required. To tie the token to a user of an issuer, give `user:ISSUER/SUBJECT`.
     carillon.v1.Token.renew_time Output only. When `expire_time` was last extended.
     carillon.v1.Token.renewable Output only. Whether the cluster extends `expire_time` while a connected worker uses the token. This requires a bearer token without `fixed_expiry`, whose principal has only the worker role. Only ListTokens sets this field.
     carillon.v1.Token.revoked RevokeToken deletes the token, so a revoked token is never returned.

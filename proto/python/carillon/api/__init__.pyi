@@ -30,6 +30,8 @@ class Access(_Message):
     ANYONE: _b.int
     RUNNER: _b.int
     BACKUP: _b.int
+    SYNCER: _b.int
+    APPROVER: _b.int
     def __init__(_self
     ) -> None: ...
 
@@ -70,6 +72,7 @@ class Warning(_Message):
     PLACEMENT_CHANGED: _b.int
     OWNER_CHANGED: _b.int
     MORE_WARNINGS: _b.int
+    SCHEDULES_NOT_RESTORED: _b.int
     CLOCK_JUMPED: _b.int
     CLUSTER_TIME_AHEAD: _b.int
     WORKER_FAILED: _b.int
@@ -96,6 +99,7 @@ class Warning(_Message):
     NO_PROGRESS: _b.int
     MEMBER_IMPAIRED: _b.int
     SLOW_SYNCS: _b.int
+    UNDONE_BY_SYNC: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -576,6 +580,7 @@ class Binding(_Message):
     names: _containers.RepeatedScalarFieldContainer[_b.str]
     queues: _containers.RepeatedScalarFieldContainer[_b.str]
     quota: _api.Binding.Quota
+    owner: _b.str
     create_time: _timestamp.Timestamp
     update_time: _timestamp.Timestamp
     creator: _b.str
@@ -589,6 +594,7 @@ class Binding(_Message):
         names: _t.Iterable[_b.str] | None = ...,
         queues: _t.Iterable[_b.str] | None = ...,
         quota: _api.Binding.Quota | _b.dict[_b.str, _t.Any] | None = ...,
+        owner: _b.str | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
@@ -626,9 +632,13 @@ class DeleteBindingRequest(_Message):
 class SignInRequest(_Message):
     secret_hash: _b.bytes
     ticket: _b.bool
+    login: _b.str
+    login_code: _b.str
     def __init__(_self, *,
         secret_hash: _b.bytes | None = ...,
         ticket: _b.bool | None = ...,
+        login: _b.str | None = ...,
+        login_code: _b.str | None = ...,
     ) -> None: ...
 class SignOutRequest(_Message):
     def __init__(_self
@@ -724,15 +734,80 @@ class DeleteIssuerRequest(_Message):
     ) -> None: ...
 class GetSignInOptionsRequest(_Message):
     issuer: _b.str
+    browser_login: _b.bool
     def __init__(_self, *,
         issuer: _b.str | None = ...,
+        browser_login: _b.bool | None = ...,
     ) -> None: ...
 class SignInOptions(_Message):
     issuers: _containers.RepeatedScalarFieldContainer[_b.str]
     authorization_url: _b.str
+    login: _api.BrowserLogin
     def __init__(_self, *,
         issuers: _t.Iterable[_b.str] | None = ...,
         authorization_url: _b.str | None = ...,
+        login: _api.BrowserLogin | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class BrowserLogin(_Message):
+    id: _b.str
+    code: _b.str
+    console_url: _b.str
+    confirmed: _b.bool
+    def __init__(_self, *,
+        id: _b.str | None = ...,
+        code: _b.str | None = ...,
+        console_url: _b.str | None = ...,
+        confirmed: _b.bool | None = ...,
+    ) -> None: ...
+class Person(_Message):
+    principal: _b.str
+    display_name: _b.str
+    groups: _containers.RepeatedScalarFieldContainer[_b.str]
+    bindings: _containers.RepeatedCompositeFieldContainer[_api.Binding]
+    sign_in_time: _timestamp.Timestamp
+    locked: _b.bool
+    def __init__(_self, *,
+        principal: _b.str | None = ...,
+        display_name: _b.str | None = ...,
+        groups: _t.Iterable[_b.str] | None = ...,
+        bindings: _t.Iterable[_api.Binding | _b.dict[_b.str, _t.Any]] | None = ...,
+        sign_in_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        locked: _b.bool | None = ...,
+    ) -> None: ...
+class SetLockOutRequest(_Message):
+    principal: _b.str
+    locked: _b.bool
+    def __init__(_self, *,
+        principal: _b.str | None = ...,
+        locked: _b.bool | None = ...,
+    ) -> None: ...
+class ListPeopleRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    order_by: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        order_by: _b.str | None = ...,
+    ) -> None: ...
+class ListPeopleResponse(_Message):
+    people: _containers.RepeatedCompositeFieldContainer[_api.Person]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        people: _t.Iterable[_api.Person | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class GetDisplayNamesRequest(_Message):
+    principals: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        principals: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class DisplayNames(_Message):
+    names: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        names: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class ExchangeTokenRequest(_Message):
     secret_hash: _b.bytes
@@ -860,6 +935,9 @@ class AuditEvent(_Message):
     note: _b.str
     count: _b.int
     display_name: _b.str
+    changes: _containers.RepeatedCompositeFieldContainer[_api.FieldChange]
+    execution: _b.str
+    truncated: _b.bool
     def __init__(_self, *,
         id: _b.str | None = ...,
         time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -872,6 +950,9 @@ class AuditEvent(_Message):
         note: _b.str | None = ...,
         count: _b.int | None = ...,
         display_name: _b.str | None = ...,
+        changes: _t.Iterable[_api.FieldChange | _b.dict[_b.str, _t.Any]] | None = ...,
+        execution: _b.str | None = ...,
+        truncated: _b.bool | None = ...,
     ) -> None: ...
 class ListAuditEventsRequest(_Message):
     page_size: _b.int
@@ -2006,6 +2087,7 @@ class Schedule(_Message):
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
     live_executions: _b.int
     next_run_skipped: _b.bool
+    authors: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -2053,6 +2135,7 @@ class Schedule(_Message):
         warnings: _t.Iterable[_b.str] | None = ...,
         live_executions: _b.int | None = ...,
         next_run_skipped: _b.bool | None = ...,
+        authors: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class Interval(_Message):
     Unit: _Enum
@@ -3666,6 +3749,7 @@ class Alert(_Message):
     EXPIRING_TOKEN: _b.int
     NO_PROGRESS: _b.int
     IMPAIRED_NODE: _b.int
+    LOCKED_OUT_AUTHOR: _b.int
     kind: _b.int
     subject: _b.str
     message: _b.str
@@ -4340,6 +4424,7 @@ class Consumer(_Message):
     waiting: _b.str
     last_delivery_time: _timestamp.Timestamp
     lagging: _b.bool
+    author: _b.str
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -4377,6 +4462,7 @@ class Consumer(_Message):
         waiting: _b.str | None = ...,
         last_delivery_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         lagging: _b.bool | None = ...,
+        author: _b.str | None = ...,
     ) -> None: ...
 class CreateConsumerRequest(_Message):
     consumer: _api.Consumer
@@ -4948,6 +5034,10 @@ class JobRevision(_Message):
     restored_version: _b.int
     changes: _containers.RepeatedCompositeFieldContainer[_api.FieldChange]
     job: _api.Job
+    schedules_recorded: _b.bool
+    schedules: _containers.RepeatedCompositeFieldContainer[_api.Schedule]
+    rollback_changes: _containers.RepeatedCompositeFieldContainer[_api.FieldChange]
+    commit: _b.str
     def __init__(_self, *,
         version: _b.int | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -4956,6 +5046,10 @@ class JobRevision(_Message):
         restored_version: _b.int | None = ...,
         changes: _t.Iterable[_api.FieldChange | _b.dict[_b.str, _t.Any]] | None = ...,
         job: _api.Job | _b.dict[_b.str, _t.Any] | None = ...,
+        schedules_recorded: _b.bool | None = ...,
+        schedules: _t.Iterable[_api.Schedule | _b.dict[_b.str, _t.Any]] | None = ...,
+        rollback_changes: _t.Iterable[_api.FieldChange | _b.dict[_b.str, _t.Any]] | None = ...,
+        commit: _b.str | None = ...,
     ) -> None: ...
 class ListJobVersionsRequest(_Message):
     job: _b.str
@@ -5238,12 +5332,22 @@ class ApplyJobsRequest(_Message):
     owner: _b.str
     validate_only: _b.bool
     outdated_schedules: _containers.RepeatedScalarFieldContainer[_b.str]
+    with_schedules: _b.bool
+    schedules: _containers.RepeatedCompositeFieldContainer[_api.Schedule]
+    prune_only: _containers.RepeatedScalarFieldContainer[_b.str]
+    commit: _b.str
+    compare_only: _b.bool
     def __init__(_self, *,
         jobs: _t.Iterable[_api.Job | _b.dict[_b.str, _t.Any]] | None = ...,
         prune: _b.bool | None = ...,
         owner: _b.str | None = ...,
         validate_only: _b.bool | None = ...,
         outdated_schedules: _t.Iterable[_b.str] | None = ...,
+        with_schedules: _b.bool | None = ...,
+        schedules: _t.Iterable[_api.Schedule | _b.dict[_b.str, _t.Any]] | None = ...,
+        prune_only: _t.Iterable[_b.str] | None = ...,
+        commit: _b.str | None = ...,
+        compare_only: _b.bool | None = ...,
     ) -> None: ...
 class ApplyJobsResponse(_Message):
     class Item(_Message):
@@ -6126,6 +6230,7 @@ class Secret(_Message):
     key: _b.str
     users: _containers.RepeatedScalarFieldContainer[_b.str]
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    admin_only: _b.bool
     create_time: _timestamp.Timestamp
     update_time: _timestamp.Timestamp
     labels: _t.MutableMapping[_b.str, _b.str]
@@ -6142,6 +6247,7 @@ class Secret(_Message):
         key: _b.str | None = ...,
         users: _t.Iterable[_b.str] | None = ...,
         warnings: _t.Iterable[_b.str] | None = ...,
+        admin_only: _b.bool | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
@@ -6485,6 +6591,9 @@ class AccessService:
     DeleteIssuer: _Method[DeleteIssuerRequest, _empty.Empty]
     GetSignInOptions: _Method[GetSignInOptionsRequest, SignInOptions]
     ExchangeToken: _Method[ExchangeTokenRequest, Token]
+    SetLockOut: _Method[SetLockOutRequest, Person]
+    ListPeople: _Method[ListPeopleRequest, ListPeopleResponse]
+    GetDisplayNames: _Method[GetDisplayNamesRequest, DisplayNames]
 
 class OperationService:
     GetOperation: _Method[GetOperationRequest, Operation]

@@ -175,6 +175,48 @@ void   carillon__v1__sign_in_options__init
   static const Carillon__V1__SignInOptions init_value = CARILLON__V1__SIGN_IN_OPTIONS__INIT;
   *message = init_value;
 }
+void   carillon__v1__browser_login__init
+                     (Carillon__V1__BrowserLogin         *message)
+{
+  static const Carillon__V1__BrowserLogin init_value = CARILLON__V1__BROWSER_LOGIN__INIT;
+  *message = init_value;
+}
+void   carillon__v1__person__init
+                     (Carillon__V1__Person         *message)
+{
+  static const Carillon__V1__Person init_value = CARILLON__V1__PERSON__INIT;
+  *message = init_value;
+}
+void   carillon__v1__set_lock_out_request__init
+                     (Carillon__V1__SetLockOutRequest         *message)
+{
+  static const Carillon__V1__SetLockOutRequest init_value = CARILLON__V1__SET_LOCK_OUT_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_people_request__init
+                     (Carillon__V1__ListPeopleRequest         *message)
+{
+  static const Carillon__V1__ListPeopleRequest init_value = CARILLON__V1__LIST_PEOPLE_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_people_response__init
+                     (Carillon__V1__ListPeopleResponse         *message)
+{
+  static const Carillon__V1__ListPeopleResponse init_value = CARILLON__V1__LIST_PEOPLE_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_display_names_request__init
+                     (Carillon__V1__GetDisplayNamesRequest         *message)
+{
+  static const Carillon__V1__GetDisplayNamesRequest init_value = CARILLON__V1__GET_DISPLAY_NAMES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__display_names__init
+                     (Carillon__V1__DisplayNames         *message)
+{
+  static const Carillon__V1__DisplayNames init_value = CARILLON__V1__DISPLAY_NAMES__INIT;
+  *message = init_value;
+}
 void   carillon__v1__exchange_token_request__init
                      (Carillon__V1__ExchangeTokenRequest         *message)
 {
@@ -1113,7 +1155,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__labels_entry__descriptor
   (ProtobufCMessageInit) carillon__v1__binding__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[13] =
+static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[14] =
 {
   {
     "name",
@@ -1224,6 +1266,18 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "owner",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Binding, owner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -1273,25 +1327,26 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
   },
 };
 static const unsigned carillon__v1__binding__field_indices_by_name[] = {
-  9,   /* field[9] = create_time */
-  12,   /* field[12] = creator */
+  10,   /* field[10] = create_time */
+  13,   /* field[13] = creator */
   1,   /* field[1] = id */
-  11,   /* field[11] = labels */
+  12,   /* field[12] = labels */
   5,   /* field[5] = modules */
   0,   /* field[0] = name */
   6,   /* field[6] = names */
+  9,   /* field[9] = owner */
   3,   /* field[3] = principal */
   7,   /* field[7] = queues */
   8,   /* field[8] = quota */
   4,   /* field[4] = role */
-  10,   /* field[10] = update_time */
+  11,   /* field[11] = update_time */
   2,   /* field[2] = version */
 };
 static const ProtobufCIntRange carillon__v1__binding__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 9 },
-  { 0, 13 }
+  { 16, 10 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
 {
@@ -1301,7 +1356,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
   "Carillon__V1__Binding",
   "carillon.v1",
   sizeof(Carillon__V1__Binding),
-  13,
+  14,
   carillon__v1__binding__field_descriptors,
   carillon__v1__binding__field_indices_by_name,
   2,  carillon__v1__binding__number_ranges,
@@ -1538,7 +1593,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_binding_request__descripto
   (ProtobufCMessageInit) carillon__v1__delete_binding_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__sign_in_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__sign_in_request__field_descriptors[4] =
 {
   {
     "secret_hash",
@@ -1564,15 +1619,41 @@ static const ProtobufCFieldDescriptor carillon__v1__sign_in_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "login",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SignInRequest, login),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "login_code",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SignInRequest, login_code),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__sign_in_request__field_indices_by_name[] = {
+  2,   /* field[2] = login */
+  3,   /* field[3] = login_code */
   0,   /* field[0] = secret_hash */
   1,   /* field[1] = ticket */
 };
 static const ProtobufCIntRange carillon__v1__sign_in_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__sign_in_request__descriptor =
 {
@@ -1582,7 +1663,7 @@ const ProtobufCMessageDescriptor carillon__v1__sign_in_request__descriptor =
   "Carillon__V1__SignInRequest",
   "carillon.v1",
   sizeof(Carillon__V1__SignInRequest),
-  2,
+  4,
   carillon__v1__sign_in_request__field_descriptors,
   carillon__v1__sign_in_request__field_indices_by_name,
   1,  carillon__v1__sign_in_request__number_ranges,
@@ -2327,7 +2408,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_issuer_request__descriptor
   (ProtobufCMessageInit) carillon__v1__delete_issuer_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__get_sign_in_options_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__get_sign_in_options_request__field_descriptors[2] =
 {
   {
     "issuer",
@@ -2341,14 +2422,27 @@ static const ProtobufCFieldDescriptor carillon__v1__get_sign_in_options_request_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "browser_login",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetSignInOptionsRequest, browser_login),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__get_sign_in_options_request__field_indices_by_name[] = {
+  1,   /* field[1] = browser_login */
   0,   /* field[0] = issuer */
 };
 static const ProtobufCIntRange carillon__v1__get_sign_in_options_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__get_sign_in_options_request__descriptor =
 {
@@ -2358,14 +2452,14 @@ const ProtobufCMessageDescriptor carillon__v1__get_sign_in_options_request__desc
   "Carillon__V1__GetSignInOptionsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__GetSignInOptionsRequest),
-  1,
+  2,
   carillon__v1__get_sign_in_options_request__field_descriptors,
   carillon__v1__get_sign_in_options_request__field_indices_by_name,
   1,  carillon__v1__get_sign_in_options_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__get_sign_in_options_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__sign_in_options__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__sign_in_options__field_descriptors[3] =
 {
   {
     "issuers",
@@ -2391,15 +2485,28 @@ static const ProtobufCFieldDescriptor carillon__v1__sign_in_options__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "login",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SignInOptions, login),
+    &carillon__v1__browser_login__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__sign_in_options__field_indices_by_name[] = {
   1,   /* field[1] = authorization_url */
   0,   /* field[0] = issuers */
+  2,   /* field[2] = login */
 };
 static const ProtobufCIntRange carillon__v1__sign_in_options__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__sign_in_options__descriptor =
 {
@@ -2409,11 +2516,446 @@ const ProtobufCMessageDescriptor carillon__v1__sign_in_options__descriptor =
   "Carillon__V1__SignInOptions",
   "carillon.v1",
   sizeof(Carillon__V1__SignInOptions),
-  2,
+  3,
   carillon__v1__sign_in_options__field_descriptors,
   carillon__v1__sign_in_options__field_indices_by_name,
   1,  carillon__v1__sign_in_options__number_ranges,
   (ProtobufCMessageInit) carillon__v1__sign_in_options__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__browser_login__field_descriptors[4] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BrowserLogin, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "code",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BrowserLogin, code),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "console_url",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BrowserLogin, console_url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "confirmed",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BrowserLogin, confirmed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__browser_login__field_indices_by_name[] = {
+  1,   /* field[1] = code */
+  3,   /* field[3] = confirmed */
+  2,   /* field[2] = console_url */
+  0,   /* field[0] = id */
+};
+static const ProtobufCIntRange carillon__v1__browser_login__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__browser_login__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.BrowserLogin",
+  "BrowserLogin",
+  "Carillon__V1__BrowserLogin",
+  "carillon.v1",
+  sizeof(Carillon__V1__BrowserLogin),
+  4,
+  carillon__v1__browser_login__field_descriptors,
+  carillon__v1__browser_login__field_indices_by_name,
+  1,  carillon__v1__browser_login__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__browser_login__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__person__field_descriptors[6] =
+{
+  {
+    "principal",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Person, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "display_name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Person, display_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "groups",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Person, n_groups),
+    offsetof(Carillon__V1__Person, groups),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bindings",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Person, n_bindings),
+    offsetof(Carillon__V1__Person, bindings),
+    &carillon__v1__binding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sign_in_time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Person, sign_in_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "locked",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Person, locked),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__person__field_indices_by_name[] = {
+  3,   /* field[3] = bindings */
+  1,   /* field[1] = display_name */
+  2,   /* field[2] = groups */
+  5,   /* field[5] = locked */
+  0,   /* field[0] = principal */
+  4,   /* field[4] = sign_in_time */
+};
+static const ProtobufCIntRange carillon__v1__person__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__person__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Person",
+  "Person",
+  "Carillon__V1__Person",
+  "carillon.v1",
+  sizeof(Carillon__V1__Person),
+  6,
+  carillon__v1__person__field_descriptors,
+  carillon__v1__person__field_indices_by_name,
+  1,  carillon__v1__person__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__person__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__set_lock_out_request__field_descriptors[2] =
+{
+  {
+    "principal",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SetLockOutRequest, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "locked",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SetLockOutRequest, locked),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__set_lock_out_request__field_indices_by_name[] = {
+  1,   /* field[1] = locked */
+  0,   /* field[0] = principal */
+};
+static const ProtobufCIntRange carillon__v1__set_lock_out_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__set_lock_out_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SetLockOutRequest",
+  "SetLockOutRequest",
+  "Carillon__V1__SetLockOutRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__SetLockOutRequest),
+  2,
+  carillon__v1__set_lock_out_request__field_descriptors,
+  carillon__v1__set_lock_out_request__field_indices_by_name,
+  1,  carillon__v1__set_lock_out_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__set_lock_out_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_people_request__field_descriptors[4] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListPeopleRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListPeopleRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "filter",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListPeopleRequest, filter),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "order_by",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListPeopleRequest, order_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_people_request__field_indices_by_name[] = {
+  2,   /* field[2] = filter */
+  3,   /* field[3] = order_by */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_people_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_people_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListPeopleRequest",
+  "ListPeopleRequest",
+  "Carillon__V1__ListPeopleRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListPeopleRequest),
+  4,
+  carillon__v1__list_people_request__field_descriptors,
+  carillon__v1__list_people_request__field_indices_by_name,
+  1,  carillon__v1__list_people_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_people_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_people_response__field_descriptors[2] =
+{
+  {
+    "people",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListPeopleResponse, n_people),
+    offsetof(Carillon__V1__ListPeopleResponse, people),
+    &carillon__v1__person__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListPeopleResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_people_response__field_indices_by_name[] = {
+  1,   /* field[1] = next_page_token */
+  0,   /* field[0] = people */
+};
+static const ProtobufCIntRange carillon__v1__list_people_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_people_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListPeopleResponse",
+  "ListPeopleResponse",
+  "Carillon__V1__ListPeopleResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListPeopleResponse),
+  2,
+  carillon__v1__list_people_response__field_descriptors,
+  carillon__v1__list_people_response__field_indices_by_name,
+  1,  carillon__v1__list_people_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_people_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_display_names_request__field_descriptors[1] =
+{
+  {
+    "principals",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__GetDisplayNamesRequest, n_principals),
+    offsetof(Carillon__V1__GetDisplayNamesRequest, principals),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_display_names_request__field_indices_by_name[] = {
+  0,   /* field[0] = principals */
+};
+static const ProtobufCIntRange carillon__v1__get_display_names_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_display_names_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetDisplayNamesRequest",
+  "GetDisplayNamesRequest",
+  "Carillon__V1__GetDisplayNamesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetDisplayNamesRequest),
+  1,
+  carillon__v1__get_display_names_request__field_descriptors,
+  carillon__v1__get_display_names_request__field_indices_by_name,
+  1,  carillon__v1__get_display_names_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_display_names_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__display_names__field_descriptors[1] =
+{
+  {
+    "names",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__DisplayNames, n_names),
+    offsetof(Carillon__V1__DisplayNames, names),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__display_names__field_indices_by_name[] = {
+  0,   /* field[0] = names */
+};
+static const ProtobufCIntRange carillon__v1__display_names__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__display_names__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DisplayNames",
+  "DisplayNames",
+  "Carillon__V1__DisplayNames",
+  "carillon.v1",
+  sizeof(Carillon__V1__DisplayNames),
+  1,
+  carillon__v1__display_names__field_descriptors,
+  carillon__v1__display_names__field_indices_by_name,
+  1,  carillon__v1__display_names__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__display_names__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__exchange_token_request__field_descriptors[7] =
@@ -3202,7 +3744,7 @@ const ProtobufCMessageDescriptor carillon__v1__access_report__descriptor =
   (ProtobufCMessageInit) carillon__v1__access_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descriptors[14] =
 {
   {
     "id",
@@ -3336,11 +3878,49 @@ static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "changes",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__AuditEvent, n_changes),
+    offsetof(Carillon__V1__AuditEvent, changes),
+    &carillon__v1__field_change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AuditEvent, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "truncated",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AuditEvent, truncated),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__audit_event__field_indices_by_name[] = {
+  11,   /* field[11] = changes */
   5,   /* field[5] = code */
   9,   /* field[9] = count */
   10,   /* field[10] = display_name */
+  12,   /* field[12] = execution */
   0,   /* field[0] = id */
   3,   /* field[3] = method */
   8,   /* field[8] = note */
@@ -3349,11 +3929,12 @@ static const unsigned carillon__v1__audit_event__field_indices_by_name[] = {
   6,   /* field[6] = reason */
   4,   /* field[4] = subject */
   1,   /* field[1] = time */
+  13,   /* field[13] = truncated */
 };
 static const ProtobufCIntRange carillon__v1__audit_event__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor =
 {
@@ -3363,7 +3944,7 @@ const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor =
   "Carillon__V1__AuditEvent",
   "carillon.v1",
   sizeof(Carillon__V1__AuditEvent),
-  11,
+  14,
   carillon__v1__audit_event__field_descriptors,
   carillon__v1__audit_event__field_indices_by_name,
   1,  carillon__v1__audit_event__number_ranges,

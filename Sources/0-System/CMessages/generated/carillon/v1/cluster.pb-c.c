@@ -1077,7 +1077,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[8] =
+static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[9] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED", 0 },
   { "UNHEALTHY_JOB", "CARILLON__V1__ALERT__KIND__UNHEALTHY_JOB", 1 },
@@ -1087,17 +1087,19 @@ static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number
   { "EXPIRING_TOKEN", "CARILLON__V1__ALERT__KIND__EXPIRING_TOKEN", 5 },
   { "NO_PROGRESS", "CARILLON__V1__ALERT__KIND__NO_PROGRESS", 6 },
   { "IMPAIRED_NODE", "CARILLON__V1__ALERT__KIND__IMPAIRED_NODE", 7 },
+  { "LOCKED_OUT_AUTHOR", "CARILLON__V1__ALERT__KIND__LOCKED_OUT_AUTHOR", 8 },
 };
 static const ProtobufCIntRange carillon__v1__alert__kind__value_ranges[] = {
-{0, 0},{0, 8}
+{0, 0},{0, 9}
 };
-static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[8] =
+static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[9] =
 {
   { "ABSENT_HOST", 2 },
   { "EXPIRING_TOKEN", 5 },
   { "IMPAIRED_NODE", 7 },
   { "KIND_UNSPECIFIED", 0 },
   { "LAGGING_CONSUMER", 4 },
+  { "LOCKED_OUT_AUTHOR", 8 },
   { "NO_PROGRESS", 6 },
   { "UNHEALTHY_JOB", 1 },
   { "UNREACHABLE_RECIPIENT", 3 },
@@ -1109,9 +1111,9 @@ const ProtobufCEnumDescriptor carillon__v1__alert__kind__descriptor =
   "Kind",
   "Carillon__V1__Alert__Kind",
   "carillon.v1",
-  8,
+  9,
   carillon__v1__alert__kind__enum_values_by_number,
-  8,
+  9,
   carillon__v1__alert__kind__enum_values_by_name,
   1,
   carillon__v1__alert__kind__value_ranges,

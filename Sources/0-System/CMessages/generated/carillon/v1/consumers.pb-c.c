@@ -300,7 +300,7 @@ const ProtobufCEnumDescriptor carillon__v1__consumer__mode__descriptor =
   carillon__v1__consumer__mode__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[36] =
+static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[37] =
 {
   {
     "name",
@@ -734,11 +734,24 @@ static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "author",
+    45,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, author),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__consumer__field_indices_by_name[] = {
   7,   /* field[7] = acknowledge_timeout */
   31,   /* field[31] = acknowledged */
   21,   /* field[21] = acknowledged_offset */
+  36,   /* field[36] = author */
   8,   /* field[8] = backoff */
   12,   /* field[12] = coalesce */
   32,   /* field[32] = coalesced */
@@ -777,7 +790,7 @@ static const ProtobufCIntRange carillon__v1__consumer__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 30, 21 },
-  { 0, 36 }
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
 {
@@ -787,7 +800,7 @@ const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
   "Carillon__V1__Consumer",
   "carillon.v1",
   sizeof(Carillon__V1__Consumer),
-  36,
+  37,
   carillon__v1__consumer__field_descriptors,
   carillon__v1__consumer__field_indices_by_name,
   2,  carillon__v1__consumer__number_ranges,

@@ -1785,7 +1785,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_revision__cause__descriptor =
   carillon__v1__job_revision__cause__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_revision__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__job_revision__field_descriptors[11] =
 {
   {
     "version",
@@ -1871,20 +1871,73 @@ static const ProtobufCFieldDescriptor carillon__v1__job_revision__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "schedules_recorded",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, schedules_recorded),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedules",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__JobRevision, n_schedules),
+    offsetof(Carillon__V1__JobRevision, schedules),
+    &carillon__v1__schedule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "rollback_changes",
+    14,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__JobRevision, n_rollback_changes),
+    offsetof(Carillon__V1__JobRevision, rollback_changes),
+    &carillon__v1__field_change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "commit",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobRevision, commit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_revision__field_indices_by_name[] = {
   2,   /* field[2] = author */
   3,   /* field[3] = cause */
   5,   /* field[5] = changes */
+  10,   /* field[10] = commit */
   1,   /* field[1] = create_time */
   6,   /* field[6] = job */
   4,   /* field[4] = restored_version */
+  9,   /* field[9] = rollback_changes */
+  8,   /* field[8] = schedules */
+  7,   /* field[7] = schedules_recorded */
   0,   /* field[0] = version */
 };
-static const ProtobufCIntRange carillon__v1__job_revision__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__job_revision__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 12, 7 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor =
 {
@@ -1894,10 +1947,10 @@ const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor =
   "Carillon__V1__JobRevision",
   "carillon.v1",
   sizeof(Carillon__V1__JobRevision),
-  7,
+  11,
   carillon__v1__job_revision__field_descriptors,
   carillon__v1__job_revision__field_indices_by_name,
-  1,  carillon__v1__job_revision__number_ranges,
+  2,  carillon__v1__job_revision__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job_revision__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3860,7 +3913,7 @@ const ProtobufCMessageDescriptor carillon__v1__execute_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__execute_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[10] =
 {
   {
     "jobs",
@@ -3922,18 +3975,84 @@ static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "with_schedules",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApplyJobsRequest, with_schedules),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedules",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ApplyJobsRequest, n_schedules),
+    offsetof(Carillon__V1__ApplyJobsRequest, schedules),
+    &carillon__v1__schedule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "prune_only",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__ApplyJobsRequest, n_prune_only),
+    offsetof(Carillon__V1__ApplyJobsRequest, prune_only),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "commit",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApplyJobsRequest, commit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "compare_only",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApplyJobsRequest, compare_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__apply_jobs_request__field_indices_by_name[] = {
+  8,   /* field[8] = commit */
+  9,   /* field[9] = compare_only */
   0,   /* field[0] = jobs */
   4,   /* field[4] = outdated_schedules */
   2,   /* field[2] = owner */
   1,   /* field[1] = prune */
+  7,   /* field[7] = prune_only */
+  6,   /* field[6] = schedules */
   3,   /* field[3] = validate_only */
+  5,   /* field[5] = with_schedules */
 };
-static const ProtobufCIntRange carillon__v1__apply_jobs_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__apply_jobs_request__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 10, 5 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
 {
@@ -3943,10 +4062,10 @@ const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
   "Carillon__V1__ApplyJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApplyJobsRequest),
-  5,
+  10,
   carillon__v1__apply_jobs_request__field_descriptors,
   carillon__v1__apply_jobs_request__field_indices_by_name,
-  1,  carillon__v1__apply_jobs_request__number_ranges,
+  2,  carillon__v1__apply_jobs_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__apply_jobs_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -13,7 +13,7 @@ void   carillon__v1__access__init
   static const Carillon__V1__Access init_value = CARILLON__V1__ACCESS__INIT;
   *message = init_value;
 }
-static const ProtobufCEnumValue carillon__v1__access__role__enum_values_by_number[9] =
+static const ProtobufCEnumValue carillon__v1__access__role__enum_values_by_number[11] =
 {
   { "ROLE_UNSPECIFIED", "CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED", 0 },
   { "VIEWER", "CARILLON__V1__ACCESS__ROLE__VIEWER", 1 },
@@ -24,19 +24,23 @@ static const ProtobufCEnumValue carillon__v1__access__role__enum_values_by_numbe
   { "ANYONE", "CARILLON__V1__ACCESS__ROLE__ANYONE", 6 },
   { "RUNNER", "CARILLON__V1__ACCESS__ROLE__RUNNER", 7 },
   { "BACKUP", "CARILLON__V1__ACCESS__ROLE__BACKUP", 8 },
+  { "SYNCER", "CARILLON__V1__ACCESS__ROLE__SYNCER", 9 },
+  { "APPROVER", "CARILLON__V1__ACCESS__ROLE__APPROVER", 10 },
 };
 static const ProtobufCIntRange carillon__v1__access__role__value_ranges[] = {
-{0, 0},{0, 9}
+{0, 0},{0, 11}
 };
-static const ProtobufCEnumValueIndex carillon__v1__access__role__enum_values_by_name[9] =
+static const ProtobufCEnumValueIndex carillon__v1__access__role__enum_values_by_name[11] =
 {
   { "ADMIN", 5 },
   { "ANYONE", 6 },
+  { "APPROVER", 10 },
   { "BACKUP", 8 },
   { "OPERATOR", 2 },
   { "PUBLISHER", 3 },
   { "ROLE_UNSPECIFIED", 0 },
   { "RUNNER", 7 },
+  { "SYNCER", 9 },
   { "VIEWER", 1 },
   { "WORKER", 4 },
 };
@@ -47,9 +51,9 @@ const ProtobufCEnumDescriptor carillon__v1__access__role__descriptor =
   "Role",
   "Carillon__V1__Access__Role",
   "carillon.v1",
-  9,
+  11,
   carillon__v1__access__role__enum_values_by_number,
-  9,
+  11,
   carillon__v1__access__role__enum_values_by_name,
   1,
   carillon__v1__access__role__value_ranges,

@@ -326,7 +326,7 @@ const ProtobufCEnumDescriptor carillon__v1__schedule__catch_up__descriptor =
   carillon__v1__schedule__catch_up__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[49] =
+static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[50] =
 {
   {
     "name",
@@ -916,9 +916,22 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "authors",
+    60,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Schedule, n_authors),
+    offsetof(Carillon__V1__Schedule, authors),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   6,   /* field[6] = at_time */
+  49,   /* field[49] = authors */
   25,   /* field[25] = buffer_limit */
   40,   /* field[40] = buffered */
   22,   /* field[22] = calendars */
@@ -968,12 +981,13 @@ static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   43,   /* field[43] = words */
   7,   /* field[7] = zone */
 };
-static const ProtobufCIntRange carillon__v1__schedule__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__schedule__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 16, 14 },
   { 40, 32 },
-  { 0, 49 }
+  { 60, 49 },
+  { 0, 50 }
 };
 const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
 {
@@ -983,10 +997,10 @@ const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
   "Carillon__V1__Schedule",
   "carillon.v1",
   sizeof(Carillon__V1__Schedule),
-  49,
+  50,
   carillon__v1__schedule__field_descriptors,
   carillon__v1__schedule__field_indices_by_name,
-  3,  carillon__v1__schedule__number_ranges,
+  4,  carillon__v1__schedule__number_ranges,
   (ProtobufCMessageInit) carillon__v1__schedule__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

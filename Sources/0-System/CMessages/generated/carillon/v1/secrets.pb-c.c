@@ -166,7 +166,7 @@ const ProtobufCMessageDescriptor carillon__v1__secret__labels_entry__descriptor 
   (ProtobufCMessageInit) carillon__v1__secret__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[16] =
 {
   {
     "name",
@@ -289,6 +289,18 @@ static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[15
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "admin_only",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Secret, admin_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -350,17 +362,18 @@ static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[15
   },
 };
 static const unsigned carillon__v1__secret__field_indices_by_name[] = {
-  10,   /* field[10] = create_time */
-  13,   /* field[13] = creator */
+  10,   /* field[10] = admin_only */
+  11,   /* field[11] = create_time */
+  14,   /* field[14] = creator */
   3,   /* field[3] = description */
   1,   /* field[1] = id */
   7,   /* field[7] = key */
-  12,   /* field[12] = labels */
+  13,   /* field[13] = labels */
   5,   /* field[5] = modules */
   0,   /* field[0] = name */
   6,   /* field[6] = no_jobs */
-  14,   /* field[14] = resolve_time */
-  11,   /* field[11] = update_time */
+  15,   /* field[15] = resolve_time */
+  12,   /* field[12] = update_time */
   8,   /* field[8] = users */
   4,   /* field[4] = value */
   2,   /* field[2] = version */
@@ -369,8 +382,8 @@ static const unsigned carillon__v1__secret__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__secret__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 10 },
-  { 0, 15 }
+  { 16, 11 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor carillon__v1__secret__descriptor =
 {
@@ -380,7 +393,7 @@ const ProtobufCMessageDescriptor carillon__v1__secret__descriptor =
   "Carillon__V1__Secret",
   "carillon.v1",
   sizeof(Carillon__V1__Secret),
-  15,
+  16,
   carillon__v1__secret__field_descriptors,
   carillon__v1__secret__field_indices_by_name,
   2,  carillon__v1__secret__number_ranges,

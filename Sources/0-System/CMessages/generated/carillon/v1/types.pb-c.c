@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[46] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[48] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -331,11 +331,13 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "NO_PROGRESS", "CARILLON__V1__WARNING__CODE__NO_PROGRESS", 60 },
   { "MEMBER_IMPAIRED", "CARILLON__V1__WARNING__CODE__MEMBER_IMPAIRED", 61 },
   { "SLOW_SYNCS", "CARILLON__V1__WARNING__CODE__SLOW_SYNCS", 62 },
+  { "SCHEDULES_NOT_RESTORED", "CARILLON__V1__WARNING__CODE__SCHEDULES_NOT_RESTORED", 90 },
+  { "UNDONE_BY_SYNC", "CARILLON__V1__WARNING__CODE__UNDONE_BY_SYNC", 91 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{0, 46}
+{0, 0},{37, 20},{90, 46},{0, 48}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[46] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[48] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -369,12 +371,14 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
   { "PLAINTEXT_ALLOWED", 31 },
+  { "SCHEDULES_NOT_RESTORED", 46 },
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
   { "SECRET_KEY_UNAVAILABLE", 32 },
   { "SECRET_UNAVAILABLE", 4 },
   { "SLOW_SYNCS", 45 },
   { "STATE_DISPUTED", 28 },
   { "STEP_JOB_MISSING", 41 },
+  { "UNDONE_BY_SYNC", 47 },
   { "UNKNOWN_ZONE", 3 },
   { "UPGRADE_INCOMPLETE", 27 },
   { "WINDOWS_LINE_ENDINGS", 2 },
@@ -391,11 +395,11 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  46,
+  48,
   carillon__v1__warning__code__enum_values_by_number,
-  46,
+  48,
   carillon__v1__warning__code__enum_values_by_name,
-  2,
+  3,
   carillon__v1__warning__code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -49,6 +49,13 @@ typedef struct Carillon__V1__UpdateIssuerRequest Carillon__V1__UpdateIssuerReque
 typedef struct Carillon__V1__DeleteIssuerRequest Carillon__V1__DeleteIssuerRequest;
 typedef struct Carillon__V1__GetSignInOptionsRequest Carillon__V1__GetSignInOptionsRequest;
 typedef struct Carillon__V1__SignInOptions Carillon__V1__SignInOptions;
+typedef struct Carillon__V1__BrowserLogin Carillon__V1__BrowserLogin;
+typedef struct Carillon__V1__Person Carillon__V1__Person;
+typedef struct Carillon__V1__SetLockOutRequest Carillon__V1__SetLockOutRequest;
+typedef struct Carillon__V1__ListPeopleRequest Carillon__V1__ListPeopleRequest;
+typedef struct Carillon__V1__ListPeopleResponse Carillon__V1__ListPeopleResponse;
+typedef struct Carillon__V1__GetDisplayNamesRequest Carillon__V1__GetDisplayNamesRequest;
+typedef struct Carillon__V1__DisplayNames Carillon__V1__DisplayNames;
 typedef struct Carillon__V1__ExchangeTokenRequest Carillon__V1__ExchangeTokenRequest;
 typedef struct Carillon__V1__WhoAmIRequest Carillon__V1__WhoAmIRequest;
 typedef struct Carillon__V1__WhoAmIResponse Carillon__V1__WhoAmIResponse;
@@ -224,6 +231,7 @@ struct  Carillon__V1__Binding
   size_t n_queues;
   ProtobufCBinaryData *queues;
   Carillon__V1__Binding__Quota *quota;
+  ProtobufCBinaryData owner;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -232,7 +240,7 @@ struct  Carillon__V1__Binding
 };
 #define CARILLON__V1__BINDING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__binding__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateBindingRequest
@@ -287,10 +295,12 @@ struct  Carillon__V1__SignInRequest
   ProtobufCMessage base;
   ProtobufCBinaryData secret_hash;
   protobuf_c_boolean ticket;
+  ProtobufCBinaryData login;
+  ProtobufCBinaryData login_code;
 };
 #define CARILLON__V1__SIGN_IN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__sign_in_request__descriptor) \
-    , {0,NULL}, 0 }
+    , {0,NULL}, 0, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__SignOutRequest
@@ -429,10 +439,11 @@ struct  Carillon__V1__GetSignInOptionsRequest
 {
   ProtobufCMessage base;
   ProtobufCBinaryData issuer;
+  protobuf_c_boolean browser_login;
 };
 #define CARILLON__V1__GET_SIGN_IN_OPTIONS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_sign_in_options_request__descriptor) \
-    , {0,NULL} }
+    , {0,NULL}, 0 }
 
 
 struct  Carillon__V1__SignInOptions
@@ -441,10 +452,99 @@ struct  Carillon__V1__SignInOptions
   size_t n_issuers;
   ProtobufCBinaryData *issuers;
   ProtobufCBinaryData authorization_url;
+  Carillon__V1__BrowserLogin *login;
 };
 #define CARILLON__V1__SIGN_IN_OPTIONS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__sign_in_options__descriptor) \
+    , 0,NULL, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__BrowserLogin
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  ProtobufCBinaryData code;
+  ProtobufCBinaryData console_url;
+  protobuf_c_boolean confirmed;
+};
+#define CARILLON__V1__BROWSER_LOGIN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__browser_login__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+
+
+struct  Carillon__V1__Person
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData principal;
+  ProtobufCBinaryData display_name;
+  size_t n_groups;
+  ProtobufCBinaryData *groups;
+  size_t n_bindings;
+  Carillon__V1__Binding **bindings;
+  Google__Protobuf__Timestamp *sign_in_time;
+  protobuf_c_boolean locked;
+};
+#define CARILLON__V1__PERSON__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__person__descriptor) \
+    , {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0 }
+
+
+struct  Carillon__V1__SetLockOutRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData principal;
+  protobuf_c_boolean locked;
+};
+#define CARILLON__V1__SET_LOCK_OUT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__set_lock_out_request__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__ListPeopleRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData filter;
+  ProtobufCBinaryData order_by;
+};
+#define CARILLON__V1__LIST_PEOPLE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_people_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListPeopleResponse
+{
+  ProtobufCMessage base;
+  size_t n_people;
+  Carillon__V1__Person **people;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_PEOPLE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_people_response__descriptor) \
     , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__GetDisplayNamesRequest
+{
+  ProtobufCMessage base;
+  size_t n_principals;
+  ProtobufCBinaryData *principals;
+};
+#define CARILLON__V1__GET_DISPLAY_NAMES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_display_names_request__descriptor) \
+    , 0,NULL }
+
+
+struct  Carillon__V1__DisplayNames
+{
+  ProtobufCMessage base;
+  size_t n_names;
+  ProtobufCBinaryData *names;
+};
+#define CARILLON__V1__DISPLAY_NAMES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__display_names__descriptor) \
+    , 0,NULL }
 
 
 struct  Carillon__V1__ExchangeTokenRequest
@@ -614,10 +714,14 @@ struct  Carillon__V1__AuditEvent
   ProtobufCBinaryData note;
   uint64_t count;
   ProtobufCBinaryData display_name;
+  size_t n_changes;
+  Carillon__V1__FieldChange **changes;
+  ProtobufCBinaryData execution;
+  protobuf_c_boolean truncated;
 };
 #define CARILLON__V1__AUDIT_EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__audit_event__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL} }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ListAuditEventsRequest
@@ -730,6 +834,27 @@ void   carillon__v1__get_sign_in_options_request__init
 /* Carillon__V1__SignInOptions methods */
 void   carillon__v1__sign_in_options__init
                      (Carillon__V1__SignInOptions         *message);
+/* Carillon__V1__BrowserLogin methods */
+void   carillon__v1__browser_login__init
+                     (Carillon__V1__BrowserLogin         *message);
+/* Carillon__V1__Person methods */
+void   carillon__v1__person__init
+                     (Carillon__V1__Person         *message);
+/* Carillon__V1__SetLockOutRequest methods */
+void   carillon__v1__set_lock_out_request__init
+                     (Carillon__V1__SetLockOutRequest         *message);
+/* Carillon__V1__ListPeopleRequest methods */
+void   carillon__v1__list_people_request__init
+                     (Carillon__V1__ListPeopleRequest         *message);
+/* Carillon__V1__ListPeopleResponse methods */
+void   carillon__v1__list_people_response__init
+                     (Carillon__V1__ListPeopleResponse         *message);
+/* Carillon__V1__GetDisplayNamesRequest methods */
+void   carillon__v1__get_display_names_request__init
+                     (Carillon__V1__GetDisplayNamesRequest         *message);
+/* Carillon__V1__DisplayNames methods */
+void   carillon__v1__display_names__init
+                     (Carillon__V1__DisplayNames         *message);
 /* Carillon__V1__ExchangeTokenRequest methods */
 void   carillon__v1__exchange_token_request__init
                      (Carillon__V1__ExchangeTokenRequest         *message);
@@ -861,6 +986,27 @@ typedef void (*Carillon__V1__GetSignInOptionsRequest_Closure)
 typedef void (*Carillon__V1__SignInOptions_Closure)
                  (const Carillon__V1__SignInOptions *message,
                   void *closure_data);
+typedef void (*Carillon__V1__BrowserLogin_Closure)
+                 (const Carillon__V1__BrowserLogin *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Person_Closure)
+                 (const Carillon__V1__Person *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SetLockOutRequest_Closure)
+                 (const Carillon__V1__SetLockOutRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListPeopleRequest_Closure)
+                 (const Carillon__V1__ListPeopleRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListPeopleResponse_Closure)
+                 (const Carillon__V1__ListPeopleResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetDisplayNamesRequest_Closure)
+                 (const Carillon__V1__GetDisplayNamesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DisplayNames_Closure)
+                 (const Carillon__V1__DisplayNames *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__ExchangeTokenRequest_Closure)
                  (const Carillon__V1__ExchangeTokenRequest *message,
                   void *closure_data);
@@ -940,6 +1086,13 @@ extern const ProtobufCMessageDescriptor carillon__v1__update_issuer_request__des
 extern const ProtobufCMessageDescriptor carillon__v1__delete_issuer_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_sign_in_options_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__sign_in_options__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__browser_login__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__person__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__set_lock_out_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_people_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_people_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_display_names_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__display_names__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__exchange_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor;

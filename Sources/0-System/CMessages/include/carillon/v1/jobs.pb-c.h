@@ -309,10 +309,16 @@ struct  Carillon__V1__JobRevision
   size_t n_changes;
   Carillon__V1__FieldChange **changes;
   Carillon__V1__Job *job;
+  protobuf_c_boolean schedules_recorded;
+  size_t n_schedules;
+  Carillon__V1__Schedule **schedules;
+  size_t n_rollback_changes;
+  Carillon__V1__FieldChange **rollback_changes;
+  ProtobufCBinaryData commit;
 };
 #define CARILLON__V1__JOB_REVISION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_revision__descriptor) \
-    , 0, NULL, {0,NULL}, CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED, 0, 0,NULL, NULL }
+    , 0, NULL, {0,NULL}, CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED, 0, 0,NULL, NULL, 0, 0,NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__ListJobVersionsRequest
@@ -655,10 +661,17 @@ struct  Carillon__V1__ApplyJobsRequest
   protobuf_c_boolean validate_only;
   size_t n_outdated_schedules;
   ProtobufCBinaryData *outdated_schedules;
+  protobuf_c_boolean with_schedules;
+  size_t n_schedules;
+  Carillon__V1__Schedule **schedules;
+  size_t n_prune_only;
+  ProtobufCBinaryData *prune_only;
+  ProtobufCBinaryData commit;
+  protobuf_c_boolean compare_only;
 };
 #define CARILLON__V1__APPLY_JOBS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__apply_jobs_request__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0,NULL }
+    , 0,NULL, 0, {0,NULL}, 0, 0,NULL, 0, 0,NULL, 0,NULL, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ApplyJobsResponse__Item

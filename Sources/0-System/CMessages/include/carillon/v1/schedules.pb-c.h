@@ -191,6 +191,8 @@ struct  Carillon__V1__Schedule
   ProtobufCBinaryData *warnings;
   uint32_t live_executions;
   protobuf_c_boolean next_run_skipped;
+  size_t n_authors;
+  ProtobufCBinaryData *authors;
   Carillon__V1__Schedule__TimingCase timing_case;
   union {
     ProtobufCBinaryData cron;
@@ -204,7 +206,7 @@ struct  Carillon__V1__Schedule
 };
 #define CARILLON__V1__SCHEDULE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__schedule__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, CARILLON__V1__SCHEDULE__CATCH_UP__CATCH_UP_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0, 0,NULL, 0,NULL, NULL, NULL, 0, NULL, 0, NULL, 0, {0,NULL}, 0, NULL, NULL, NULL, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, NULL, 0,NULL, 0, 0, CARILLON__V1__SCHEDULE__TIMING__NOT_SET, {0}, CARILLON__V1__SCHEDULE__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, CARILLON__V1__SCHEDULE__CATCH_UP__CATCH_UP_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0, 0,NULL, 0,NULL, NULL, NULL, 0, NULL, 0, NULL, 0, {0,NULL}, 0, NULL, NULL, NULL, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0,NULL, CARILLON__V1__SCHEDULE__TIMING__NOT_SET, {0}, CARILLON__V1__SCHEDULE__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__Interval

@@ -70,6 +70,7 @@ struct  Carillon__V1__Secret
   ProtobufCBinaryData *users;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  protobuf_c_boolean admin_only;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -79,7 +80,7 @@ struct  Carillon__V1__Secret
 };
 #define CARILLON__V1__SECRET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__secret__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, NULL }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0,NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__CreateSecretRequest
