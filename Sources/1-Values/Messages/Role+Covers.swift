@@ -1,6 +1,6 @@
 extension Access.Role {
-  /// Returns whether this role includes the permissions of `minimum`. Only admins and operators
-  /// include other roles. Apply depends on this function, so a change needs a new machine version.
+  /// Returns whether this role includes the permissions of `minimum`. Apply depends on this function,
+  /// so a change needs a new machine version.
   public func covers(_ minimum: Access.Role) -> Bool {
     switch (self, minimum) {
     // Health checks, reflection and calls between nodes require no role, because callers without
@@ -11,14 +11,25 @@ extension Access.Role {
     case (.operator, .viewer), (.operator, .operator), (.operator, .publisher): true
     case (.viewer, .viewer), (.publisher, .publisher), (.worker, .worker): true
     case (.operator, .runner), (.runner, .runner), (.backup, .backup): true
+    case (.operator, .approver), (.approver, .approver), (.approver, .viewer): true
+    case (.syncer, .syncer), (.syncer, .viewer): true
     default: false
     }
   }
 
   /// The roles that a binding can grant, from the most to the least powerful.
   public static let grantable: [Access.Role] = [
-    .admin, .operator, .worker, .publisher, .backup, .runner, .viewer,
+    .admin, .operator, .syncer, .worker, .publisher, .backup, .approver, .runner, .viewer,
   ]
+
+  /// Returns the role that may call a method of operators, although it may call no other.
+  public static func specialist(for method: some StringProtocol) -> Access.Role? {
+    switch String(method) {
+    case "ApplyJobs": .syncer
+    case "ApproveExecution", "RefuseExecution": .approver
+    default: nil
+    }
+  }
 
   /// The role's name in lower case, such as `operator`.
   public var name: String {

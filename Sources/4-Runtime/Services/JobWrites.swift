@@ -52,7 +52,7 @@ struct JobWrites {
       mask.contains("resources.network") || hasNetworkField(WireView(body).messages(1))
     let all = AnswerWarnings(Job.self) { answer in
       answer.codedWarnings +=
-        found
+        found + (mask == ["enabled"] ? [] : answer.syncWarnings)
         + answer.withoutShownDefaults(except: mask).launchWarnings(
           deniesNetwork: namesNetwork && answer.resources?.network != true)
     }
@@ -114,6 +114,8 @@ struct JobWrites {
   func finish(_ call: NodeCall, _ answer: NodeAnswer, _ kind: CommandKind) {
     guard case .success(let bytes) = answer.result else { return call.finish(answer) }
     if kind == .applyJobs, let set = try? ApplyJobsResponse(decoding: bytes) {
+      // These warnings would show a viewer which secrets exist, and which files a bundle has.
+      guard call.requester.principal.rights.mayApplyJobs else { return call.finish(answer) }
       check(set.items.map(\.after), call) { jobs in
         var set = set
         for (index, job) in jobs.enumerated() { set.items[index].after = job }
@@ -122,6 +124,7 @@ struct JobWrites {
     } else {
       var job = try? Job(decoding: bytes)
       if kind == .createJob, let made = job { job?.nextRunTime = firstRun(of: made) }
+      if kind == .rollbackJob, let made = job { job?.codedWarnings += made.syncWarnings }
       check([job], call) { jobs in
         call.respond(jobs[0]?.encoded() ?? bytes, at: answer.position)
       }
@@ -175,5 +178,17 @@ struct JobWrites {
       }
     }
     next()
+  }
+}
+
+extension Job {
+  /// The warning about a manual change, if the job comes from an owner's files.
+  var syncWarnings: [Warning] {
+    guard !owner.isEmpty else { return [] }
+    let text = """
+      job '\(name)' is defined in the files of owner '\(owner)', so the next sync or apply undoes this \
+      change: edit those files to keep it
+      """
+    return [Warning(.undoneBySync, about: owner, message: text)]
   }
 }

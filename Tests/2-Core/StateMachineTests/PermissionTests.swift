@@ -12,10 +12,11 @@ import Units
     #expect(Methods.all.filter { $0.name == method.name }.map(\.role) == [method.role])
     var node = SingleNode.withTwoTeams()
     for role in Access.Role.grantable {
-      node.grant(role.name, role)
+      node.grant(role.name, role, Binding(owner: role == .syncer ? "git" : ""))
       var copy = node
       let outcome = copy.send(kind, Empty(), principal: role.name)
       let isAllowed = role.covers(method.role) || role == .runner && kind.admitsRunners
+        || role == .approver && [.approveExecution, .refuseExecution].contains(kind)
       #expect((outcome.reason == .permissionDenied) != isAllowed, "\(role)")
     }
     #expect(node.send(kind, Empty(), principal: "anonymous").reason == .permissionDenied)

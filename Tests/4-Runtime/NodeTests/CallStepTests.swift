@@ -13,7 +13,9 @@ struct CallStepTests {
     "a role permits its own methods and those of lower roles",
     arguments: [
       (.admin, Access.Role.allCases),
-      (.operator, [.unspecified, .anyone, .viewer, .operator, .publisher, .runner]),
+      (.operator, [.unspecified, .anyone, .viewer, .operator, .publisher, .runner, .approver]),
+      (.approver, [.unspecified, .anyone, .viewer, .approver]),
+      (.syncer, [.unspecified, .anyone, .viewer, .syncer]),
       (.runner, [.unspecified, .anyone, .runner]),
       (.backup, [.unspecified, .anyone, .backup]),
       (.viewer, [.unspecified, .anyone, .viewer]),

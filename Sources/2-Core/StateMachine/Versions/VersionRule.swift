@@ -307,6 +307,8 @@ public struct VersionRule: Sendable {
   public static let timeCanBeSetBack = VersionRule(since: .v11)
   /// ApplyJobs warns about the missing jobs of steps only after it has created all jobs of the set.
   public static let stepWarningsCoverTheSet = VersionRule(since: .v11)
+  /// The roles `syncer` and `approver`, admin-only secrets, commits, and a viewer's check of jobs exist.
+  public static let syncing = VersionRule(since: .v11)
   /// A step with `for_each` finds its list in the payload of the event that started the run.
   public static let listsInEvents = VersionRule(since: .v11)
   /// The leader's watchdog reports missing successes and forgotten stops, and a stop can be permanent.

@@ -181,6 +181,7 @@ enum Routes {
     switch (path.first, path.last) {
     case ("cluster", _), ("notices", _), ("jobs", "delete"), ("modules", "delete"): .admin
     case ("jobs", "run"), ("executions", "cancel"): path.contains("-") ? .operator : .runner
+    case ("executions", "approve"), ("executions", "refuse"): .approver
     case ("events", "publish"): .publisher
     default: .operator
     }

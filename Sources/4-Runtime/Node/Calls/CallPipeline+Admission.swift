@@ -77,8 +77,8 @@ extension CallPipeline {
   }
 
   private func denial(of principal: Principal, _ method: ServedMethod) -> Failure? {
-    method.permission.denial(of: principal.name, principal.rights).map {
-      node.clientFailure(.denied($0))
+    method.permission.denial(of: principal.name, principal.rights).flatMap {
+      method.permission.admitsCheck(by: principal.rights) ? nil : node.clientFailure(.denied($0))
     }
   }
 

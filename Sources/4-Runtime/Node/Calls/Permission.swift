@@ -23,11 +23,17 @@ public struct Permission: Sendable {
       ?? [.admin, .backup].contains(method.role)
   }
 
+  /// Whether a caller that is denied the method may still validate a request. Apply rejects the rest.
+  func admitsCheck(by rights: AccessRights) -> Bool {
+    method == "ApplyJobs" && rights.hasEverywhere(.viewer)
+  }
+
   /// Returns the reason why the principal may not call the method, or nil if it may.
   public func denial(of principal: String, _ rights: AccessRights) -> Denial? {
     if role == .unspecified || role == .anyone { return nil }
     if isClusterWide ? rights.hasEverywhere(role) : rights.has(role) { return nil }
     if admitsRunners, rights.isRunner { return nil }
+    if let other = Access.Role.specialist(for: method), rights.has(other) { return nil }
     return Denial(principal, rights, method: method, needs: role)
   }
 }

@@ -39,6 +39,13 @@ extension AccessService {
     {
       (grant, denial) = (own, nil)
     }
+    if let role = Access.Role.specialist(for: method.name), denial != nil || grant == nil,
+      let own = request.resource.isEmpty
+        ? rights.grants.first(where: { $0.role == role })
+        : node.grant(of: rights, role, for: .job, named: request.resource)
+    {
+      (grant, denial) = (own, nil)
+    }
     return CheckAccessResponse(
       allowed: denial == nil, binding: denial == nil ? grant?.binding ?? "" : "",
       reason: denial?.sentence ?? "", accessEnabled: node.access.isOn)

@@ -4,7 +4,7 @@ internal import StateMachine
 extension Denial {
   /// For example: `deleting a job requires the admin role, but night-shift may only manage jobs of
   /// module datacenter: ask an admin for access`.
-  var sentence: String { "\(requirement), but \(principal) \(abilities): ask an admin for access" }
+  var sentence: String { "\(rule.map(explanation) ?? requirement), but \(principal) \(abilities): ask an admin for access" }
 
   private var requirement: String {
     let isRun = ["ExecuteJob", "Enqueue"].contains(method)
@@ -33,6 +33,19 @@ extension Denial {
     }
   }
 
+  private func explanation(of rule: Rule) -> String {
+    let name = name.prefix(80)
+    return switch rule {
+    case .otherOwner where name.isEmpty: "applying jobs without an owner requires the operator role"
+    case .otherOwner: "applying the jobs of owner '\(name)' requires the syncer role for that owner"
+    case .jobOutsideSet: "job '\(name)' exists outside this set, so taking it over requires the admin role"
+    case .stepOutsideSet: "a step that runs job '\(name)' from outside this set requires the runner role for it"
+    case .moduleNotGranted: "attaching job '\(name)' to a module requires a syncer role that names the module"
+    case .ownerChange: "moving job '\(name)' into or out of a synced set requires the admin role"
+    case .adminOnlyModule: "module '\(name)' has an admin-only secret, so changing it or its jobs requires the admin role"
+    }
+  }
+
   private var abilities: String {
     guard !rights.grants.isEmpty else { return "has no role" }
     let listed = rights.grants.prefix(3).map(\.ability).joined(separator: ", and ")
@@ -47,7 +60,11 @@ extension Denial {
     case "DeleteJob": "deleting a job"
     case "RunCommand": "running a one-off command"
     case "DeleteModule": "deleting a module"
-    case "ApplyJobs" where role == .admin: "pruning jobs"
+    case "ApplyJobs" where role != .admin: "applying jobs"
+    case "ApplyJobs" where name.isEmpty: "pruning jobs without a syncer role for their owner"
+    case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin, "RollbackJob" where role == .admin:
+      "removing or weakening the approval rule of job '\(name.prefix(80))'"
+    case "ApproveExecution", "RefuseExecution": "approving or rejecting this execution"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"
     case "CancelExecution": "cancelling this execution"
     case "CancelExecutions": "cancelling several executions at once"
@@ -76,6 +93,8 @@ extension AccessGrant {
       case .admin: "administer jobs"
       case .operator: "manage jobs"
       case .runner: "run jobs"
+      case .syncer: "sync owner \(owner)'s jobs"
+      case .approver: "approve runs of jobs"
       case .backup: "take backups"
       case .publisher: "publish events"
       case .worker: "run handlers"

@@ -17,6 +17,16 @@ extension SecretRefusal {
       use the secret with 'clusterctl secret update'
       """
     case .noJobs: "secret '\(name)' is reserved for hooks and notifications, so jobs cannot use it"
+    case .sharedWorker:
+      """
+      secret '\(name)' is admin-only, but this worker may also run the jobs of operators: run the job on \
+      a worker whose only role is 'worker --module \(module)'
+      """
+    case .foreignFlow:
+      """
+      secret '\(name)' is admin-only, so the job cannot use it in a flow from outside the secret's \
+      modules: run the job by itself
+      """
     case .unsigned: "the route's secret changed during the request: send it again"
     }
   }

@@ -12,6 +12,8 @@ public struct SecretRefusal: Hashable, Sendable {
     case noJobs = 5
     /// The call to a hook was not verified against the secret that its route requires.
     case unsigned = 6
+    case sharedWorker = 7
+    case foreignFlow = 8
   }
 
   public let rule: Rule
@@ -37,7 +39,7 @@ public struct SecretRefusal: Hashable, Sendable {
     switch rule {
     case .keyChanged: (.unavailable, .notReady)
     case .leaseNotHeld: (.failedPrecondition, .leaseLost)
-    case .notOfJob, .foreignModule, .noJobs, .unsigned: (.permissionDenied, .permissionDenied)
+    case .notOfJob, .foreignModule, .noJobs, .unsigned, .sharedWorker, .foreignFlow: (.permissionDenied, .permissionDenied)
     }
   }
 }

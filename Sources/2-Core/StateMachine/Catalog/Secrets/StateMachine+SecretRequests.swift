@@ -71,6 +71,7 @@ extension StateMachine {
     let isSet: KeyValuePairs = [
       "value": !given.value.isEmpty, "description": !given.description.isEmpty,
       "modules": !given.modules.isEmpty, "no_jobs": given.noJobs, "labels": !given.labels.isEmpty,
+      "admin_only": given.adminOnly && version.follows(.syncing),
     ]
     for path in mask.isEmpty ? isSet.filter(\.value).map(\.key) : mask {
       switch path {
@@ -79,11 +80,13 @@ extension StateMachine {
       case "description": secret.definition.description = given.description
       case "modules": secret.definition.modules = given.modules
       case "no_jobs": secret.definition.noJobs = given.noJobs
+      case "admin_only" where version.follows(.syncing): secret.definition.adminOnly = given.adminOnly
       case "labels": secret.definition.labels = given.labels
       default: throw .notUpdatable(.secret, path: path)
       }
     }
     let merged = secret.definition
+    if merged.adminOnly, merged.modules.isEmpty { throw .required("secret.modules") }
     try Bounds.check(text: merged.description, "secret.description")
     try Bounds.check(labels: merged.labels, "secret.labels")
     guard merged.modules.count <= StateMachine.maxModulesOfSecret else {

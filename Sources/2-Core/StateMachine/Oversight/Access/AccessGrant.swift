@@ -20,6 +20,8 @@ public struct AccessGrant: Hashable, Sendable {
   public internal(set) var queues: [String] = []
   /// Name patterns, in which `*` matches any text.
   public internal(set) var names: [String] = []
+  /// The owner whose jobs a syncer may apply. It is empty for all other roles.
+  public internal(set) var owner = ""
 
   public var isNarrowed: Bool { !(modules.isEmpty && queues.isEmpty && names.isEmpty) }
 
@@ -40,6 +42,7 @@ extension AccessGrant {
       record.number(list.count)
       for item in list { record.text(item) }
     }
+    if role == .syncer { record.text(owner) }
   }
 
   init(from record: inout RecordReader) {
@@ -48,5 +51,6 @@ extension AccessGrant {
     modules = record.texts()
     queues = record.texts()
     names = record.texts()
+    if role == .syncer { owner = record.text() }
   }
 }

@@ -24,6 +24,10 @@ public struct AccessRights: Hashable, Sendable {
   /// Whether a grant gives the runner role itself, and not a higher role that includes it.
   public var isRunner: Bool { grants.contains { $0.role == .runner } }
 
+  var isSyncer: Bool { grants.contains { $0.role == .syncer } }
+
+  public var mayApplyJobs: Bool { isSyncer || has(.operator) }
+
   func isRunner(over target: AccessTarget) -> Bool {
     grants.contains { $0.role == .runner && $0.covers(target) }
   }

@@ -73,9 +73,14 @@ enum AccessValidation {
   static func binding(_ message: Binding, holder: String, at version: UInt32) throws(Refusal)
     -> BindingRecord
   {
-    guard Access.Role.grantable.contains(message.role) else {
-      throw .unknownValue("binding.role", value: message.role.rawValue)
+    guard Access.Role.grantable.contains(message.role),
+      version.follows(.syncing) || ![.syncer, .approver].contains(message.role)
+    else { throw .unknownValue("binding.role", value: message.role.rawValue) }
+    let owner = version.follows(.syncing) ? message.owner : ""
+    guard owner.isEmpty != (message.role == .syncer) else {
+      throw owner.isEmpty ? .required("binding.owner") : .exclusive("binding.owner", other: "role=\(message.role.name)")
     }
+    try Bounds.check(text: owner, "binding.owner", Names.maximum)
     let name = message.name.isEmpty ? "\(holder)-\(message.role.name)" : message.name
     if let refusal = Names.refuse(name, "binding.name") { throw refusal }
     for (field, list) in [
@@ -101,7 +106,7 @@ enum AccessValidation {
     }
     let grant = AccessGrant(
       binding: name, role: message.role, modules: message.modules, queues: message.queues,
-      names: message.names)
+      names: message.names, owner: owner)
     return BindingRecord(
       principal: message.principal, grant: grant, quota: try quota(message.quota ?? .init()))
   }

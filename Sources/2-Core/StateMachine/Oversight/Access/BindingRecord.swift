@@ -38,6 +38,7 @@ struct BindingRecord: Hashable, Sendable {
     binding.modules = grant.modules
     binding.queues = grant.queues
     binding.names = grant.names
+    binding.owner = grant.owner
     if quota != QuotaLimits() {
       binding.quota = Binding.Quota(
         callsPerSecond: UInt32(clamping: quota.callsPerSecond),

@@ -14,6 +14,7 @@ struct CommandScope {
     var isLookedUp = true
     /// The role needed for this item, if it differs from the command's role.
     var role: Access.Role?
+    var rule: Denial.Rule?
   }
 
   var items: [Item]

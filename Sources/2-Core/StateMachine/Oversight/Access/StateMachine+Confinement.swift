@@ -11,7 +11,7 @@ extension StateMachine {
 
   /// Returns the additional scope that a command needs after its principal has passed the check of
   /// `scope`.
-  func confinement(of command: Invocation, within scope: CommandScope) throws(Refusal)
+  func confinement(of command: Invocation, within scope: CommandScope, as role: Access.Role = .operator) throws(Refusal)
     -> CommandScope
   {
     let rights = access.rights(of: command.principal)
@@ -27,16 +27,16 @@ extension StateMachine {
       items = eventItems(of: manifest)
     }
     return CommandScope(
-      items + targets.filter { !$0.name.isEmpty }.flatMap { self.items(placing: $0, rights) })
+      items + targets.filter { !$0.name.isEmpty }.flatMap { self.items(placing: $0, rights, role) })
   }
 
   /// Returns the items needed to place a job or an execution in a module or a queue.
-  private func items(placing job: AccessTarget, _ rights: AccessRights) -> [Item] {
+  private func items(placing job: AccessTarget, _ rights: AccessRights, _ role: Access.Role) -> [Item] {
     let present = target(ofJob: job.name)
     guard job != present else { return [] }
     // If a grant covers the job and lists modules or queues, it already names the job's module or
     // queue.
-    let grants = rights.grants.filter { $0.role.covers(.operator) && $0.covers(job) }
+    let grants = rights.grants.filter { $0.role.covers(role) && $0.covers(job) }
     var items: [Item] = []
     if !job.module.isEmpty, job.module != present.module, grants.allSatisfy(\.modules.isEmpty) {
       items.append(

@@ -3,6 +3,12 @@ import Units
 
 /// The details of a call that was denied because the principal lacks a role.
 public struct Denial: Hashable, Sendable {
+  /// A reason for which a call needs more than the usual role of its method.
+  public enum Rule: Hashable, Sendable {
+    case otherOwner, jobOutsideSet, stepOutsideSet, moduleNotGranted, ownerChange, adminOnlyModule
+  }
+
+  public var rule: Rule?
   public var principal: String
   public var rights: AccessRights
   /// The name of the API method, such as `DeleteJob`.
@@ -15,8 +21,9 @@ public struct Denial: Hashable, Sendable {
 
   public init(
     _ principal: String, _ rights: AccessRights, method: String, needs role: Access.Role,
-    for kind: Refusal.ResourceKind = .settings, named name: String = ""
+    for kind: Refusal.ResourceKind = .settings, named name: String = "", rule: Rule? = nil
   ) {
+    self.rule = rule
     self.principal = principal
     self.rights = rights
     self.method = method
@@ -35,14 +42,17 @@ extension StateMachine {
     guard let method = command.kind.method, !command.item.principal.isEmpty else { return nil }
     let principal = command.principal
     let rights = access.rights(of: principal)
+    if command.kind == .applyJobs, try isReadOnlyCheck(command, rights) { return nil }
     // A principal without a binding may still sign in, and see that it has no rights.
     let isOpen = method.role == .anyone && principal != BuiltInPrincipal.anonymous
     let isRunner = rights.isRunner && command.kind.admitsRunners
-    guard isOpen || isRunner || rights.has(method.role) else {
+    guard isOpen || isRunner || rights.has(method.role) || Access.Role.specialist(for: method.name).map(rights.has) == true else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
     var scope = try scope(of: command)
-    let isPermitted = isRunner ? try permitsRunner(command, in: scope, method.name) : false
+    let adminOnly = adminOnlyItems(of: command.kind, in: scope)
+    var isPermitted = isRunner ? try permitsRunner(command, in: scope, method.name) : false
+    if command.kind == .applyJobs { isPermitted = try permitsSyncer(command, in: &scope) }
     if !isPermitted {
       if version.follows(.flows), !rights.hasEverywhere(method.role) {
         scope = scope.adding(try flowScope(of: command, beside: scope).items)
@@ -52,6 +62,7 @@ extension StateMachine {
         try check(confinement(of: command, within: scope), for: principal, method)
       }
     }
+    if !adminOnly.isEmpty { try check(CommandScope(adminOnly), for: principal, method) }
     guard let subject = scope.subject else { return nil }
     var record = AuditRecord(
       principal: principal, origin: command.origin, method: method.name, subject: subject)
@@ -71,7 +82,7 @@ extension StateMachine {
       }
       throw .denied(
         Denial(
-          principal, rights, method: method.name, needs: role, for: item.kind, named: item.name))
+          principal, rights, method: method.name, needs: role, for: item.kind, named: item.name, rule: item.rule))
     }
   }
 
@@ -82,6 +93,7 @@ extension StateMachine {
     switch kind {
     case .job:
       let isNew = jobs.slot(nameOrID: name) == nil
+      if role == .syncer, !isNew, !syncs(rights, job: name) { return nil }
       return rights.grant(role, over: isNew ? AccessTarget(name: name) : target(ofJob: name))
     case .queue where role == .worker: return rights.grant(serving: name)
     case .queue: return rights.grant(role, over: AccessTarget(queue: name))

@@ -371,6 +371,7 @@ extension StateMachine {
   private func subject(_ binding: Binding?, holder: String? = nil) -> String {
     guard let binding else { return holder ?? "" }
     var text = "\(binding.principal) role=\(binding.role.name)"
+    if binding.role == .syncer { text += " owner=\(binding.owner)" }
     if let holder, holder != binding.principal { text = "\(holder), \(text)" }
     for (key, list) in [
       ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),

@@ -124,7 +124,8 @@ extension StateMachine {
       return CommandScope([])
     }
     let target = jobs.directory.target(of: jobs[job: executions[slot].job].id)
-    let role = executions[slot].options.approval?.role
+    var role = executions[slot].options.approval?.role
+    if version.follows(.syncing), role != .admin { role = .approver }
     return CommandScope([
       CommandScope.Item(kind: .execution, name: text, target: target, role: role)
     ])

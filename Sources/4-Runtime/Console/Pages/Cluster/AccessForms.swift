@@ -17,6 +17,7 @@ enum AccessForms {
             "A user or service. For single sign-on: group:ISSUER/GROUP or user:ISSUER/SUBJECT."
         ).required,
         Field("role", "Role", .choice(roles), "VIEWER"),
+        Field("owner", "Owner", hint: "Only for a syncer: the owner whose jobs it may apply."),
         Field(
           "lifetime", "Token lifetime in days", .number, "90",
           hint:
@@ -34,7 +35,7 @@ enum AccessForms {
     let isExternal = form["principal"].contains(":")
     form.command = CLICommand("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
-      .options("name", form.values.list("names"))
+      .options("name", form.values.list("names")).option("owner", form["owner"])
     if !isExternal {
       form.command = form.command?.option("days", form["lifetime"]).flag("new-token")
         .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
@@ -46,7 +47,7 @@ enum AccessForms {
       let binding = Binding(
         principal: values.text("principal"), role: values.choice("role"),
         modules: values.list("modules"),
-        names: values.list("names"), queues: values.list("queues"))
+        names: values.list("names"), queues: values.list("queues"), owner: values.text("owner"))
       guard !isExternal, let days: UInt16 = try values.number("lifetime"), days > 0 else {
         try await visit.perform(
           Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))

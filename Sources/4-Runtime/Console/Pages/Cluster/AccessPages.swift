@@ -130,6 +130,7 @@ enum AccessPages {
 
   private static func scope(_ binding: Binding) -> HTML {
     let parts = [
+      ("owner", binding.owner.isEmpty ? [] : [binding.owner]),
       ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),
     ]
     .filter { !$0.1.isEmpty }.map {

@@ -30,6 +30,9 @@ extension Secret: EditableResource {
       .flag(
         "no_jobs", \.isForJobs, "jobs", "Available to jobs",
         hint: "Hooks and notifications can use the secret even if this is off."),
+      .flag(
+        "admin_only", \.adminOnly, "admin-only", "Admin only",
+        hint: "Only admins may change the allowed modules, which need a worker of their own."),
       .text("description", \.description, "description", "Description", .lines(2)),
       .labels("labels", \.labels, "label", "Labels", hint: "Enter one KEY=VALUE per line."),
     ]

@@ -16,7 +16,9 @@ struct AccessGrant: ClusterCommand {
       same role again replaces the earlier grant; to keep both, give the new grant its own name \
       with --binding.
 
-      A runner may run its jobs, and see and cancel its own runs. The role backup may only take backups.
+      A runner may run its jobs, and see and cancel its own runs. The role backup may only take backups. \
+      An approver may view jobs, and approve or reject their runs. A syncer may view jobs, and apply \
+      and prune those of its --owner.
 
       For single sign-on, grant the role to group:ISSUER/GROUP or user:ISSUER/SUBJECT. No token is \
       created for them.
@@ -32,8 +34,10 @@ struct AccessGrant: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the person or program, or a group or user of an issuer.") var who:
     String
-  @Argument(help: "The role: viewer, runner, operator, publisher, worker, backup or admin.")
+  @Argument(help: "The role: viewer, runner, approver, syncer, operator, publisher, worker, backup or admin.")
   var role: String
+  @Option(help: ArgumentHelp("The owner whose jobs a syncer may apply.", valueName: "name"))
+  var owner = ""
   @Option(help: "Limit the role to this module. Can be repeated.") var module: [String] = []
   @Option(help: "Limit the role to this queue. Can be repeated.") var queue: [String] = []
   @Option(
@@ -126,7 +130,7 @@ struct AccessGrant: ClusterCommand {
     guard let role = Access.Role.grantable.first(where: { $0.name == role.lowercased() }) else {
       throw Problem(
         "unknown role '\(role)'",
-        hint: "use viewer, runner, operator, publisher, worker, backup or admin",
+        hint: "use viewer, runner, approver, syncer, operator, publisher, worker, backup or admin",
         status: .usage
       )
     }
@@ -142,7 +146,7 @@ struct AccessGrant: ClusterCommand {
     }
     return Binding(
       name: binding, principal: who, role: role, modules: module, names: name, queues: queue,
-      quota: .init(callsPerSecond: calls ?? 0, streams: streams ?? 0, bytesPerSecond: rate ?? 0))
+      quota: .init(callsPerSecond: calls ?? 0, streams: streams ?? 0, bytesPerSecond: rate ?? 0), owner: owner)
   }
 
   /// Returns the subject of the `--certificate`, or an empty string if the flag is not given.

@@ -14,7 +14,7 @@ extension Secret: NamedResource {
   /// A phrase that says which jobs may use the secret.
   var audience: String {
     guard !modules.isEmpty else { return noJobs ? "no jobs" : "all jobs" }
-    return "the \(noJobs ? "hooks" : "jobs") of \(modules.joined(separator: ", "))"
+    return "the \(noJobs ? "hooks" : "jobs") of \(modules.joined(separator: ", "))" + (adminOnly ? " (admin only)" : "")
   }
 
   var lines: [String] {

@@ -38,6 +38,9 @@ enum SecretOptions: FlagTable {
     ) {
       ["no_jobs": .number($0 == ["true"] ? 0 : 1)]
     },
+    FlagRow(
+      "admin_only", "admin-only",
+      "Whether only admins may change the secret's modules, which then need a worker of their own."),
     FlagRow("description", "description", "A description of the secret."),
     FlagRow("labels", "label", "A label for the secret. Can be repeated.", clearFlag: "no-labels"),
   ]

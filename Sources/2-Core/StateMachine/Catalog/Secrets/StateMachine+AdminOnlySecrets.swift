@@ -1,0 +1,41 @@
+import Messages
+import Units
+
+/// Keeps a secret from operators (decision 0073). Only admins define what runs in the secret's modules,
+/// and the value goes only where nothing else runs.
+extension StateMachine {
+  /// Returns the modules with such a secret whose code, jobs or schedules the command changes.
+  func adminOnlyItems(of kind: CommandKind, in scope: CommandScope) -> [CommandScope.Item] {
+    switch kind {
+    case .createJob, .updateJob, .rollbackJob, .applyJobs, .applyModule, .createSchedule,
+      .updateSchedule, .deleteSchedule:
+      let reserved = Set(secrets.resources.all.filter(\.definition.adminOnly).flatMap(\.definition.modules))
+      return scope.items.map(\.target.module).filter(reserved.contains).map {
+        CommandScope.Item(
+          kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false, role: .admin,
+          rule: .adminOnlyModule)
+      }
+    default: return []
+    }
+  }
+
+  /// Throws if operators could read the secret from this execution, or from the worker that runs it.
+  func checkAdminOnly(_ secret: Secret, for execution: Int32, worker: String) throws(Refusal) {
+    guard secret.adminOnly, access.isOn else { return }
+    let isDedicated = access.rights(of: worker).grants.allSatisfy {
+      !$0.role.covers(.worker) || !$0.modules.isEmpty && $0.modules.allSatisfy(secret.modules.contains)
+    }
+    func module(of slot: Int32) -> String { jobs[version: executions[slot].version].definition.module }
+    guard isDedicated else {
+      throw .secret(SecretRefusal(.sharedWorker, secret.name, module: module(of: execution)))
+    }
+    // A flow passes variables and files to its parts.
+    var part = execution
+    while let parent = executions[part].options.flow?.parent, parent != .none {
+      guard let slot = executions.slot(of: parent), secret.modules.contains(module(of: slot)) else {
+        throw .secret(SecretRefusal(.foreignFlow, secret.name))
+      }
+      part = slot
+    }
+  }
+}
