@@ -16,8 +16,7 @@ PAGE = (ROOT / "docs/guides/job-files.md").read_text()
 
 class GitSync(unittest.TestCase):
     def setUp(self):
-        flags = ["--workers", 1, "--worker-environment", "PATH"]
-        self.cluster = self.enterContext(Cluster(3, *flags, console=True, key=True))
+        self.cluster = self.enterContext(Cluster(3, console=True, key=True))
         self.cluster.environment["PATH"] = f"{BIN}:{os.environ['PATH']}"
         self.cluster.start()
         self.folder, self.token = self.cluster.directory, ""
@@ -30,9 +29,11 @@ class GitSync(unittest.TestCase):
         # Only the end of the test lets the schedule fire.
         (module / "module.yaml").write_text(text.replace("*/5 * * * *", "@every 1000h"))
         self.shell(SETUP)
+        flags = ["--token-file", "worker.token", "--label", "role=git-sync"]
+        self.cluster.add_worker("sync", *flags, "--worker-environment", "PATH")
 
-    def shell(self, script, status=0):
-        done = self.cluster.run("sh", "-ec", script, token=self.token, statuses=[status])
+    def shell(self, script, status=0, token=""):
+        done = self.cluster.run("sh", "-ec", script, token=token or self.token, statuses=[status])
         return done.stdout + (done.stderr if status else "")
 
     def push(self, edit):
@@ -48,11 +49,26 @@ class GitSync(unittest.TestCase):
     def owned(self):
         return sorted(self.shell("clusterctl job list --filter 'owner = git' -o name").split())
 
+    def check_other_roles(self):
+        ops, ci = (self.shell(f"clusterctl access grant {who} -o name").strip() for who in ("ops operator", "ci viewer"))
+        attach = "clusterctl job create x --module git-sync --secret git-sync/token --command id"
+        self.assertIn("admin-only secret", self.shell(attach, 77, ops))
+
+        (self.folder / "new.yaml").write_text("name: new\ncommand: date\nsecrets: [{name: git-sync/hook}]")
+        apply = "clusterctl job apply -f work/jobs --owner git --prune"
+        self.shell(f"{apply} --check", token=ci)
+        self.assertIn("reserved for hooks", self.shell(f"{apply} -f new.yaml --check", 1, ops))
+        self.assertNotIn("reserved for hooks", self.shell(f"{apply} -f new.yaml --check", 1, ci))
+        self.shell(f"{apply} -f new.yaml --yes", 77, ci)
+
     def test_jobs_follow_the_repository(self):
         self.push("for job in a b c d; do printf 'name: %s\ncommand: date' $job > $job.yaml; done")
         self.assertEqual(self.hook(b"wrong"), 401)
         self.assertEqual(self.hook((self.folder / "hook.txt").read_bytes().strip()), 200)
         eventually("the hook's sync", lambda: self.owned() == list("abcd"), 90)
+        commit = self.shell("git -C work rev-parse HEAD")[:12]
+        self.assertIn(commit, self.shell("clusterctl job history a"))
+        self.check_other_roles()
 
         (self.folder / "private.yaml").write_text("name: private\ncommand: date")
         for edit, words in [
@@ -66,7 +82,8 @@ class GitSync(unittest.TestCase):
             self.assertEqual(self.owned(), list("abcd"))
             self.push("git revert --no-commit HEAD")
 
-        self.shell("clusterctl job update a --command edited")
+        for edit in "update a --command first", "rollback a --to 1", "update a --command edited":
+            self.assertIn("the next sync", self.shell(f"clusterctl job {edit} 2>&1"))
         self.push("mv b.yaml db; rm d.yaml")
         self.shell("clusterctl job update git-sync --schedule '@every 1s'")
         eventually("the scheduled sync", lambda: self.owned() == list("abc"), 90)

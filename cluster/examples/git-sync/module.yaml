@@ -1,6 +1,7 @@
 # Copy this directory and edit the environment below. docs/guides/job-files.md explains the setup.
+# For a cluster with TLS, also copy its authority.pem into this directory.
 name: git-sync
-version: 1.0
+version: 2.0
 description: Applies the job files of a git repository.
 capabilities:
   jobs:
@@ -9,6 +10,8 @@ capabilities:
         description: Makes the cluster's jobs match the repository.
         handler: sync.sh
         schedule: "*/5 * * * *"
+        # The token goes only to a worker that runs nothing but this module.
+        on: role=git-sync
         # With two runs at once, an older commit could be applied after a newer one.
         concurrency: 1
         timeout: 4m
@@ -20,8 +23,6 @@ capabilities:
           SYNC_OWNER: git
           SYNC_MAX_PRUNE: 50%
           SYNC_ENDPOINTS: 127.0.0.1:7600
-          # For a cluster with TLS, the path of its CA certificate on the worker's host.
-          SYNC_TLS_AUTHORITY: ""
         secrets:
           - {name: git-sync/token, file: SYNC_TOKEN_FILE}
   routes:

@@ -8,8 +8,13 @@ GIT_TERMINAL_PROMPT=0 git clone --quiet --depth 1 --config core.symlinks=false \
 commit=$(git -C checkout rev-parse HEAD)
 echo "applying commit $commit of branch $SYNC_BRANCH"
 
+# A worker hides its own TLS directory from jobs, so the module carries a copy of the CA certificate.
+if [ -f "$CARILLON_BUNDLE/authority.pem" ]; then
+  : "${SYNC_TLS_AUTHORITY:=$CARILLON_BUNDLE/authority.pem}"
+fi
+
 # Stay outside the clone, where clusterctl would look for a context file.
-clusterctl job apply --file "checkout/$SYNC_DIRECTORY" \
+clusterctl job apply --file "checkout/$SYNC_DIRECTORY" --commit "$commit" \
   --owner "$SYNC_OWNER" --prune --max-prune "$SYNC_MAX_PRUNE" --yes \
   --endpoint "$SYNC_ENDPOINTS" --token-file "$SYNC_TOKEN_FILE" --timeout 60s \
   ${SYNC_TLS_AUTHORITY:+--tls-authority "$SYNC_TLS_AUTHORITY"}
