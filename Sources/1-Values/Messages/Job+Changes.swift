@@ -88,6 +88,12 @@ extension FieldChange {
 extension JobRevision {
   /// The operation that created the version, such as `rolled back to 3`.
   public var action: String {
+    commit.isEmpty
+      ? operation
+      : "\(operation) from commit \(commit.allSatisfy(\.isHexDigit) ? commit.prefix(12) : commit[...])"
+  }
+
+  private var operation: String {
     switch cause {
     case .created: "created"
     case .deployed: "deployed"

@@ -180,15 +180,3 @@ struct JobWrites {
     next()
   }
 }
-
-extension Job {
-  /// The warning about a manual change, if the job comes from an owner's files.
-  var syncWarnings: [Warning] {
-    guard !owner.isEmpty else { return [] }
-    let text = """
-      job '\(name)' is defined in the files of owner '\(owner)', so the next sync or apply undoes this \
-      change: edit those files to keep it
-      """
-    return [Warning(.undoneBySync, about: owner, message: text)]
-  }
-}

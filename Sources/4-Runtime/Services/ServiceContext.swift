@@ -214,8 +214,10 @@ struct ServiceContext {
       submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
     case .createSchedule:
       submit(command, after: check, for: call) {
-        ScheduleService(context: self).finishCreation(call, $0.with(warnings))
+        ScheduleService(context: self).finishCreation(call, withSyncWarning($0).with(warnings))
       }
+    case .updateSchedule:
+      submit(command, after: check, for: call) { call.finish(withSyncWarning($0).with(warnings)) }
     case _ where check == nil && warnings == nil: node.submit(command, answering: call)
     default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }
     }

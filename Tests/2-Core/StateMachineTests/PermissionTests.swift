@@ -15,7 +15,8 @@ import Units
       node.grant(role.name, role, Binding(owner: role == .syncer ? "git" : ""))
       var copy = node
       let outcome = copy.send(kind, Empty(), principal: role.name)
-      let isAllowed = role.covers(method.role) || role == .runner && kind.admitsRunners
+      let isAllowed =
+        role.covers(method.role) || role == .runner && kind.admitsRunners
         || role == .approver && [.approveExecution, .refuseExecution].contains(kind)
       #expect((outcome.reason == .permissionDenied) != isAllowed, "\(role)")
     }

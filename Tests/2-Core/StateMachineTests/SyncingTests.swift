@@ -22,7 +22,8 @@ import Units
   }
 
   private mutating func apply(
-    _ jobs: [Job], by principal: String = "git", _ change: (inout ApplyJobsRequest) -> Void = { _ in }
+    _ jobs: [Job], by principal: String = "git",
+    _ change: (inout ApplyJobsRequest) -> Void = { _ in }
   ) -> CommandOutcome {
     var request = ApplyJobsRequest(jobs: jobs, owner: "git", withSchedules: true)
     change(&request)
@@ -31,13 +32,14 @@ import Units
 
   @Test mutating func syncerChangesAndPrunesItsSetAndVersionsNameTheCommit() throws {
     node.machine = try node.reloaded()
-    #expect(apply([a]) { $0.commit = "two\nlines" }.reason == .fieldInvalid)
+    #expect(apply([a]) { $0.commit = "two\nlines" }.reason == .nameInvalid)
     #expect(apply([a]) { ($0.prune, $0.commit) = (true, "4f2a") }.isSuccess)
     #expect(node.machine.jobs.slot(named: "b") == nil)
     #expect(node.machine.jobs.slot(named: "manual") != nil)
     node.send(.disableJob, DisableJobRequest(job: "a"))
     let history = node.query(.listJobVersions, ListJobVersionsRequest(job: "a"), by: "ci")
-    #expect(history.message(ListJobVersionsResponse.self)?.versions.map(\.commit) == ["", "4f2a", ""])
+    #expect(
+      history.message(ListJobVersionsResponse.self)?.versions.map(\.commit) == ["", "4f2a", ""])
   }
 
   @Test mutating func syncerReachesNothingOutsideItsSet() {
@@ -123,7 +125,8 @@ import Units
     let schedule = Schedule(name: "more", job: "ours", timing: .cron("0 4 * * *"))
     let attached = Job(name: "x", module: "ours", command: "id")
     let requests: [(CommandKind, any WireMessage)] = [
-      (.createJob, CreateJobRequest(job: attached)), (.applyJobs, ApplyJobsRequest(jobs: [attached])),
+      (.createJob, CreateJobRequest(job: attached)),
+      (.applyJobs, ApplyJobsRequest(jobs: [attached])),
       (.createJob, CreateJobRequest(job: Job(name: "x", module: id, steps: [step]))),
       (.updateJob, edit), (.rollbackJob, edit),
       (.updateJob, UpdateJobRequest(job: Job(name: "manual", module: id), updateMask: ["module"])),
@@ -145,7 +148,8 @@ import Units
 
   @Test(
     arguments: [
-      (["ours"], "ours", nil), ([], "ours", .sharedWorker), (["ours", "theirs"], "ours", .sharedWorker),
+      (["ours"], "ours", nil), ([], "ours", .sharedWorker),
+      (["ours", "theirs"], "ours", .sharedWorker),
       (["ours"], "inside", nil), (["ours"], "outside", .foreignFlow),
     ] as [([String], String, SecretRefusal.Rule?)])
   mutating func adminOnlySecretGoesOnlyWhereOperatorsRunNothing(
@@ -164,7 +168,7 @@ import Units
       capabilities: Capabilities(features: ["secrets", "masking", "launch"]))
     node.send(.openSession, OpenSessionRequest(hello: hello), principal: "wanda")
     _ = node.enqueue(job)
-    for _ in 0..<3 { node.tick(after: .milliseconds(1)) }
+    try node.settleFlows()
     let grants = node.dispatch(node.machine.allSessions.map(\.id))
     let grant = try #require(grants.first)
     let request = ResolveSecretsRequest(

@@ -1,10 +1,11 @@
-"""The module cluster/examples/git-sync, on three nodes with access control and a bare repository."""
+"""The module cluster/examples/git-sync, on three nodes with TLS, access control and a bare repository."""
 
 import hmac
 import json
 import os
 import re
 import shutil
+import ssl
 import unittest
 
 from nodes import BIN, ROOT, Cluster, eventually
@@ -16,13 +17,14 @@ PAGE = (ROOT / "docs/guides/job-files.md").read_text()
 
 class GitSync(unittest.TestCase):
     def setUp(self):
-        self.cluster = self.enterContext(Cluster(3, console=True, key=True))
+        self.cluster = self.enterContext(Cluster(3, console=True, key=True, tls=True))
         self.cluster.environment["PATH"] = f"{BIN}:{os.environ['PATH']}"
         self.cluster.start()
         self.folder, self.token = self.cluster.directory, ""
         self.token = re.search(r"cl_\w+", self.shell("clusterctl access enable"))[0]
         self.shell("git init --bare jobs.git; git init -b main work; mkdir -p work/jobs/db")
         module = shutil.copytree(ROOT / "cluster/examples/git-sync", self.folder / "git-sync")
+        shutil.copy(self.cluster.authority, module)
         text = (module / "module.yaml").read_text()
         text = text.replace("https://git.example.org/ops", f"file://{self.folder}")
         text = text.replace("127.0.0.1:7600", self.cluster.endpoints)
@@ -43,18 +45,24 @@ class GitSync(unittest.TestCase):
 
     def hook(self, key):
         signature = {"X-Hub-Signature-256": "sha256=" + hmac.new(key, b"{}", "sha256").hexdigest()}
-        api = API(self.cluster.nodes["n2"].console_port)
+        tls = ssl.create_default_context(cafile=self.cluster.authority)
+        api = API(self.cluster.nodes["n2"].console_port, tls)
         return api.ask_patiently("POST", "/modules/git-sync/hooks/push", b"{}", signature).status
 
     def owned(self):
         return sorted(self.shell("clusterctl job list --filter 'owner = git' -o name").split())
 
     def check_other_roles(self):
-        ops, ci = (self.shell(f"clusterctl access grant {who} -o name").strip() for who in ("ops operator", "ci viewer"))
+        ops, ci = (
+            self.shell(f"clusterctl access grant {who} -o name").strip()
+            for who in ("ops operator", "ci viewer")
+        )
         attach = "clusterctl job create x --module git-sync --secret git-sync/token --command id"
         self.assertIn("admin-only secret", self.shell(attach, 77, ops))
 
-        (self.folder / "new.yaml").write_text("name: new\ncommand: date\nsecrets: [{name: git-sync/hook}]")
+        (self.folder / "new.yaml").write_text(
+            "name: new\ncommand: date\nsecrets: [{name: git-sync/hook}]"
+        )
         apply = "clusterctl job apply -f work/jobs --owner git --prune"
         self.shell(f"{apply} --check", token=ci)
         self.assertIn("reserved for hooks", self.shell(f"{apply} -f new.yaml --check", 1, ops))

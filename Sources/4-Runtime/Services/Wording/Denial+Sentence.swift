@@ -4,7 +4,9 @@ internal import StateMachine
 extension Denial {
   /// For example: `deleting a job requires the admin role, but night-shift may only manage jobs of
   /// module datacenter: ask an admin for access`.
-  var sentence: String { "\(rule.map(explanation) ?? requirement), but \(principal) \(abilities): ask an admin for access" }
+  var sentence: String {
+    "\(rule.map(explanation) ?? requirement), but \(principal) \(abilities): ask an admin for access"
+  }
 
   private var requirement: String {
     let isRun = ["ExecuteJob", "Enqueue"].contains(method)
@@ -38,11 +40,15 @@ extension Denial {
     return switch rule {
     case .otherOwner where name.isEmpty: "applying jobs without an owner requires the operator role"
     case .otherOwner: "applying the jobs of owner '\(name)' requires the syncer role for that owner"
-    case .jobOutsideSet: "job '\(name)' exists outside this set, so taking it over requires the admin role"
-    case .stepOutsideSet: "a step that runs job '\(name)' from outside this set requires the runner role for it"
-    case .moduleNotGranted: "attaching job '\(name)' to a module requires a syncer role that names the module"
+    case .jobOutsideSet:
+      "job '\(name)' exists outside this set, so taking it over requires the admin role"
+    case .stepOutsideSet:
+      "a step that runs job '\(name)' from outside this set requires the runner role for it"
+    case .moduleNotGranted:
+      "attaching job '\(name)' to a module requires a syncer role that names the module"
     case .ownerChange: "moving job '\(name)' into or out of a synced set requires the admin role"
-    case .adminOnlyModule: "module '\(name)' has an admin-only secret, so changing it or its jobs requires the admin role"
+    case .adminOnlyModule:
+      "module '\(name)' has an admin-only secret, so changing it or its jobs requires the admin role"
     }
   }
 
@@ -62,7 +68,8 @@ extension Denial {
     case "DeleteModule": "deleting a module"
     case "ApplyJobs" where role != .admin: "applying jobs"
     case "ApplyJobs" where name.isEmpty: "pruning jobs without a syncer role for their owner"
-    case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin, "RollbackJob" where role == .admin:
+    case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin,
+      "RollbackJob" where role == .admin:
       "removing or weakening the approval rule of job '\(name.prefix(80))'"
     case "ApproveExecution", "RefuseExecution": "approving or rejecting this execution"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"

@@ -50,8 +50,10 @@ extension Refusal {
     case .signIn(let rule): rule.sentence
 
     // A field of the request.
-    case .required("secret.modules"): "an admin-only secret must be restricted to at least one module"
-    case .required("binding.owner"): "the syncer role needs the owner of its jobs, such as --owner git"
+    case .required("secret.modules"):
+      "an admin-only secret must be restricted to at least one module"
+    case .required("binding.owner"):
+      "the syncer role needs the owner of its jobs, such as --owner git"
     case .required("channel.url"): "a channel needs a destination: set addresses, url or url_secret"
     case .required(let field) where field.hasSuffix(".handler"):
       "a handler or a command is required"

@@ -13,8 +13,11 @@ enum AccessText {
   /// Returns a binding's scope, such as `module datacenter, in queue nightly`.
   static func scope(_ binding: Binding) -> String {
     let owners = binding.owner.isEmpty ? [] : [binding.owner]
-    let parts = [("owner", owners), ("names", binding.names), ("module", binding.modules), ("queue", binding.queues)]
-      .filter { !$1.isEmpty }.map { "\($0) \($1.joined(separator: " or "))" }
+    let parts = [
+      ("owner", owners), ("names", binding.names), ("module", binding.modules),
+      ("queue", binding.queues),
+    ]
+    .filter { !$1.isEmpty }.map { "\($0) \($1.joined(separator: " or "))" }
     return parts.isEmpty ? "everything" : parts.joined(separator: ", in ")
   }
 

@@ -39,7 +39,8 @@ public struct SecretRefusal: Hashable, Sendable {
     switch rule {
     case .keyChanged: (.unavailable, .notReady)
     case .leaseNotHeld: (.failedPrecondition, .leaseLost)
-    case .notOfJob, .foreignModule, .noJobs, .unsigned, .sharedWorker, .foreignFlow: (.permissionDenied, .permissionDenied)
+    case .notOfJob, .foreignModule, .noJobs, .unsigned, .sharedWorker, .foreignFlow:
+      (.permissionDenied, .permissionDenied)
     }
   }
 }

@@ -9,10 +9,12 @@ extension StateMachine {
     switch kind {
     case .createJob, .updateJob, .rollbackJob, .applyJobs, .applyModule, .createSchedule,
       .updateSchedule, .deleteSchedule:
-      let reserved = Set(secrets.resources.all.filter(\.definition.adminOnly).flatMap(\.definition.modules))
+      let reserved = Set(
+        secrets.resources.all.filter(\.definition.adminOnly).flatMap(\.definition.modules))
       return scope.items.map(\.target.module).filter(reserved.contains).map {
         CommandScope.Item(
-          kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false, role: .admin,
+          kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false,
+          role: .admin,
           rule: .adminOnlyModule)
       }
     default: return []
@@ -23,9 +25,12 @@ extension StateMachine {
   func checkAdminOnly(_ secret: Secret, for execution: Int32, worker: String) throws(Refusal) {
     guard secret.adminOnly, access.isOn else { return }
     let isDedicated = access.rights(of: worker).grants.allSatisfy {
-      !$0.role.covers(.worker) || !$0.modules.isEmpty && $0.modules.allSatisfy(secret.modules.contains)
+      !$0.role.covers(.worker)
+        || !$0.modules.isEmpty && $0.modules.allSatisfy(secret.modules.contains)
     }
-    func module(of slot: Int32) -> String { jobs[version: executions[slot].version].definition.module }
+    func module(of slot: Int32) -> String {
+      jobs[version: executions[slot].version].definition.module
+    }
     guard isDedicated else {
       throw .secret(SecretRefusal(.sharedWorker, secret.name, module: module(of: execution)))
     }

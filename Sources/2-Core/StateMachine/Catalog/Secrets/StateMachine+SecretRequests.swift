@@ -80,7 +80,8 @@ extension StateMachine {
       case "description": secret.definition.description = given.description
       case "modules": secret.definition.modules = given.modules
       case "no_jobs": secret.definition.noJobs = given.noJobs
-      case "admin_only" where version.follows(.syncing): secret.definition.adminOnly = given.adminOnly
+      case "admin_only" where version.follows(.syncing):
+        secret.definition.adminOnly = given.adminOnly
       case "labels": secret.definition.labels = given.labels
       default: throw .notUpdatable(.secret, path: path)
       }

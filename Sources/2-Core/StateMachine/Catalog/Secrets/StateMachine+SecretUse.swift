@@ -28,7 +28,8 @@ extension StateMachine {
     let step = job.commandStep(of: executions[slot].options)
     let indexes = try secretIndexes(request.names, for: job, step)
     for index in indexes {
-      try checkAdminOnly(secrets.resources[index].definition, for: slot, worker: sessions[position].principal)
+      try checkAdminOnly(
+        secrets.resources[index].definition, for: slot, worker: sessions[position].principal)
     }
     guard entry.audit.hasRoom(for: indexes.count) else { throw .entryFull }
     var response = ResolveSecretsResponse()

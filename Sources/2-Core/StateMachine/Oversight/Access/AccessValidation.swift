@@ -78,7 +78,9 @@ enum AccessValidation {
     else { throw .unknownValue("binding.role", value: message.role.rawValue) }
     let owner = version.follows(.syncing) ? message.owner : ""
     guard owner.isEmpty != (message.role == .syncer) else {
-      throw owner.isEmpty ? .required("binding.owner") : .exclusive("binding.owner", other: "role=\(message.role.name)")
+      throw owner.isEmpty
+        ? .required("binding.owner")
+        : .exclusive("binding.owner", other: "role=\(message.role.name)")
     }
     try Bounds.check(text: owner, "binding.owner", Names.maximum)
     let name = message.name.isEmpty ? "\(holder)-\(message.role.name)" : message.name

@@ -11,7 +11,9 @@ extension StateMachine {
 
   /// Returns the additional scope that a command needs after its principal has passed the check of
   /// `scope`.
-  func confinement(of command: Invocation, within scope: CommandScope, as role: Access.Role = .operator) throws(Refusal)
+  func confinement(
+    of command: Invocation, within scope: CommandScope, as role: Access.Role = .operator
+  ) throws(Refusal)
     -> CommandScope
   {
     let rights = access.rights(of: command.principal)
@@ -31,7 +33,9 @@ extension StateMachine {
   }
 
   /// Returns the items needed to place a job or an execution in a module or a queue.
-  private func items(placing job: AccessTarget, _ rights: AccessRights, _ role: Access.Role) -> [Item] {
+  private func items(placing job: AccessTarget, _ rights: AccessRights, _ role: Access.Role)
+    -> [Item]
+  {
     let present = target(ofJob: job.name)
     guard job != present else { return [] }
     // If a grant covers the job and lists modules or queues, it already names the job's module or

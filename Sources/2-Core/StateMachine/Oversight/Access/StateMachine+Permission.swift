@@ -46,7 +46,10 @@ extension StateMachine {
     // A principal without a binding may still sign in, and see that it has no rights.
     let isOpen = method.role == .anyone && principal != BuiltInPrincipal.anonymous
     let isRunner = rights.isRunner && command.kind.admitsRunners
-    guard isOpen || isRunner || rights.has(method.role) || Access.Role.specialist(for: method.name).map(rights.has) == true else {
+    guard
+      isOpen || isRunner || rights.has(method.role)
+        || Access.Role.specialist(for: method.name).map(rights.has) == true
+    else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
     var scope = try scope(of: command)
@@ -82,7 +85,8 @@ extension StateMachine {
       }
       throw .denied(
         Denial(
-          principal, rights, method: method.name, needs: role, for: item.kind, named: item.name, rule: item.rule))
+          principal, rights, method: method.name, needs: role, for: item.kind, named: item.name,
+          rule: item.rule))
     }
   }
 

@@ -33,6 +33,11 @@ extension StateMachine {
     return false
   }
 
+  /// Returns nil if the job does not exist, and an empty string if it has no owner.
+  public func owner(ofJob name: String) -> String? {
+    jobs.slot(named: name).map { jobs[job: $0].owner }
+  }
+
   /// Returns whether an existing job is in a set that these rights may sync.
   func syncs(_ rights: AccessRights, job name: String) -> Bool {
     guard let job = jobs.slot(named: name).map({ jobs[job: $0] }), !job.isDeclared(by: job.module)
@@ -46,9 +51,11 @@ extension StateMachine {
     let rights = access.rights(of: command.principal)
     func deny(_ rule: Denial.Rule?, _ kind: Refusal.ResourceKind, _ name: String) -> Denial {
       Denial(
-        command.principal, rights, method: "ApplyJobs", needs: .syncer, for: kind, named: name, rule: rule)
+        command.principal, rights, method: "ApplyJobs", needs: .syncer, for: kind, named: name,
+        rule: rule)
     }
-    let own = AccessRights(grants: rights.grants.filter { $0.role == .syncer && $0.owner == request.owner })
+    let own = AccessRights(
+      grants: rights.grants.filter { $0.role == .syncer && $0.owner == request.owner })
     guard own.isSyncer else { return deny(.otherOwner, .settings, request.owner) }
     for job in request.jobs.prefix(StateMachine.maxJobs)
     where jobs.slot(named: job.name) != nil && !syncs(own, job: job.name) {
@@ -57,8 +64,10 @@ extension StateMachine {
     guard prunedJobs(request).allSatisfy({ syncs(own, job: jobs[job: $0].name) }) else {
       return deny(nil, .job, "")
     }
-    let confined = confinesRoles ? try confinement(of: command, within: scope, as: .syncer).items : []
-    for item in scope.items + confined where !own.grants.contains(where: { $0.syncs(item.target) }) {
+    let confined =
+      confinesRoles ? try confinement(of: command, within: scope, as: .syncer).items : []
+    for item in scope.items + confined where !own.grants.contains(where: { $0.syncs(item.target) })
+    {
       let lacksModule = item.kind == .job && own.has(.syncer, over: item.target)
       return deny(lacksModule ? .moduleNotGranted : nil, item.kind, item.name)
     }
@@ -74,11 +83,12 @@ extension StateMachine {
     guard !request.owner.isEmpty else { return [] }
     let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
     return request.jobs.prefix(StateMachine.maxJobs).compactMap { job in
-      guard let owner = jobs.slot(named: job.name).map({ jobs[job: $0].owner }),
+      guard let owner = owner(ofJob: job.name),
         owner != request.owner, !synced.isDisjoint(with: [owner, request.owner])
       else { return nil }
       return CommandScope.Item(
-        kind: .job, name: job.name, target: target(ofJob: job.name), role: .admin, rule: .ownerChange)
+        kind: .job, name: job.name, target: target(ofJob: job.name), role: .admin,
+        rule: .ownerChange)
     }
   }
 }

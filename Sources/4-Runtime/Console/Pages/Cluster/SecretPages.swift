@@ -112,7 +112,8 @@ enum SecretPages {
   private static func audience(_ secret: Secret) -> HTML {
     guard !secret.modules.isEmpty else { return secret.noJobs ? "no jobs" : "all jobs" }
     let modules = HTML(secret.modules.map { .link($0, .module($0)) }, separator: ", ")
-    return secret.noJobs ? "hooks of \(modules)" : "jobs of \(modules)\(if: secret.adminOnly, " (admin only)")"
+    return secret.noJobs
+      ? "hooks of \(modules)" : "jobs of \(modules)\(if: secret.adminOnly, " (admin only)")"
   }
 
   private static func holders(_ all: SecretKeys) -> HTML {

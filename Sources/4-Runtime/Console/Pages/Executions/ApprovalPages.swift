@@ -40,8 +40,9 @@ enum ApprovalPages {
     guard let approval = execution.approval else { return "" }
     let (link, own) = (Link.execution(execution.id), visit.over(execution))
     let isOwn = approval.notSelf && approval.requesters.contains(visit.identity.principal)
-    let approve = own.button("Approve…", link / "approve", for: approval.role, isMain: true)
-    return "\(if: !isOwn, approve) \(own.button("Reject…", link / "refuse", for: approval.role))"
+    let role: Access.Role = approval.role == .admin ? .admin : .approver
+    let approve = own.button("Approve…", link / "approve", for: role, isMain: true)
+    return "\(if: !isOwn, approve) \(own.button("Reject…", link / "refuse", for: role))"
   }
 
   static func approve(_ visit: RequestContext) async throws -> Form {

@@ -55,6 +55,7 @@ enum JobVersionPages {
       The current version is \(job.version). The earlier definition and schedule are restored as a new \
       version. The job stays \(job.isEnabled ? "enabled" : "disabled").
       """
+    if let warning = job.overwriteWarning { form.about += " \(warning)" }
     form.version = job.version
     form.command = CLICommand("job rollback", job.name).option("to", form["to"])
     let request = RollbackJobRequest(job: job.name, version: UInt64(form["to"]) ?? 0)

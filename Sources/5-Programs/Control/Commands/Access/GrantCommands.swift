@@ -34,7 +34,9 @@ struct AccessGrant: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the person or program, or a group or user of an issuer.") var who:
     String
-  @Argument(help: "The role: viewer, runner, approver, syncer, operator, publisher, worker, backup or admin.")
+  @Argument(
+    help:
+      "The role: viewer, runner, approver, syncer, operator, publisher, worker, backup or admin.")
   var role: String
   @Option(help: ArgumentHelp("The owner whose jobs a syncer may apply.", valueName: "name"))
   var owner = ""
@@ -146,7 +148,8 @@ struct AccessGrant: ClusterCommand {
     }
     return Binding(
       name: binding, principal: who, role: role, modules: module, names: name, queues: queue,
-      quota: .init(callsPerSecond: calls ?? 0, streams: streams ?? 0, bytesPerSecond: rate ?? 0), owner: owner)
+      quota: .init(callsPerSecond: calls ?? 0, streams: streams ?? 0, bytesPerSecond: rate ?? 0),
+      owner: owner)
   }
 
   /// Returns the subject of the `--certificate`, or an empty string if the flag is not given.
