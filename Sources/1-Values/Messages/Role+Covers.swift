@@ -22,15 +22,6 @@ extension Access.Role {
     .admin, .operator, .syncer, .worker, .publisher, .backup, .approver, .runner, .viewer,
   ]
 
-  /// Returns the role that may call a method of operators, although it may call no other.
-  public static func specialist(for method: some StringProtocol) -> Access.Role? {
-    switch String(method) {
-    case "ApplyJobs": .syncer
-    case "ApproveExecution", "RefuseExecution": .approver
-    default: nil
-    }
-  }
-
   /// The role's name in lower case, such as `operator`.
   public var name: String {
     self == .unspecified ? "none" : protoName?.lowercased() ?? "\(rawValue)"

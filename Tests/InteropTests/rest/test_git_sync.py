@@ -5,7 +5,6 @@ import json
 import os
 import re
 import shutil
-import ssl
 import unittest
 
 from nodes import BIN, ROOT, Cluster, eventually
@@ -45,8 +44,7 @@ class GitSync(unittest.TestCase):
 
     def hook(self, key):
         signature = {"X-Hub-Signature-256": "sha256=" + hmac.new(key, b"{}", "sha256").hexdigest()}
-        tls = ssl.create_default_context(cafile=self.cluster.authority)
-        api = API(self.cluster.nodes["n2"].console_port, tls)
+        api = API(self.cluster.nodes["n2"].console_port)
         return api.ask_patiently("POST", "/modules/git-sync/hooks/push", b"{}", signature).status
 
     def owned(self):

@@ -11,7 +11,7 @@ capabilities:
         handler: sync.sh
         schedule: "*/5 * * * *"
         # The token goes only to a worker that runs nothing but this module.
-        placement: {selector: role=git-sync}
+        placement: {required: role=git-sync}
         # With two runs at once, an older commit could be applied after a newer one.
         concurrency: 1
         timeout: 4m

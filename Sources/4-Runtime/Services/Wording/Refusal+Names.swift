@@ -20,6 +20,8 @@ extension Refusal {
       invalid name \(quoted(name)): use only letters, digits, '.', '_' and '-', start with a \
       letter or digit, and do not use a 13-character ID
       """
+    case .commit:
+      "invalid commit \(quoted(name)): use up to 128 ASCII characters without spaces, such as its hash"
     case .keptHeader:
       "the header \(quoted(name)) contains credentials, so events cannot keep it: remove it from the list"
     case .event where ReportRules.isEventName(name):

@@ -13,6 +13,11 @@ extension StateMachine {
     guard request.jobs.count <= StateMachine.maxJobs else {
       throw .tooMany("jobs", count: request.jobs.count, maximum: StateMachine.maxJobs)
     }
+    if version.follows(.syncing),
+      request.commit.utf8.count > 128 || request.commit.utf8.contains(where: { $0 < 33 || $0 > 126 })
+    {
+      throw .badName("commit", kind: .commit, name: request.commit.prefix(bytes: 129))
+    }
     guard !request.prune || !request.owner.isEmpty else {
       throw .required("owner")
     }

@@ -219,6 +219,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case job = 40
     /// A header that a hook stores with its events.
     case keptHeader = 41
+    /// The commit of an apply.
+    case commit = 73
   }
 
   /// The types that a member of a manifest can have.

@@ -57,6 +57,17 @@ public struct AccessRights: Hashable, Sendable {
   }
 }
 
+extension Access.Role {
+  /// Returns the role that may call a method of operators, although it may call no other.
+  public static func specialist(for method: some StringProtocol) -> Access.Role? {
+    switch String(method) {
+    case "ApplyJobs": .syncer
+    case "ApproveExecution", "RefuseExecution": .approver
+    default: nil
+    }
+  }
+}
+
 /// Principals that need no binding. User-chosen names cannot contain a colon, so they never collide
 /// with the prefixed names.
 public enum BuiltInPrincipal {
