@@ -582,6 +582,7 @@ CONSOLE: list[Case] = [
     ("QueueService.Unfreeze", "ID_INVALID|UNIMPLEMENTED", {"freeze": "!"}),
     ("AccessService.SignIn", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32)}),
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
+    ("AccessService.CreateBinding", "|UNIMPLEMENTED|FIELD_INVALID", {"binding": {"principal": "lead-~", "role": "APPROVER"}}),
     ("AccessService.CreateBinding", "|UNIMPLEMENTED|FIELD_INVALID", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
     ("AccessService.CreateBinding", "FIELD_INVALID|UNIMPLEMENTED", {"binding": {
         "principal": "desk-~", "role": "BACKUP", "names": ["a"]}}),

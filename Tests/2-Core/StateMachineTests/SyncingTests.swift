@@ -7,7 +7,8 @@ import Units
 /// `git` syncs the jobs `a` and `b`, `ops` is an operator, and `ci` is a viewer.
 @Suite struct SyncingTests {
   private var node = SingleNode.withTwoTeams()
-  private let (a, b) = (Job(name: "a", command: "date"), Job(name: "b", command: "date"))
+  private let a = Job(name: "a", command: "date")
+  private let b = Job(name: "b", command: "date")
   private let manual = Job(name: "manual", command: "date")
 
   init() {

@@ -212,7 +212,11 @@ BINDING = {
     "name": Acts(lambda w: w.name),
     "principal": Acts(),
     **values("role", Acts(given={"role": None}), "VIEWER OPERATOR PUBLISHER WORKER ADMIN"),
-    **values("role", Acts(given={"role": None}), "RUNNER BACKUP"),
+    **values("role", Acts(given={"role": None}), "RUNNER BACKUP APPROVER"),
+    **dict.fromkeys(
+        ("role=SYNCER", "owner"),
+        Tested("StateMachineTests/SyncingTests.swift:syncerReachesNothingOutsideItsSet"),
+    ),
     "modules": Acts(lambda w: [w.module]),
     "names": Acts(["other"]),
     "queues": Acts(lambda w: [w.other_job]),

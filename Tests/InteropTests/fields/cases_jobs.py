@@ -224,6 +224,12 @@ method(
     owned,
     under("jobs", JOB)
     | {
+        "commit": Tested(
+            "StateMachineTests/SyncingTests.swift:syncerChangesAndPrunesItsSetAndVersionsNameTheCommit"
+        ),
+        "compare_only": Tested(
+            "StateMachineTests/SyncingTests.swift:checkNeedsAViewerOfEverything"
+        ),
         "prune": Acts(True, then=jobs),
         "owner": Acts(given={"prune": True}, then=jobs),
         "validate_only": Acts(True, then=jobs),

@@ -13,6 +13,9 @@ FIELDS = {
     "labels": LABELS,
     "modules": Acts(["other"]),
     "no_jobs": Acts(True),
+    "admin_only": Tested(
+        "StateMachineTests/SyncingTests.swift:onlyAnAdminChangesTheModuleOfAnAdminOnlySecret"
+    ),
 }
 
 
