@@ -2,8 +2,11 @@ import Units
 
 extension Job {
   /// Returns the settings in which this job differs from `old`. The values may contain passwords.
-  public func changes(since old: Job) -> [FieldChange] {
-    let (before, after) = (old.settings, settings)
+  public func changes(since old: Job, schedules: (old: [Schedule], new: [Schedule]) = ([], []))
+    -> [FieldChange]
+  {
+    let before = old.settings + schedules.old.flatMap(Job.settings(of:))
+    let after = settings + schedules.new.flatMap(Job.settings(of:))
     let earlier = Dictionary(before.map { ($0.key, $0.value) }) { first, _ in first }
     let later = Set(after.map(\.key))
     let all =
@@ -34,6 +37,14 @@ extension Job {
     for (path, map) in maps { found += Job.values(in: self[keyPath: map], under: path) }
     found += [Job.document("config", config), Job.document("payload_schema", payloadSchema)]
     return found.filter { !$0.value.isEmpty }
+  }
+
+  private static func settings(of schedule: Schedule) -> [Label] {
+    var plain = schedule
+    (plain.name, plain.payload, plain.labels) = ("", [], [])
+    let path = "schedules.\(schedule.name)."
+    return values(of: plain, under: path) + values(in: schedule.labels, under: path + "labels")
+      + [document(path + "payload", schedule.payload)]
   }
 
   private static func values(in map: [Label], under path: String) -> [Label] {
@@ -86,6 +97,20 @@ extension FieldChange {
 }
 
 extension JobRevision {
+  public static let partialRollbackWarning = """
+    this rollback restores only the expression and the time zone of the default schedule, and not its \
+    payload, its options or any other schedule, because the version predates release 0.5.0 or the job \
+    has too many schedules: check the job's schedules afterwards
+    """
+
+  /// Returns what a rollback from `current` to this version changes, and what it cannot restore.
+  public func rollback(from current: JobRevision) -> (changes: [FieldChange], warnings: [String]) {
+    let (old, now) = (job ?? Job(), current.job ?? Job())
+    let warnings = [now.warning(restoring: old)].compactMap { $0 }
+    if schedulesRecorded { return (rollbackChanges, warnings) }
+    return (now.changes(restoring: old), warnings + [JobRevision.partialRollbackWarning])
+  }
+
   /// The operation that created the version, such as `rolled back to 3`.
   public var action: String {
     commit.isEmpty

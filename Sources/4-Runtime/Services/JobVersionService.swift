@@ -84,5 +84,6 @@ extension JobRevision {
   fileprivate mutating func hidePasswords() {
     let masker = Masker()
     changes = changes.map { masker.mask($0) }
+    rollbackChanges = rollbackChanges.map { masker.mask($0) }
   }
 }

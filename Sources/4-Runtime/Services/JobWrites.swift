@@ -63,11 +63,20 @@ struct JobWrites {
   }
 
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
-    let jobs = try ApplyJobsRequest(decoding: body).jobs
+    let request = try ApplyJobsRequest(decoding: body)
+    let jobs = request.jobs
     var found = ItemWarnings()
     for (index, (job, encoded)) in zip(jobs, WireView(body).messages(1)).enumerated() {
       try checks.job(job, at: "jobs[\(index)]")
       found.add(warnings(aboutWhole: job, [encoded], checks), about: index)
+    }
+    let positions = Dictionary(zip(jobs.map(\.name), jobs.indices)) { first, _ in first }
+    for (index, schedule) in request.schedules.enumerated() {
+      try checks.schedule(schedule, at: "schedules[\(index)]")
+      let warnings = schedule.definitionWarnings(now: Node.wallClock).map {
+        Warning(.unspecified, message: "schedule '\(schedule.name.prefix(bytes: 128))': \($0)")
+      }
+      if let position = positions[schedule.job] { found.add(warnings, about: position) }
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
     guard !found.isEmpty else { return converted }

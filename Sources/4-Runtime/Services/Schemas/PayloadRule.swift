@@ -114,10 +114,15 @@ extension ServiceContext {
       }
   }
 
-  /// Checks the payloads that a command gives to steps, after `first` has passed.
+  /// Checks the payloads that a command gives to steps, directly or through schedules, after
+  /// `first` has passed.
   func stepPayloadCheck(of command: Command, after first: StateCheck?) -> StateCheck? {
     let defined = node.readMachine { $0.definedJobs(of: command) } ?? []
-    guard defined.contains(where: { $0.job.steps.contains { !$0.payload.isEmpty } }) else {
+    guard
+      defined.contains(where: {
+        $0.job.steps.contains { !$0.payload.isEmpty } || !$0.newSchedules.isEmpty
+      })
+    else {
       return first
     }
     var given: [String: PayloadRule.Definition] = [:]
@@ -127,6 +132,14 @@ extension ServiceContext {
     }
     var pairs: [(PayloadRule, Payload)] = []
     for flow in defined {
+      let inherited = PayloadRule.rules(
+        through: flow.newSchedules.isEmpty ? [] : flow.job.steps, of: given[flow.job.name]?.schema
+      ) { given[$0] ?? schemas.definition(of: .nameOrID($0), at: node) }
+      for (path, schedule) in flow.newSchedules {
+        let payload = Payload(
+          bytes: schedule.payload, contentType: schedule.contentType, path: path)
+        pairs += inherited.map { ($0, payload) }
+      }
       let hasParameters = !flow.job.steps.isEmpty && flow.job.parameters != nil
       for (index, step) in flow.job.steps.prefix(StateMachine.maxSteps).enumerated()
       where !step.payload.isEmpty {

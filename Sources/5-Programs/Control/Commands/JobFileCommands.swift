@@ -100,8 +100,8 @@ struct JobApply: ClusterCommand {
     commandName: "apply", abstract: "Create or update jobs and their schedules from files.",
     discussion: """
       Makes each job match its definition in the files: an omitted field is reset to its \
-      default, and an omitted schedule is deleted. Disabled jobs and schedules stay disabled \
-      unless the file sets "enabled": true.
+      default, and an omitted schedule is deleted. All changes are made together, or none is. Jobs \
+      and schedules that were disabled by hand stay disabled unless the file sets "enabled": true.
 
       If a job is defined by a module's manifest, the change works like 'clusterctl job \
       update': it lasts until a deployment changes the same field. --owner and --prune do not affect \
@@ -160,23 +160,31 @@ struct JobApply: ClusterCommand {
         hint: "split the jobs among several owners", status: .data)
     }
     let names = wanted.map(\.job.name)
-    let stored = try await StoredJobs.read(prune && check ? nil : names, on: cluster)
+    let stored = try await StoredJobs.read(prune ? nil : names, on: cluster)
     let plans = try wanted.map { try JobPlan($0, in: stored) }
-    var applier = JobApplier(plans: plans, owner: owner, cluster: cluster)
-    try await applier.check()
-    var pruned: [Job] = []
-    if prune {
-      // A surplus job is a difference even if it is running, or if the caller may not delete it.
-      pruned = check ? stored.surplus(of: owner, besides: Set(names)) : try await applier.pruned()
-      do {
-        try checkPruning(pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner })
-      } catch let problem as Problem where check {
-        Terminal.warn([problem.message])
-      }
+    let surplus = stored.surplus(of: owner, besides: Set(names))
+    let template = ApplyJobsRequest(prune: prune, owner: owner)
+    var whole = JobSetApplier(plans: plans, template: template, cluster: cluster)
+    var stepwise = JobApplier(plans: plans, owner: owner, cluster: cluster)
+    let isWhole = try await whole.check(surplus: surplus)
+    var pruned = whole.pruned
+    if !isWhole {
+      try await stepwise.check()
+      // On such a cluster, only an admin may validate a prune.
+      if prune { pruned = check ? surplus : try await stepwise.pruned() }
+      Terminal.warn([
+        """
+        the files are applied step by step, so a failure can leave them partly applied: either the \
+        cluster predates release 0.5.0, or a job and its schedules exceed one request
+        """
+      ])
     }
-    let changes = applier.plans.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
+    try checkPruning(pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner })
+    let changes =
+      (isWhole ? whole.plans : stepwise.plans).flatMap(\.changes)
+      + pruned.map(DefinitionChange.init(deleting:))
     for plan in plans
-    where plan.isDeclared && plan.changes.contains(where: { $0.action != .unchanged }) {
+    where plan.isDeclared && plan.hasChanges {
       Terminal.printError(
         """
         note: job \(plan.job.name) is defined by the manifest of module \
@@ -198,10 +206,15 @@ struct JobApply: ClusterCommand {
     }
     var done: [DefinitionChange] = []
     do {
-      try await applier.run(deleting: pruned) { done.append($0) }
+      if isWhole {
+        try await whole.run { done.append($0) }
+      } else {
+        try await stepwise.run(deleting: pruned) { done.append($0) }
+      }
     } catch {
       let made = done.filter { $0.action != .unchanged }
-      if !made.isEmpty { show(made, on: cluster) }
+      guard !made.isEmpty else { throw error }
+      show(made, on: cluster)
       Terminal.printError("the files were only partly applied; run the command again to finish")
       throw error
     }

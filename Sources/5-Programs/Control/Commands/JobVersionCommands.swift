@@ -32,7 +32,9 @@ struct JobHistoryList: ClusterCommand {
       items, wide in
       var table = Table(["VERSION", "TIME", "BY", "ACTION", "CHANGES"].map { .init($0) })
       for item in items {
-        let changes = item.changes.map { ChangeText.line($0, wide: wide) }
+        let changes =
+          item.changes.map { ChangeText.line($0, wide: wide) }
+          + (item.schedulesRecorded ? [] : ["(schedules not recorded)"])
         let time = item.createTime.map { TimeText.moment($0, now: TimeText.now()) } ?? "–"
         table.add([
           "\(item.version)", time, item.author.isEmpty ? "–" : item.author, item.action,
@@ -50,9 +52,9 @@ struct JobRollBack: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "rollback", abstract: "Restore an earlier version of a job.",
     discussion: """
-      The definition and the schedule of that version become the job's newest version. The job stays \
-      enabled or disabled, and a module's job keeps the module's current files. 'clusterctl job history' \
-      lists the versions.
+      The definition and the schedules of that version become the job's newest version. What was \
+      paused or disabled by hand stays so, and a module's job keeps the module's current files. \
+      'clusterctl job history' lists the versions.
 
       Examples:
         clusterctl job rollback backup --to 3
@@ -77,8 +79,9 @@ struct JobRollBack: ClusterCommand {
       Methods.JobService.rollbackJob,
       RollbackJobRequest(
         job: job, version: to, expectedVersion: before.version, validateOnly: dryRun))
-    Terminal.warn([current.warning(restoring: old)].compactMap { $0 })
-    let changes = current.changes(restoring: old).map { Masker().mask($0) }
+    let rollback = old.rollback(from: current)
+    Terminal.warn(rollback.warnings)
+    let changes = rollback.changes.map { Masker().mask($0) }
     Printer(format: cluster.output).object(after, name: before.name) {
       guard !changes.isEmpty else {
         return ["job \(before.name) already has the definition of version \(to)"]
@@ -91,9 +94,8 @@ struct JobRollBack: ClusterCommand {
     }
   }
 
-  private func definition(_ version: UInt64, on cluster: Cluster) async throws -> Job {
-    let revision: JobRevision = try await cluster.read(
+  private func definition(_ version: UInt64, on cluster: Cluster) async throws -> JobRevision {
+    try await cluster.read(
       Methods.JobService.getJobVersion, GetJobVersionRequest(job: job, version: version))
-    return revision.job ?? Job()
   }
 }

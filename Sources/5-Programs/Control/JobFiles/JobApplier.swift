@@ -1,7 +1,8 @@
 internal import Messages
 internal import Units
 
-/// Validates the plans of `job apply` with the cluster, and carries them out.
+/// Validates the plans of `job apply` with the cluster, and carries them out step by step. This serves
+/// clusters below machine version 11, and jobs that are too large for `JobSetApplier`.
 struct JobApplier {
   private(set) var plans: [JobPlan]
   let owner: String

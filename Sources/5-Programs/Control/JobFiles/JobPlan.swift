@@ -42,6 +42,13 @@ struct DefinitionChange {
     return change
   }
 
+  /// Adds that the job or schedule is enabled again.
+  mutating func enable() {
+    guard action != .created, !paths.contains("enabled") else { return }
+    action = .updated
+    differences.append(Difference(path: "enabled", before: "false", after: nil))
+  }
+
   var paths: [String] { differences.map(\.path) }
 
   /// Describes the change. A dry run also shows the old and new values as a diff.
@@ -92,6 +99,9 @@ struct JobPlan {
   /// The job to send.
   private(set) var job: Job
   private(set) var steps: [ScheduleStep] = []
+  /// The job and the schedules for a request that contains both. `enabled` is as the file has it.
+  private(set) var statedJob = Job()
+  private(set) var statedSchedules: [Schedule] = []
 
   init(_ wanted: WantedJob, in cluster: StoredJobs) throws(Problem) {
     var (job, schedules) = (wanted.job, wanted.schedules)
@@ -134,6 +144,15 @@ struct JobPlan {
     steps =
       storedSchedules.filter { new[schedule: $0.name] == nil }.map { step($0, wanted.source) }
       + schedules.map { step($0.schedule, $0.source) }
+    statedJob = self.job
+    statedSchedules = zip(wanted.schedules, steps.suffix(schedules.count)).map { stated, step in
+      var schedule = stated.schedule
+      if !step.discardsPayload, let old = storedSchedules.first(where: { $0.name == schedule.name })
+      {
+        (schedule.payload, schedule.contentType) = (old.payload, old.contentType)
+      }
+      return schedule
+    }
     if let own = new[schedule: "default"] { include(default: own) }
   }
 
@@ -151,4 +170,25 @@ struct JobPlan {
   }
 
   var changes: [DefinitionChange] { [change] + steps.map(\.change) }
+  var hasChanges: Bool { changes.contains { $0.action != .unchanged } }
+
+  /// The job and the schedules that stay disabled, although the file does not disable them.
+  var disabledAgainstFile: [String] {
+    let own = job.enabled == nil && stored?.enabled == false ? [change] : []
+    let schedules = zip(statedSchedules, steps.suffix(statedSchedules.count))
+      .filter { $0.enabled == nil && $1.schedule.enabled == false }.map(\.1.change)
+    return (own + schedules).filter { !$0.paths.contains("enabled") }.map {
+      "\($0.kind) \($0.name)"
+    }
+  }
+
+  /// Adds the changes that the cluster's dry run has reported, and that the files alone do not show.
+  mutating func add(_ fields: Set<String>, owner: String) {
+    if fields.contains("owner") { change = change.passing(to: owner) }
+    if fields.contains("enabled") { change.enable() }
+    for index in steps.indices
+    where fields.contains("schedules.\(steps[index].schedule.name).enabled") {
+      steps[index].change.enable()
+    }
+  }
 }

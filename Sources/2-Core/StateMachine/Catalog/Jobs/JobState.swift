@@ -26,6 +26,8 @@ struct JobState: Sendable {
   /// The owner that a client set when it applied a set of jobs, or empty.
   var owner = ""
   var deletion = Deletion.none
+  /// Whether a job file disabled the job, and no user has disabled it since.
+  var isDisabledByFile = false
   /// Set if a user disabled the job. Nil if the job is enabled, or disabled only by its definition.
   var disableRecord: DisableRecord?
   /// The last declaration of a job that its module's manifest now omits. When the job returns, it
@@ -160,7 +162,7 @@ struct JobState: Sendable {
   /// Encodes the job with its newest definition, whose version number is the job's.
   func encoded(_ definition: borrowing JobDefinition) -> Bytes {
     var record = RecordWriter(capacity: 256)
-    record.byte(1)
+    record.byte(isDisabledByFile ? 2 : 1)
     record.number(number)
     record.time(created)
     record.time(updated)
@@ -193,8 +195,10 @@ struct JobState: Sendable {
     _ id: RecordID, _ bytes: Bytes
   ) -> (job: JobState, definition: JobDefinition)? {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     var job = JobState()
+    job.isDisabledByFile = format == 2
     job.id = id
     job.number = record.number()
     job.created = record.time()

@@ -53,8 +53,10 @@ extension StateMachine {
     }
   }
 
+  /// - Parameter restored: the schedules and the enabled state of the version that a rollback restores.
   mutating func updateJob(
-    _ request: UpdateJobRequest, _ command: Invocation, _ output: inout ApplyOutput
+    _ request: UpdateJobRequest, _ command: Invocation, restoring restored: JobSnapshot? = nil,
+    _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard let new = request.job.map(namingModule) else { throw .required("job") }
     let slot = try editableJob(new.name.isEmpty ? new.id : new.name, "job.name")
@@ -73,6 +75,11 @@ extension StateMachine {
     let old = jobs[version: jobs[job: slot].current].definition
     var merged = try JobValidation.merge(before, new, request.updateMask, at: version)
     merged.name = jobs[job: slot].name
+    let scheduleSet = try planSchedules(restoring: restored, ofJob: slot)
+    if let restored, scheduleSet != nil {
+      merged.enabled =
+        snapshot(ofJob: slot).enabledState.restoring(restored.enabledState) == .enabled
+    }
     var definition = try JobValidation.definition(merged, at: version)
     definition.bundle = old.bundle
     // Earlier machine versions derived these values differently, so they are kept unless the
@@ -83,19 +90,26 @@ extension StateMachine {
     try checkClaims(merged.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)
-    try checkLimits(queues: [definition.queue], schedules: addsSchedule ? 1 : 0)
+    try checkLimits(
+      queues: [definition.queue] + (scheduleSet?.queues ?? []),
+      schedules: scheduleSet?.growth ?? (addsSchedule ? 1 : 0))
     if merged.steps != before.steps { try checkSteps(of: [definition]) }
-    let warnings =
+    var warnings =
       omissions(of: request, from: before, slot)
       + Rendering.warnings(aboutMoving: slot, to: merged, in: self)
+    if restored != nil, scheduleSet == nil {
+      warnings.append(Warning(.schedulesNotRestored, message: JobRevision.partialRollbackWarning))
+    }
     if request.validateOnly {
       merged.codedWarnings += warnings
       return answer(output) { merged.encoded() }
     }
-    recordEnabledChange(slot, to: definition, principal: command.principal)
+    recordEnabledChange(slot, to: definition, byFile: restored != nil, principal: command.principal)
     update(slot, to: definition, principal: command.principal, &output)
     attachToModule(slot, &output)
-    if merged.schedule != before.schedule || merged.zone != before.zone {
+    if let scheduleSet {
+      setSchedules(scheduleSet, ofJob: slot, principal: command.principal, &output)
+    } else if merged.schedule != before.schedule || merged.zone != before.zone {
       setDefaultSchedule(slot, schedule, principal: command.principal, &output)
     }
     return answer(output) {

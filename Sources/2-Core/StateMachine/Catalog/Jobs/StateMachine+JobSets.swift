@@ -21,6 +21,9 @@ extension StateMachine {
     guard !request.prune || !request.owner.isEmpty else {
       throw .required("owner")
     }
+    let isWhole = request.withSchedules && version.follows(.jobUnits)
+    let wanted =
+      version.follows(.jobUnits) ? try wantedSchedules(of: request, output.onProgress) : [:]
     var plans: [JobPlan] = []
     var named: [String: Int] = [:]
     for (index, job) in request.jobs.enumerated() {
@@ -29,14 +32,17 @@ extension StateMachine {
       guard named.updateValue(index, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
       }
-      plans.append(try plan(JobValidation.normalized(namingModule(job), at: version), path))
+      let normalized = JobValidation.normalized(namingModule(job), at: version)
+      plans.append(try plan(normalized, with: wanted[job.name], path))
     }
     let pruned = prunedJobs(request)
-    for slot in pruned where jobs[job: slot].live > 0 {
+    for slot in pruned where jobs[job: slot].live > 0 && !isWhole {
       throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))
     }
     let schedules = pruned.reduce(0) { $0 + jobs[job: $1].schedules.count }
-    let records = (plans.count * 2 + pruned.count + schedules) * recordsPerJobChange
+    let sets = plans.compactMap(\.scheduleSet)
+    let scheduleChanges = isWhole ? sets.reduce(0) { $0 + $1.count } : plans.count
+    let records = (plans.count + scheduleChanges + pruned.count + schedules) * recordsPerJobChange
     guard entry.room >= StateMachine.margin + records else { throw .entryFull }
     var added = plans.count { $0.schedule != nil && lacksDefaultSchedule($0.slot) }
     // Removed schedules free their quota, because a schedule may move from one job in the set to
@@ -47,7 +53,9 @@ extension StateMachine {
       else { return false }
       return !self.schedules[index].expression.isEmpty
     }
-    try checkLimits(queues: plans.map(\.definition.queue), schedules: added - schedules)
+    if isWhole { added = sets.reduce(0) { $0 + $1.growth } }
+    try checkLimits(
+      queues: plans.map(\.definition.queue) + sets.flatMap(\.queues), schedules: added - schedules)
     try checkSteps(of: plans.map(\.definition), without: pruned.map { jobs[job: $0].name })
     var response = ApplyJobsResponse()
     for plan in plans {
@@ -76,19 +84,30 @@ extension StateMachine {
         ApplyJobsResponse.Item(
           job: before.name, change: .deleted, changedFields: [], before: before, after: nil))
       if !request.validateOnly {
-        delete(slot, .none, principal: command.principal, &output)
+        delete(slot, deletion(ofPruned: slot), principal: command.principal, &output)
       }
     }
     return answer(output) { response.encoded() }
+  }
+
+  /// Lets the live executions of a pruned job finish, unless they all still wait for approval.
+  private func deletion(ofPruned job: Int32) -> JobState.Deletion {
+    var next = executions.first(ofJob: job)
+    while let slot = next, executions[slot].blocks.contains(.approval) {
+      next = executions.next(after: slot)
+    }
+    return jobs[job: job].live == 0 ? .none : next == nil ? .cancelling : .orphaning
   }
 
   /// Returns the jobs that the request prunes.
   func prunedJobs(_ request: ApplyJobsRequest) -> [Int32] {
     guard request.prune, !request.owner.isEmpty else { return [] }
     let named = Set(request.jobs.map(\.name))
+    let only = Set(version.follows(.jobUnits) ? request.pruneOnly : [])
     return jobs.order.filter {
       jobs[job: $0].owner == request.owner && jobs[job: $0].isEditable
         && !named.contains(jobs[job: $0].name)
+        && (only.isEmpty || only.contains(jobs[job: $0].name))
     }
   }
 
@@ -98,6 +117,29 @@ extension StateMachine {
     var definition: JobDefinition
     var schedule: ScheduleState?
     var slot: Int32?
+    /// Nil unless the request replaces all schedules of the job.
+    var scheduleSet: ScheduleSetPlan?
+  }
+
+  private func plan(_ job: Job, with wanted: [WantedSchedule]?, _ path: String) throws(Refusal)
+    -> JobPlan
+  {
+    var result = try plan(job, path)
+    guard let wanted else { return result }
+    guard job.schedule.isEmpty else {
+      throw .exclusive("\(path).schedule", other: "with_schedules")
+    }
+    result.scheduleSet = try planSchedules(wanted, ofJob: result.slot)
+    guard let old = result.slot.map({ snapshot(ofJob: $0) }) else { return result }
+    result.definition.isEnabled = old.enabledState.applying(job.enabled) == .enabled
+    result.message.enabled = result.definition.isEnabled
+    // Another spelling of the same job is not a new version. A default schedule hides the job's zone.
+    var (new, known) = (result.definition.effectiveMessage, old.definition.effectiveMessage)
+    if wanted.contains(where: { $0.state.name == "default" }) { (new.zone, known.zone) = ("", "") }
+    if new == known, result.definition.bundle == old.definition.bundle {
+      result.definition = old.definition
+    }
+    return result
   }
 
   private func plan(_ job: Job, _ path: String) throws(Refusal) -> JobPlan {
@@ -127,6 +169,7 @@ extension StateMachine {
     var item = ApplyJobsResponse.Item(job: plan.message.name)
     guard let slot = plan.slot else {
       item.change = .created
+      item.changedFields = plan.scheduleSet?.changedFields ?? []
       if request.validateOnly {
         item.after = plan.message
         return item
@@ -135,24 +178,38 @@ extension StateMachine {
         plan.definition, owner: request.owner, principal: principal, &output)
       attachToModule(slot, &output)
       setDefaultSchedule(slot, plan.schedule, principal: principal, &output)
+      if let set = plan.scheduleSet {
+        setSchedules(set, ofJob: slot, principal: principal, &output)
+        jobs[job: slot].isDisabledByFile = !plan.definition.isEnabled
+        if !plan.definition.isEnabled { put(job: slot, &output) }
+      }
       item.after = Rendering.job(self, slot)
       return item
     }
-    let before = Rendering.job(self, slot)
-    item.before = before
-    item.changedFields = JobValidation.changed(
-      Rendering.jobSource(self, slot), plan.message, at: version)
+    if let set = plan.scheduleSet {
+      let old = jobs[version: jobs[job: slot].current].definition
+      item.changedFields = plan.definition.differences(from: old, at: version) + set.changedFields
+    } else {
+      item.before = Rendering.job(self, slot)
+      item.changedFields = JobValidation.changed(
+        Rendering.jobSource(self, slot), plan.message, at: version)
+    }
+    let isDeclared =
+      plan.scheduleSet != nil && jobs[job: slot].isDeclared(by: jobs[job: slot].module)
     let oldOwner = jobs[job: slot].owner
-    let owner = request.owner.isEmpty ? oldOwner : request.owner
+    let owner = request.owner.isEmpty || isDeclared ? oldOwner : request.owner
     if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
     let moves = Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
     if !request.validateOnly {
-      recordEnabledChange(slot, to: plan.definition, principal: principal)
+      recordEnabledChange(
+        slot, to: plan.definition, byFile: plan.scheduleSet != nil, principal: principal)
       update(slot, to: plan.definition, owner: owner, principal: principal, &output)
       attachToModule(slot, &output)
-      if item.changedFields.contains("schedule") || item.changedFields.contains("zone") {
+      if let set = plan.scheduleSet {
+        setSchedules(set, ofJob: slot, principal: principal, &output)
+      } else if item.changedFields.contains("schedule") || item.changedFields.contains("zone") {
         setDefaultSchedule(slot, plan.schedule, principal: principal, &output)
       }
       item.after = Rendering.job(self, slot)

@@ -111,7 +111,7 @@ extension StateMachine {
       jobs[version: old].definition != definition
         || owner ?? jobs[job: slot].owner != jobs[job: slot].owner
     else { return false }
-    let previous = snapshot(ofJob: slot)
+    let previous = fullSnapshot(ofJob: slot)
     jobs[job: slot].definedAt = nil
     if let owner { jobs[job: slot].owner = owner }
     addVersion(slot, definition, after: previous, &output)
@@ -130,9 +130,17 @@ extension StateMachine {
     else {
       return
     }
-    jobs[job: slot].definedAt = jobs[job: slot].definedAt ?? jobs[job: slot].number
     var previous = snapshot(ofJob: slot)
     previous.schedule = old?.timing
+    scheduleChanged(of: job, ending: previous, &output)
+  }
+
+  /// Gives a job a new version with the same definition, unless `previous` is nil.
+  mutating func scheduleChanged(
+    of job: RecordID, ending previous: JobSnapshot?, _ output: inout ApplyOutput
+  ) {
+    guard let previous, let slot = jobs.slot(of: job) else { return }
+    jobs[job: slot].definedAt = jobs[job: slot].definedAt ?? jobs[job: slot].number
     addVersion(slot, previous.definition, after: previous, &output)
   }
 
@@ -191,7 +199,7 @@ extension StateMachine {
     var definition = jobs[version: jobs[job: slot].current].definition
     let isKnown = definition.isEnabled == isEnabled
     let before = jobs[job: slot].disableRecord
-    if isKnown {
+    if isKnown, !jobs[job: slot].isDisabledByFile {
       if isEnabled && before == nil { return }
       if !isEnabled, let before, note.isEmpty || note == before.note,
         before.isPermanent || !isPermanent
@@ -200,6 +208,7 @@ extension StateMachine {
       }
     }
     definition.isEnabled = isEnabled
+    jobs[job: slot].isDisabledByFile = false
     jobs[job: slot].disableRecord =
       isEnabled ? nil : DisableRecord(author: principal, note: note, since: time)
     if isPermanent || before?.isPermanent == true {
@@ -214,10 +223,12 @@ extension StateMachine {
   }
 
   /// Records who disabled or enabled the job, if a new definition changes `enabled`.
-  mutating func recordEnabledChange(_ slot: Int32, to definition: JobDefinition, principal: String)
-  {
+  mutating func recordEnabledChange(
+    _ slot: Int32, to definition: JobDefinition, byFile: Bool, principal: String
+  ) {
     let isEnabled = jobs[version: jobs[job: slot].current].definition.isEnabled
     guard definition.isEnabled != isEnabled else { return }
+    jobs[job: slot].isDisabledByFile = byFile && isEnabled
     jobs[job: slot].disableRecord =
       definition.isEnabled ? nil : DisableRecord(author: principal, since: time)
   }

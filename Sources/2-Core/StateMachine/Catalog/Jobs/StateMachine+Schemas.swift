@@ -143,6 +143,8 @@ extension StateMachine {
   /// malformed command, which apply will reject.
   public func schemaChanges(of command: Command) -> [SchemaChange] {
     guard version.follows(.payloadSchemas) else { return [] }
+    let sets = scheduleSet(of: Invocation(kind: command.header.kind, item: .init(command)))
+      .map { Dictionary(grouping: $0, by: \.job) }
     switch command.header.kind {
     case .createJob:
       let job = (try? CreateJobRequest(decoding: command.body))?.job
@@ -155,13 +157,13 @@ extension StateMachine {
       let slot = jobs.slot(nameOrID: new.name.isEmpty ? new.id : new.name)
       let before = slot.map { Rendering.jobSource(self, $0) } ?? Job()
       let merged = try? JobValidation.merge(before, new, request.updateMask)
-      return merged.flatMap { change(to: $0, "job", replacing: slot) }.map { [$0] } ?? []
+      return merged.flatMap { change(to: $0, "job", replacing: slot, sets) }.map { [$0] } ?? []
     case .applyJobs:
       let all = (try? ApplyJobsRequest(decoding: command.body))?.jobs ?? []
       guard all.count <= StateMachine.maxJobs else { return [] }
       return all.enumerated().compactMap { index, job in
         let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
-        return change(to: job, "jobs[\(index)]", replacing: slot)
+        return change(to: job, "jobs[\(index)]", replacing: slot, sets)
       }
     case .applyModule:
       let request = try? ApplyModuleRequest(decoding: command.body)
@@ -170,8 +172,19 @@ extension StateMachine {
     }
   }
 
-  private func change(to job: Job, _ path: String, replacing slot: Int32?) -> SchemaChange? {
+  /// - Parameter sets: the schedules of each job, if the command replaces all of them.
+  private func change(
+    to job: Job, _ path: String, replacing slot: Int32?, _ sets: [String: [Schedule]]? = nil
+  ) -> SchemaChange? {
     guard !job.payloadSchema.isEmpty else { return nil }
+    if let sets {
+      let payloads = sets[job.name, default: []].map {
+        SchedulePayload(job: .none, name: $0.name, payload: $0.payload, contentType: $0.contentType)
+      }
+      return change(
+        job.name, path, job.payloadSchema, replacing: nil, setsSchedule: false,
+        replaced: payloads.map(\.name), payloads: payloads)
+    }
     // A job's `schedule` does not show a one-shot schedule named `default`, and so cannot clear it.
     let shown = slot.flatMap { scheduleIndex(of: $0, "default") }.map { schedules[$0].expression }
     return change(

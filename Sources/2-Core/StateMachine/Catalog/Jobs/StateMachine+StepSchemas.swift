@@ -11,6 +11,8 @@ extension StateMachine {
     public var job: Job
     /// The path of the job's steps in the request.
     let stepsPath: String
+    /// The schedules of a flow that get a new payload, each with its path and a trailing separator.
+    public var newSchedules: [(path: String, schedule: Schedule)] = []
 
     /// Returns the path of a step in the request, including the trailing separator.
     public func path(ofStep index: Int) -> String { FlowCheck.field(stepsPath, index, "") }
@@ -40,9 +42,23 @@ extension StateMachine {
       else { return [] }
       return [DefinedJob(job: job, stepsPath: "job.steps")]
     case .applyJobs:
-      let all = (try? ApplyJobsRequest(decoding: command.body))?.jobs ?? []
-      guard all.count <= StateMachine.maxJobs else { return [] }
-      return all.enumerated().map { DefinedJob(job: $1, stepsPath: "jobs[\($0)].steps") }
+      guard let request = try? ApplyJobsRequest(decoding: command.body),
+        request.jobs.count <= StateMachine.maxJobs
+      else { return [] }
+      let sets = Dictionary(
+        grouping: request.schedules.prefix(ScheduleSetPlan.maxSchedules).enumerated(),
+        by: \.element.job)
+      return request.jobs.enumerated().map { index, job in
+        var defined = DefinedJob(job: job, stepsPath: "jobs[\(index)].steps")
+        for (position, new) in sets[job.name] ?? [] where !job.steps.isEmpty {
+          let old = schedule(named: new.name, ofJob: jobs.slot(named: job.name))?.payload
+          // Like a job's `schedule` field, a default schedule without a payload is not checked.
+          if new.payload != old ?? (new.name == "default" ? [] : nil) {
+            defined.newSchedules.append(("schedules[\(position)].", new))
+          }
+        }
+        return defined
+      }
     case .applyModule:
       guard let manifest = try? manifest(of: ApplyModuleRequest(decoding: command.body)) else {
         return []

@@ -7,6 +7,9 @@ struct JobSnapshot: Hashable, Sendable {
   /// The expression and the zone of the schedule named `default`, or nil if there is none.
   var schedule: Timing?
   var owner = ""
+  var isDisabledByFile = false
+  /// All of the job's schedules, or nil if they are not recorded.
+  var schedules: [ScheduleState]?
 
   struct Timing: Hashable, Sendable {
     var expression: String
@@ -89,24 +92,27 @@ struct RevisionRecord: Sendable {
   static let maxScannedBytes = 2 << 20
 
   var changes: [FieldChange] {
-    previous.map { snapshot.effective.changes(since: $0.effective) } ?? []
+    previous.map { snapshot.changes(since: $0) } ?? []
   }
 
   var message: JobRevision {
     JobRevision(
       version: number, createTime: Rendering.time(time), author: author, cause: cause,
-      restoredVersion: restored, changes: changes)
+      restoredVersion: restored, changes: changes, schedulesRecorded: snapshot.schedules != nil)
   }
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 512)
-    record.byte(1)
+    let hasSchedules = (snapshot.schedules ?? previous?.schedules) != nil
+    record.byte(hasSchedules ? 2 : 1)
     record.time(time)
     record.text(author)
     record.byte(UInt8(clamping: cause.rawValue))
     record.number(restored)
-    snapshot.write(to: &record)
-    previous?.write(to: &record)
+    for version in [snapshot, previous] {
+      version?.write(to: &record)
+      if hasSchedules { version?.writeSchedules(to: &record) }
+    }
     return record.bytes
   }
 }
@@ -117,12 +123,15 @@ extension RevisionRecord {
       return nil
     }
     var record = RecordReader(stored.value)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     self.init(
       job: job, number: number.rawValue, time: record.time(), author: record.text(),
       cause: JobRevision.Cause(rawValue: Int32(record.byte())), restored: record.number(),
       snapshot: JobSnapshot(from: &record))
+    if format & 2 != 0 { snapshot.readSchedules(from: &record) }
     if !record.isAtEnd { previous = JobSnapshot(from: &record) }
+    if format & 2 != 0 { previous?.readSchedules(from: &record) }
     if record.isDamaged { return nil }
   }
 }

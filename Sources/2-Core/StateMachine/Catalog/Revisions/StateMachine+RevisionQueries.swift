@@ -62,29 +62,43 @@ extension StateMachine {
   func getJobVersion(_ request: GetJobVersionRequest, _ visibility: Visibility) throws(Refusal)
     -> QueryStep
   {
-    try readRevision(request.version, of: request.job, visibility) { revision in
+    try readRevision(request.version, of: request.job, visibility) { revision, current in
       var message = revision.message
       message.job = revision.snapshot.effective
+      message.schedules = (revision.snapshot.schedules ?? []).map { Rendering.definition(of: $0) }
+      if let current, message.schedulesRecorded {
+        message.rollbackChanges = current.restoring(revision.snapshot).changes(since: current)
+      }
       return message.encoded()
     }
   }
 
+  /// Passes a version to `answer`, ready to be restored, together with the job's newest version.
   func readRevision(
     _ number: UInt64, of text: String, _ visibility: Visibility,
-    answer: @escaping @Sendable (RevisionRecord) -> Bytes
+    answer: @escaping @Sendable (RevisionRecord, JobSnapshot?) -> Bytes
   ) throws(Refusal) -> QueryStep {
     let job = try versionedJob(text, visibility)
     guard number > 0 else { throw .required("version") }
     guard number <= job.newest else {
       throw .revision(RevisionRefusal(.unknown, job: job.name, version: number))
     }
+    let current = jobs.slot(of: job.id).map { fullSnapshot(ofJob: $0) }
     return .read(
-      [.get(RevisionRecord.key(job.id, number))],
+      [
+        .get(RevisionRecord.key(job.id, number)),
+        RevisionRecord.scan(job.id, number..<UInt64.max, limit: 100),
+      ],
       QueryRun { found in
-        let revision =
-          RevisionRecord(found[0].first) ?? job.unrecorded.first { $0.number == number }
-        return revision.map { .answer(answer($0)) }
-          ?? .refused(.revision(RevisionRefusal(.removed, job: job.name, version: number)))
+        let known = RevisionRecord(found[0].first) ?? job.unrecorded.first { $0.number == number }
+        guard var revision = known else {
+          return .refused(.revision(RevisionRefusal(.removed, job: job.name, version: number)))
+        }
+        if let current {
+          let later = found[1].compactMap { RevisionRecord($0) }.filter { $0.number > number }
+          revision.prepareSchedules(current: current, later: later)
+        }
+        return .answer(answer(revision, current))
       })
   }
 

@@ -10,7 +10,7 @@ extension StateMachine {
   func snapshot(ofJob slot: Int32) -> JobSnapshot {
     JobSnapshot(
       definition: jobs[version: jobs[job: slot].current].definition, schedule: timing(ofJob: slot),
-      owner: jobs[job: slot].owner)
+      owner: jobs[job: slot].owner, isDisabledByFile: jobs[job: slot].isDisabledByFile)
   }
 
   // MARK: New versions
@@ -44,11 +44,22 @@ extension StateMachine {
     return min(first, executions[oldest].id)
   }
 
+  /// The versions that the current command has created, with their jobs' final schedules.
+  var completedRevisions: [RevisionRecord] {
+    entry.revisions.map { revision in
+      guard let slot = jobs.slot(of: revision.job) else { return revision }
+      var completed = revision
+      completed.snapshot = fullSnapshot(ofJob: slot)
+      completed.snapshot.definition = revision.snapshot.definition
+      completed.snapshot.owner = revision.snapshot.owner
+      return completed
+    }
+  }
+
   /// Writes the versions that a command has created, with the command's principal as their author.
   mutating func writeRevisions(of command: Invocation, _ output: inout ApplyOutput) {
     let restored = command.kind == .rollbackJob ? (try? JobRollback(command))?.restored : nil
-    for var revision in entry.revisions {
-      if let slot = jobs.slot(of: revision.job) { revision.snapshot.schedule = timing(ofJob: slot) }
+    for var revision in completedRevisions {
       (revision.author, revision.restored) = (command.principal, restored ?? 0)
       revision.cause = revision.previous == nil ? .created : command.kind.revisionCause
       output.put(RevisionRecord.key(revision.job, revision.number), revision.encoded())

@@ -48,6 +48,7 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var start = Instant.epoch
   public internal(set) var end = Instant.epoch
   public internal(set) var isEnabled = true
+  var isDisabledByFile = false
   public internal(set) var isPaused = false
   var isPausePermanent = false
   public internal(set) var note = ""
@@ -191,7 +192,7 @@ public struct ScheduleState: Sendable, Hashable {
     record.text(zone)
     record.time(start)
     record.time(end)
-    record.flag(isEnabled)
+    record.byte(enabledState.rawValue)
     record.byte(isPaused ? (isPausePermanent ? 2 : 1) : 0)
     record.text(note)
     record.byte(overlap.rawValue)
@@ -259,7 +260,7 @@ public struct ScheduleState: Sendable, Hashable {
     zone = record.text()
     start = record.time()
     end = record.time()
-    isEnabled = record.flag()
+    enabledState = EnabledState(rawValue: record.byte()) ?? .enabled
     let pause = record.byte()
     (isPaused, isPausePermanent) = (pause != 0, pause == 2)
     note = record.text()

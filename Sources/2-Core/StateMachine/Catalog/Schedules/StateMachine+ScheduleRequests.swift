@@ -71,6 +71,10 @@ extension StateMachine {
       request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
     if !request.validateOnly {
       updateSchedule(at: index, to: definition, principal: command.principal, &output)
+      if schedules[index].isDisabledByFile, request.updateMask == ["enabled"] {
+        schedules[index].isDisabledByFile = false
+        putSchedule(index, &output)
+      }
     }
     return answer(output) {
       var schedule = request.validateOnly ? merged : Rendering.schedule(self, index)

@@ -66,6 +66,7 @@ extension StateMachine {
   mutating func createSchedule(
     _ definition: ScheduleState, job: Int32, principal: String, _ output: inout ApplyOutput
   ) -> Int {
+    let ended = versionEndedBySchedule(of: jobs[job: job].id)
     var schedule = definition
     schedule.id = entry.nextID()
     schedule.job = jobs[job: job].id
@@ -80,6 +81,7 @@ extension StateMachine {
     jobs[job: job].schedules.append(schedule.id)
     let index = schedules.schedules.count - 1
     output.insert(Keys.key(.schedule, schedule.id), schedules[index].encoded())
+    scheduleChanged(of: schedule.job, ending: ended, &output)
     if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, from: nil, &output) }
     announceSchedule("schedule.created", index, principal, &output)
     return index
@@ -95,6 +97,8 @@ extension StateMachine {
     let old = schedules[index]
     var new = definition
     new.copyState(from: old)
+    if new.isEnabled != old.isEnabled { new.enabledState = definition.enabledState }
+    let ended = versionEndedBySchedule(of: old.job)
     new.number = old.number + 1
     new.updated = time
     if !new.hasSameDueTimes(as: old) || new.isActive && !old.isActive {
@@ -115,6 +119,7 @@ extension StateMachine {
     if new.isActive, !old.isActive { expectSuccessAnew(ofJob: new.job, &output) }
     schedules.refresh(index)
     putSchedule(index, &output)
+    scheduleChanged(of: new.job, ending: ended, &output)
     if new.name == "default", new.expression != old.expression || new.zone != old.zone {
       defaultScheduleChanged(of: new.job, from: old, &output)
     }
@@ -158,6 +163,7 @@ extension StateMachine {
   ) {
     announceSchedule("schedule.deleted", index, principal, &output)
     let schedule = schedules[index]
+    let ended = versionEndedBySchedule(of: schedule.job)
     output.delete(Keys.key(.schedule, schedule.id))
     deleteSkips(schedule.skips?.stored, of: schedule.id, &output)
     schedules.remove(at: index)
@@ -165,6 +171,7 @@ extension StateMachine {
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
     }
+    scheduleChanged(of: schedule.job, ending: ended, &output)
     if schedule.name == "default" {
       defaultScheduleChanged(of: schedule.job, from: schedule, &output)
     }
@@ -223,6 +230,7 @@ extension ScheduleState {
     updated = other.updated
     creator = other.creator
     isPaused = other.isPaused
+    isDisabledByFile = other.isDisabledByFile
     isPausePermanent = other.isPausePermanent
     note = other.note
     pausedBy = other.pausedBy

@@ -19,13 +19,15 @@ extension StateMachine {
       return CommandScope(defining(job)).adding(codeItems(from: nil, to: job))
     case .updateJob, .rollbackJob:
       let request = try read(UpdateJobRequest.self)
-      return CommandScope(updating(request)).adding(codeItems(of: request))
+      return CommandScope(updating(request)).adding(
+        codeItems(of: request) + scheduleItems(of: command))
     case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]
     case .enableJob: items = [item(job: try read(EnableJobRequest.self).job)]
     case .disableJob: items = [item(job: try read(DisableJobRequest.self).job)]
     case .applyJobs:
       let request = try read(ApplyJobsRequest.self)
-      return CommandScope(applying(request)).adding(codeItems(of: request))
+      return CommandScope(applying(request)).adding(
+        codeItems(of: request) + scheduleItems(of: command))
 
     case .createSchedule:
       let schedule = try read(CreateScheduleRequest.self).schedule ?? Schedule()
@@ -287,6 +289,25 @@ extension StateMachine {
         let target = jobs.directory.target(of: jobs[job: slot].id)
         return Item(kind: .job, name: "", target: target, isLookedUp: false, role: .admin)
       }
+  }
+
+  /// Changing a schedule with its own queue requires the same right as enqueuing into that queue.
+  private func scheduleItems(of command: Invocation) -> [Item] {
+    guard let set = scheduleSet(of: command) else { return [] }
+    let sets = Dictionary(grouping: set, by: \.job)
+    let defined =
+      command.kind == .applyJobs
+      ? (try? ApplyJobsRequest(decoding: command.item.body))?.jobs
+      : (try? JobRollback(command))?.update.job.map { [$0] }
+    return (defined ?? []).prefix(StateMachine.maxJobs).flatMap { job -> [Item] in
+      let ids = jobs.slot(named: job.name).map { jobs[job: $0].schedules } ?? []
+      let old = ids.prefix(ScheduleSetPlan.maxSchedules).compactMap { schedule($0)?.options.queue }
+      return (sets[job.name, default: []].map(\.queue) + old).filter { !$0.isEmpty }.map { queue in
+        var target = defining(job)[0].target
+        target.queue = queue
+        return Item(kind: .queue, name: queue, target: target, isLookedUp: false)
+      }
+    }
   }
 
   // MARK: Other records

@@ -16,6 +16,7 @@ enum JobVersionPages {
     for revision in page.versions {
       let number = String(revision.version)
       let cause = revision.action.prefix(1).uppercased() + revision.action.dropFirst()
+      let note = revision.schedulesRecorded ? "" : " (schedules not recorded)"
       let action: HTML =
         revision.version == job.version
         ? .muted("current")
@@ -24,7 +25,7 @@ enum JobVersionPages {
         number,
         [
           .text(number), .time(revision.createTime), .excerpt(revision.author),
-          .text(cause) + differences(revision.changes), action,
+          .text(cause + note) + differences(revision.changes), action,
         ])
     }
     let about: HTML = """
@@ -52,8 +53,8 @@ enum JobVersionPages {
     let target = Field("to", "Version", .choice(choices), choices.first?.value ?? "")
     var form = Form("Roll back \(job.name)", [target.pinned], visit, back: job.link / "versions")
     form.about = """
-      The current version is \(job.version). The earlier definition and schedule are restored as a new \
-      version. The job stays \(job.isEnabled ? "enabled" : "disabled").
+      The current version is \(job.version). The earlier definition and schedules are restored as a new \
+      version. What was paused or disabled by hand stays so.
       """
     if let warning = job.overwriteWarning { form.about += " \(warning)" }
     form.version = job.version
@@ -65,8 +66,9 @@ enum JobVersionPages {
       try await visit.perform(Methods.JobService.rollbackJob, dryRun)
       let current = try await definition(job.version, of: job, visit)
       let old = try await definition(request.version, of: job, visit)
-      let changes = current.changes(restoring: old).map { Masker().mask($0) }
-      return .warnings([current.warning(restoring: old)].compactMap { $0 })
+      let rollback = old.rollback(from: current)
+      let changes = rollback.changes.map { Masker().mask($0) }
+      return .warnings(rollback.warnings)
         + (changes.isEmpty ? "<p>The job already has this definition.</p>" : differences(changes))
     }
     return form.submits("Roll back", done: "Rolled back \(job.name).") { values in
@@ -78,11 +80,10 @@ enum JobVersionPages {
 
   private static func definition(_ version: UInt64, of job: Job, _ visit: RequestContext)
     async throws
-    -> Job
+    -> JobRevision
   {
-    let revision: JobRevision = try await visit.read(
+    try await visit.read(
       Methods.JobService.getJobVersion, GetJobVersionRequest(job: job.name, version: version))
-    return revision.job ?? Job()
   }
 
   private static func differences(_ changes: [FieldChange]) -> HTML { .facts(changes.map(\.fact)) }
@@ -98,7 +99,7 @@ extension FieldChange {
     // In these fields, the rest of the path is a name that the user chose.
     let parts = field.split(separator: ".", maxSplits: 1).map(String.init)
     guard parts.count == 2,
-      (Job.passwordMaps.map(\.path) + ["labels", "steps"]).contains(parts[0])
+      (Job.passwordMaps.map(\.path) + ["labels", "steps", "schedules"]).contains(parts[0])
     else {
       return (field == "bundle" ? "Module files" : DisplayName.field(field), values)
     }

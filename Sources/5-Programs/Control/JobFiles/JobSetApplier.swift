@@ -1,0 +1,119 @@
+internal import Messages
+internal import Units
+
+/// Applies jobs, their schedules and the deletions in one command, which the dry run sends too. A set
+/// that exceeds one request is split between jobs.
+struct JobSetApplier {
+  private(set) var plans: [JobPlan]
+  /// The fields that all requests share.
+  let template: ApplyJobsRequest
+  let cluster: Cluster
+  /// The jobs that `check` found to be deleted.
+  private(set) var pruned: [Job] = []
+
+  /// The limits of one request. Its response repeats the jobs, and must also fit in a message.
+  private static let (maxJobs, maxSchedules, maxBytes) = (1_000, 5_000, 2 << 20)
+
+  /// Splits the plans into requests. Returns nil if a single job exceeds the limits.
+  static func batches(_ plans: [JobPlan]) -> [[JobPlan]]? {
+    var (batches, schedules, bytes): ([[JobPlan]], Int, Int) = ([[]], 0, 0)
+    for plan in plans {
+      let size = plan.statedSchedules.reduce(plan.job.encoded().count) { $0 + $1.encoded().count }
+      guard plan.steps.count <= maxSchedules, size <= maxBytes else { return nil }
+      (schedules, bytes) = (schedules + plan.steps.count, bytes + size)
+      if batches.last?.count == maxJobs || schedules > maxSchedules || bytes > maxBytes {
+        batches.append([])
+        (schedules, bytes) = (plan.steps.count, size)
+      }
+      batches[batches.count - 1].append(plan)
+    }
+    return batches
+  }
+
+  /// Validates everything, and adds the changes that only the cluster knows to the plans. Returns false
+  /// if the files have to be applied step by step.
+  ///
+  /// - Parameter surplus: The owner's jobs that are not in the files.
+  mutating func check(surplus: [Job]) async throws -> Bool {
+    for plan in plans { try plan.checkPayloads() }
+    let sent = plans.filter(\.hasChanges) + plans.filter { !$0.hasChanges && mayChange($0) }
+    guard let batches = Self.batches(sent) else { return false }
+    var items: [String: ApplyJobsResponse.Item] = [:]
+    for batch in batches where !batch.isEmpty || template.prune {
+      var request = request(for: batch, pruning: batches.count == 1 ? nil : surplus)
+      request.validateOnly = true
+      do {
+        for item in try await send(request, batch).items { items[item.job] = item }
+      } catch let problem as Problem where problem.isUnimplemented {
+        return false
+      }
+    }
+    for (index, plan) in plans.enumerated() {
+      guard let item = items[plan.job.name] else { continue }
+      // Release 0.1.0 ignores unknown fields instead of rejecting them.
+      let lacksSchedules =
+        item.change == .created && item.changedFields.count < plan.statedSchedules.count
+      if item.before != nil || lacksSchedules { return false }
+      plans[index].add(Set(item.changedFields), owner: template.owner)
+    }
+    pruned = items.values.compactMap(\.before).sorted { $0.name < $1.name }
+    Terminal.warn(
+      plans.flatMap(\.disabledAgainstFile).map {
+        "\($0) is disabled, although its file does not say so: enable it, or set 'enabled' in the file"
+      })
+    if changedBatches.count > 1 {
+      Terminal.warn([
+        """
+        the changes need \(changedBatches.count) requests, so a failure can leave some jobs unchanged: \
+        apply fewer files at a time to change all or nothing
+        """
+      ])
+    }
+    return true
+  }
+
+  /// - Parameter done: Called with each change after it has been made.
+  func run(done: (DefinitionChange) -> Void) async throws {
+    let batches = changedBatches
+    for (index, batch) in batches.enumerated() where !batch.isEmpty || !pruned.isEmpty {
+      _ = try await send(
+        request(for: batch, pruning: index == batches.count - 1 ? pruned : []), batch)
+      batch.flatMap(\.changes).forEach(done)
+    }
+  }
+
+  private var changedBatches: [[JobPlan]] { Self.batches(plans.filter(\.hasChanges)) ?? [] }
+
+  /// Whether the cluster has to see a job that looks unchanged.
+  private func mayChange(_ plan: JobPlan) -> Bool {
+    !template.owner.isEmpty && (!plan.isDeclared || plan.stored?.owner == template.owner)
+      || !plan.disabledAgainstFile.isEmpty
+  }
+
+  /// - Parameter jobs: The only jobs that may be pruned, or nil for all that are not in the batch.
+  private func request(for batch: [JobPlan], pruning jobs: [Job]?) -> ApplyJobsRequest {
+    var request = template
+    (request.withSchedules, request.schedules) = (true, batch.flatMap(\.statedSchedules))
+    request.jobs = batch.map(\.statedJob)
+    request.prune = template.prune && jobs?.isEmpty != true
+    if request.prune { request.pruneOnly = jobs?.map(\.name) ?? [] }
+    return request
+  }
+
+  private func send(_ request: ApplyJobsRequest, _ batch: [JobPlan]) async throws
+    -> ApplyJobsResponse
+  {
+    do {
+      return try await cluster.write(Methods.JobService.applyJobs, request)
+    } catch let problem as Problem {
+      let schedules = batch.flatMap(\.steps).filter { $0.change.action != .deleted }.map(\.source)
+      for (list, sources) in [("jobs", batch.map(\.source)), ("schedules", schedules)] {
+        for (index, source) in sources.enumerated()
+        where problem.field.hasPrefix("\(list)[\(index)]") {
+          throw source.locating(problem, under: "\(list)[\(index)]")
+        }
+      }
+      throw problem
+    }
+  }
+}
