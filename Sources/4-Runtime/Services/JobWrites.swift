@@ -70,12 +70,14 @@ struct JobWrites {
       try checks.job(job, at: "jobs[\(index)]")
       found.add(warnings(aboutWhole: job, [encoded], checks), about: index)
     }
+    var warningsLeft = 100
     let positions = Dictionary(zip(jobs.map(\.name), jobs.indices)) { first, _ in first }
     for (index, schedule) in request.schedules.enumerated() {
       try checks.schedule(schedule, at: "schedules[\(index)]")
-      let warnings = schedule.definitionWarnings(now: Node.wallClock).map {
-        Warning(.unspecified, message: "schedule '\(schedule.name.prefix(bytes: 128))': \($0)")
+      let warnings = schedule.definitionWarnings(now: Node.wallClock).prefix(warningsLeft).map {
+        "schedule '\(schedule.name.prefix(bytes: 128))': \($0)"
       }
+      warningsLeft -= warnings.count
       if let position = positions[schedule.job] { found.add(warnings, about: position) }
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)

@@ -68,13 +68,13 @@ import Units
     #expect(node.apply(commands).map { $0.message(Job.self)?.version } == [2, 3])
   }
 
-  @Test func whatTheJobDoesNotShowKeepsItsVersion() {
+  @Test func optionOfAScheduleMakesAVersionButAPauseDoesNot() {
     var node = node()
     node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a/default"))
     var schedule = Schedule(name: "default", job: "a")
     schedule.overlap = .allow
     node.send(.updateSchedule, UpdateScheduleRequest(schedule: schedule, updateMask: ["overlap"]))
-    #expect(node.shownJob("a")?.version == 1 && node.machine.allSchedules.first?.number == 3)
+    #expect(node.shownJob("a")?.version == 2 && node.machine.allSchedules.first?.number == 3)
   }
 
   @Test func copyOfADeletedJobDoesNotReplaceItsSuccessor() throws {

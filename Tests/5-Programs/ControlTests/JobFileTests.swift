@@ -190,6 +190,7 @@ import Units
     let jobs = (0..<501).map { #"{"name":"j\#($0)","handler":"h"}"# }.joined(separator: ",")
     let plans = try read(Bytes("[\(jobs)]".utf8)).map { try JobPlan($0, in: StoredJobs()) }
     #expect(JobApplier.batches(plans).map(\.count) == [500, 1])
+    #expect(JobSetApplier.batches(plans + plans)?.map(\.count) == [1_000, 2])
   }
 
   @Test func exportNamesWhatItLeavesOut() throws {

@@ -353,6 +353,15 @@ SCHEDULE = TIMING | {
     "catch_up_limit": CATCH_UP,
     "lateness": Tested("SchedulerTests/DelayTests.swift:latenessDecidesWhatIsMissed"),
 }
+UNIT = "StateMachineTests/JobUnitTests.swift:"
+# ApplyJobs reads a schedule with the same function as CreateSchedule.
+APPLIED = Tested(UNIT + "everyVersionRestoresItsFile")
+method(
+    "ApplyJobs:schedules",
+    lambda w: {"jobs": [changed(w)], "with_schedules": True, "schedules": [timing(w)]},
+    under("schedules", dict.fromkeys(SCHEDULE, APPLIED))
+    | {"with_schedules": APPLIED, "prune_only": Tested(UNIT + "liveRunsDoNotPreventPruning")},
+)
 method(
     "CreateSchedule",
     lambda w: {"schedule": timing(w)},

@@ -165,10 +165,19 @@ jobs:
             self.apply(*flags, "--dry-run")
             self.apply(*flags, "--check", status=1)
             self.assertIn(", 1 ", self.apply(*flags))
-        # The cluster would refuse to prune a job that has a waiting execution.
+        # A waiting execution does not prevent pruning.
         self.api.ok("POST", "/jobs/drift2/execute", {})
         self.write("a.yaml", jobs("drift1"))
         self.assertIn("drift2 would be deleted", self.apply(*flags, "--check", status=1))
+
+    def test_a_file_enables_only_what_a_file_disabled(self):
+        self.write("a.yaml", jobs("revert") + "enabled: false")
+        self.apply()
+        self.write("a.yaml", jobs("revert"))
+        self.assertIn("- enabled: false", self.apply("--check", status=1))
+        self.assertIn("job revert updated: enabled", self.apply())
+        self.ctl("job", "disable", "revert")
+        self.assertIn("job revert is disabled, although", self.apply("--check"))
 
     def test_pruning_beyond_the_limit_changes_nothing(self):
         flags = ["--owner", "limit", "--prune", "--yes", "--max-prune"]
@@ -177,7 +186,7 @@ jobs:
         self.write("a.yaml", jobs("old1", "new1", "new2", "new3"))
         for limit in "2", "74%":
             self.assertIn("3 of 4 jobs", self.apply(*flags, limit, status=65))
-        self.assertIn("old2 would be deleted", self.apply(*flags, "2", "--check", status=1))
+        self.assertIn("3 of 4 jobs", self.apply(*flags, "2", "--check", status=65))
         self.apply(*flags, "101%", status=64)
         self.assertIn("3 created, 0 updated, 3 deleted", self.apply(*flags, "75%"))
 
