@@ -64,7 +64,7 @@ package struct Provider: Sendable {
   /// Redeems an authorization code for an ID token (RFC 6749, section 4.1.3, and RFC 7636).
   func redeem(
     _ grant: ExchangeTokenRequest, secret: String?, _ send: ProviderRequest.Transport
-  ) async throws(Failure) -> SignedToken {
+  ) async throws(Failure) -> (id: SignedToken, access: String) {
     var request = ProviderRequest(issuer: issuer, url: try endpoint("token_endpoint"))
     var form = Self.form([
       "grant_type": "authorization_code", "code": grant.code, "redirect_uri": grant.redirectUri,
@@ -82,7 +82,9 @@ package struct Provider: Sendable {
     request.form = form
     let response = try await send(request).get()
     let body = try? JSON(parsing: response.body)
-    if response.status == 200, let token = body?["id_token"]?.text { return try SignedToken(token) }
+    if response.status == 200, let token = body?["id_token"]?.text {
+      return (try SignedToken(token), body?["access_token"]?.text ?? "")
+    }
     // The provider's description of the error is omitted, because it may quote the client secret.
     let error = body?["error"]?.text
     if error == "invalid_grant" {
@@ -95,6 +97,26 @@ package struct Provider: Sendable {
       the provider responded with \(error?.quoted ?? "status \(response.status)") instead of an ID token; \
       ask an admin to check the client ID and the client secret
       """)
+  }
+
+  /// Returns the user's claims from the userinfo endpoint, or nil if the provider has none (OpenID
+  /// Connect Core, section 5.3).
+  func userInfo(
+    of token: SignedToken, access: String, _ send: ProviderRequest.Transport
+  ) async throws(Failure) -> JSON? {
+    guard configuration["userinfo_endpoint"] != nil, !access.isEmpty,
+      access.utf8.allSatisfy({ (0x20...0x7E).contains($0) })
+    else { return nil }
+    var request = ProviderRequest(issuer: issuer, url: try endpoint("userinfo_endpoint"))
+    request.headers.append("Authorization: Bearer " + access)
+    let response = try await send(request).get()
+    guard response.status == 200, let claims = try? JSON(parsing: response.body),
+      claims["sub"]?.text == token.claims["sub"]?.text
+    else {
+      throw .provider(
+        issuer, "the userinfo endpoint did not describe this user (status \(response.status))")
+    }
+    return claims
   }
 
   private func endpoint(_ name: String) throws(Failure) -> ParsedURL {

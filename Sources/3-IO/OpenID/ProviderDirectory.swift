@@ -58,8 +58,17 @@ package actor ProviderDirectory {
     guard redemptions < Self.maxRedemptions else { throw Self.busy }
     redemptions += 1
     defer { redemptions -= 1 }
-    let token = try await provider.redeem(grant, secret: secret, send)
-    return try await verify(token, among: [issuer], nonce: grant.nonce, at: now)
+    var (token, access) = try await provider.redeem(grant, secret: secret, send)
+    var user = try await verify(token, among: [issuer], nonce: grant.nonce, at: now)[0]
+    guard user.groups.isEmpty || token.claims["email"] == nil else { return [user] }
+    do throws(Failure) {
+      token.addMissingClaims(from: try await provider.userInfo(of: token, access: access, send))
+      user = try VerifiedUser(token, of: issuer)
+    } catch {
+      // The ID token alone may give the user a role.
+      user.userInfoProblem = error.message
+    }
+    return [user]
   }
 
   package static let busy = Failure(

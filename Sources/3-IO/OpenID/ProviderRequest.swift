@@ -8,7 +8,7 @@ struct ProviderRequest: Sendable {
   typealias Response = (status: Int, body: Bytes)
   typealias Transport = @Sendable (ProviderRequest) async -> Result<Response, Failure>
 
-  /// A sign-in makes up to three requests, and the console waits 15 seconds for it.
+  /// A sign-in usually makes at most three requests, and the console waits 15 seconds for it.
   private static let timeout = TimeSpan.seconds(4)
 
   let issuer: Issuer

@@ -17,7 +17,7 @@ package struct SignedToken: Sendable {
   let keyID: String?
   let signedBytes: Bytes
   let signature: Bytes
-  let claims: JSON
+  private(set) var claims: JSON
 
   package init(_ text: String) throws(Failure) {
     guard text.utf8.count <= Self.maxBytes else {
@@ -118,7 +118,13 @@ package struct SignedToken: Sendable {
     }
   }
 
-  private func seconds(_ name: String) throws(Failure) -> Double? {
+  mutating func addMissingClaims(from other: JSON?) {
+    guard case .object(let own) = claims, case .object(let more)? = other else { return }
+    let known = Set(own.map(\.key))
+    claims = .object(own + more.filter { !known.contains($0.key) })
+  }
+
+  func seconds(_ name: String) throws(Failure) -> Double? {
     guard let claim = claims[name] else { return nil }
     guard case .number(let text) = claim, let seconds = Double(text), seconds.isFinite else {
       throw .rejected("the token's claim '\(name)' is not a valid time")

@@ -1,5 +1,5 @@
 package import Messages
-import Units
+package import Units
 
 /// The user that a verified token names.
 package struct VerifiedUser: Sendable {
@@ -10,6 +10,9 @@ package struct VerifiedUser: Sendable {
   package let displayName: String
   /// The principals of the user's groups. Groups whose names no binding can have are omitted.
   package let groups: [String]
+  /// When the token was issued, or the epoch if it does not say.
+  package let issued: Instant
+  var userInfoProblem: String?
   private let groupsClaim: String
   private let claims: JSON
 
@@ -21,6 +24,7 @@ package struct VerifiedUser: Sendable {
       )
     }
     (self.issuer, principal, claims) = (issuer, user.text, token.claims)
+    issued = Instant(seconds: Int64(min(max(try token.seconds("iat") ?? 0, 0), 1e12)))
     // GitHub and GitLab name the person who started a pipeline in the last two claims.
     let names = ["email", "preferred_username", "name", "actor", "user_login"]
     displayName = names.compactMap { token.claims[$0]?.text?.printable }.first { !$0.isEmpty } ?? ""
@@ -48,6 +52,7 @@ package struct VerifiedUser: Sendable {
         + (names.count > 20 ? " and \(names.count - 20) more" : "")
     }
     guard groups.isEmpty else { return " or any of the user's groups: \(listed(groups))" }
+    if let userInfoProblem { return ", and the groups could not be read: \(userInfoProblem)" }
     if claims["_claim_names"]?[groupsClaim] != nil || claims["hasgroups"] != nil {
       return """
         , and the provider left out the groups because the user is in too many; configure it to send only \

@@ -59,8 +59,29 @@ package final class WebConsole: Pages {
         """)
     }
     if !isPost, let asset = Assets.response(to: here, request.headers) { return asset }
-    let route = Routes.find(here.segments)
     let token = Cookie.session.value(in: request.headers).flatMap { try? AccessToken(checking: $0) }
+    guard let user = SingleSignOn.newProxyUser(in: request.headers) else {
+      return try await dispatch(request, to: here, token, access)
+    }
+    // The session belongs to the person who used the proxy before.
+    if token != nil {
+      let _: Empty? = try? await NodeCaller(access: access, token: token).write(
+        Methods.AccessService.signOut, Empty())
+    }
+    var response = try await dispatch(request, to: here, nil, access)
+    if !response.headers[values: .setCookie].contains(where: {
+      $0.hasPrefix(Cookie.session.name + "=")
+    }) {
+      response.headers.append(Cookie.session.set(nil))
+    }
+    response.headers.append(Cookie.proxyUser.set(user))
+    return response
+  }
+
+  private func dispatch(
+    _ request: Request, to here: Link, _ token: AccessToken?, _ access: NodeAccess
+  ) async throws -> Response {
+    let (route, isPost) = (Routes.find(here.segments), request.method == .post)
     var visit = RequestContext(
       here: here, names: route?.names ?? [], input: here.query,
       node: NodeCaller(access: access, token: token))

@@ -9,7 +9,7 @@ public enum Services {
   /// Registers every service of `node`. Call this on the node's event loop, before its server
   /// starts listening.
   public static func register(on node: Node, into router: inout Router) {
-    node.clientFailure = { $0.failure($0.sentence) }
+    node.clientFailure = { [unowned node] in $0.failure($0.sentence(namingPeopleIn: node.access)) }
     let context = ServiceContext(node: node)
     let diagnosis = Diagnosis(node: node, probe: HostProbe(node: node))
     JobService(context: context).register(into: &router)

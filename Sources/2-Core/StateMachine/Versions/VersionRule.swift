@@ -299,6 +299,8 @@ public struct VersionRule: Sendable {
   public static let omittedWork = VersionRule(since: .v11)
   /// A job keeps a limited number of dead letters of scheduled runs.
   public static let scheduledDeadLetters = VersionRule(since: .v11)
+  /// A principal can be locked out, and an issuer's user can have tokens and confirm browser logins.
+  public static let people = VersionRule(since: .v11)
   /// The name of a deleted channel does not become an email address.
   public static let deletedChannels = VersionRule(since: .v11)
   /// The time for which a window or a stop held a run back does not make its schedule overdue.

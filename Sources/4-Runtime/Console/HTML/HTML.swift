@@ -6,6 +6,8 @@ import Units
 /// Attribute values must be in double quotes, and URLs must be a `Link`.
 struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hashable, Sendable {
   private(set) var bytes = Bytes()
+  /// The principals that `person` has put into the markup.
+  var people: [String] = []
 
   var isEmpty: Bool { bytes.isEmpty }
 
@@ -24,7 +26,10 @@ struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hash
     }
   }
 
-  static func += (left: inout HTML, right: HTML) { left.bytes += right.bytes }
+  static func += (left: inout HTML, right: HTML) {
+    left.bytes += right.bytes
+    if !right.people.isEmpty { left.people += right.people }
+  }
 
   static func + (left: HTML, right: HTML) -> HTML { HTML([left, right]) }
 
@@ -32,7 +37,7 @@ struct HTML: ExpressibleByStringInterpolation, StringInterpolationProtocol, Hash
     markup.withUTF8Buffer { unsafe bytes.append(contentsOf: $0) }
   }
 
-  mutating func appendInterpolation(_ markup: HTML?) { bytes += markup?.bytes ?? [] }
+  mutating func appendInterpolation(_ markup: HTML?) { if let markup { self += markup } }
 
   mutating func appendInterpolation(_ parts: [HTML]) { for part in parts { self += part } }
 

@@ -9,8 +9,9 @@ struct Cookie {
   static let session = Cookie(
     name: Link.base == .root ? "__Host-carillon" : "__Secure-carillon", seconds: 12 * 3_600,
     flags: "; Secure")
-  /// Holds a `CodeFlow` while the browser is at the provider.
-  static let codeFlow = Cookie(name: session.name + "-sign-in", seconds: 30 * 60, flags: "; Secure")
+  /// Identifies the user whose token a proxy last forwarded for this browser.
+  static let proxyUser = Cookie(
+    name: session.name + "-proxy", seconds: 365 * 86_400, flags: "; Secure")
   /// Carries a confirmation across the redirect after an action. A query parameter would let any
   /// link forge the message.
   static let notice = Cookie(name: "carillon-notice", seconds: 30, flags: "")
@@ -19,6 +20,18 @@ struct Cookie {
   let name: String
   let seconds: Int
   let flags: String
+
+  /// Holds a `CodeFlow` while the browser is at the provider. Each tab has its own.
+  static func codeFlow(_ state: some StringProtocol) -> Cookie {
+    Cookie(name: "\(session.name)-sign-in-\(state.prefix(8))", seconds: 30 * 60, flags: "; Secure")
+  }
+
+  /// Returns the cookies of unfinished flows, which browsers send oldest first.
+  static func codeFlows(in headers: HTTPFields) -> [Cookie] {
+    let prefix = codeFlow("").name
+    return headers[values: .cookie].flatMap { $0.split { $0 == ";" || $0 == " " } }
+      .filter { $0.hasPrefix(prefix) }.map { codeFlow($0.dropFirst(prefix.count)) }
+  }
 
   func value(in headers: HTTPFields) -> String? {
     for header in headers[values: .cookie] {

@@ -155,6 +155,11 @@ enum Routes {
     ("cluster/settings/edit", .form(SettingsPages.edit)),
     ("cluster/access", .page(AccessPages.access)),
     ("cluster/access/grant", .form(AccessForms.grant)),
+    ("cluster/access/people", .page(PeoplePages.list)),
+    ("cluster/access/people/lock", .form(PeoplePages.lock)),
+    ("cluster/access/people/unlock", .form(PeoplePages.lock)),
+    ("cluster/access/people/token", .form(PeoplePages.token)),
+    ("login/*", .form(PeoplePages.login)),
     ("cluster/access/issuers", .page(IssuerPages.list)),
     ("cluster/access/issuers/-/new", .form(ResourceForms<Issuer>.create)),
     ("cluster/access/issuers/*", .page(IssuerPages.one)),
@@ -182,6 +187,7 @@ enum Routes {
     case ("cluster", _), ("notices", _), ("jobs", "delete"), ("modules", "delete"): .admin
     case ("jobs", "run"), ("executions", "cancel"): path.contains("-") ? .operator : .runner
     case ("executions", "approve"), ("executions", "refuse"): .approver
+    case ("login", _): .unspecified
     case ("events", "publish"): .publisher
     default: .operator
     }

@@ -26,6 +26,18 @@ struct SingleSignOn {
     return String(value.dropFirst(7))
   }
 
+  /// Returns the new value of `Cookie.proxyUser` if the forwarded token is another user's. The token is
+  /// not verified, because this can only end the sender's own session.
+  static func newProxyUser(in headers: HTTPFields) -> String? {
+    guard let parts = forwardedToken(in: headers)?.utf8.split(separator: UInt8(ascii: ".")),
+      parts.count > 1, let bytes = Base64.decode(Bytes(parts[1])[...], allowsURLDigits: true),
+      let claims = try? JSON(parsing: bytes)
+    else { return nil }
+    let names = JSON.array(["iss", "sub"].map { claims[$0] ?? .null }).encoded
+    let user = Base64.urlText(ContentHash(of: Bytes(names.utf8)).bytes)
+    return user == Cookie.proxyUser.value(in: headers) ? nil : user
+  }
+
   /// Returns the sign-in page's buttons. No provider is contacted, so tokens work while one is down.
   static func choices(_ access: NodeAccess, _ headers: HTTPFields, next: Link) async -> [SignIn
     .Choice]
@@ -53,11 +65,13 @@ struct SingleSignOn {
         if here.query["state"].isEmpty {
           throw Self.failure("the provider did not sign you in: try again")
         }
-        guard let flow = Cookie.codeFlow.value(in: headers).flatMap(CodeFlow.init(cookie:)),
+        guard
+          let flow = Cookie.codeFlow(here.query["state"]).value(in: headers).flatMap(
+            CodeFlow.init(cookie:)),
           flow.issuer == name, flow.state == here.query["state"]
         else {
           throw Self.failure(
-            "this sign-in has expired or was started in another window: sign in again")
+            "this sign-in has expired or was started in another browser: sign in again")
         }
         next = SignIn.next(flow.next)
         return try await complete(flow, here.query, next: next)
@@ -90,7 +104,11 @@ struct SingleSignOn {
     let flow = CodeFlow(issuer: issuer, scheme: scheme, next: next)
     let target = flow.authorizationURL(options.authorizationUrl, host: host)
     var response = Response(status: .seeOther, headers: [.location: target])
-    response.headers.append(Cookie.codeFlow.set(flow.cookie))
+    response.headers.append(Cookie.codeFlow(flow.state).set(flow.cookie))
+    // Abandoned flows must not push the request's headers over a proxy's limit.
+    for old in Cookie.codeFlows(in: head.headerFields).dropLast(4).prefix(16) {
+      response.headers.append(old.set(nil))
+    }
     return response
   }
 
@@ -102,7 +120,7 @@ struct SingleSignOn {
       throw Self.failure("the provider did not sign you in: '\(why.prefix(bytes: 400))'")
     }
     var response = try await exchange(flow.request(code: query["code"], host: host), next: next)
-    response.headers.append(Cookie.codeFlow.set(nil))
+    response.headers.append(Cookie.codeFlow(flow.state).set(nil))
     return response
   }
 

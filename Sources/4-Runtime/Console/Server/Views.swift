@@ -46,7 +46,7 @@ final class Views: Sendable {
     let document = page.document(
       for: visit, strip: await Views.strip(visit), modules: await moduleSwitch(visit),
       notice: notice ?? "")
-    var response = Body(document.bytes, compresses: visit.purpose == .view)
+    var response = Body(await visit.namingPeople(in: document), compresses: visit.purpose == .view)
       .response(status: page.status, to: headers)
     if notice != nil { response.headers.append(Cookie.notice.set(nil)) }
     return response
@@ -59,7 +59,7 @@ final class Views: Sendable {
   ) async throws -> Response {
     let body = try await refreshed.value(Views.key(visit), at: .now, index: index) {
       let (page, visit) = try await render()
-      return Body((await Views.strip(visit) + page.main).bytes)
+      return Body(await visit.namingPeople(in: Views.strip(visit) + page.main))
     }
     var response =
       headers[.ifNoneMatch] == body.tag

@@ -7,12 +7,13 @@ extension AccessService {
   func check(_ request: CheckAccessRequest, _ call: NodeCall) throws(Failure) -> CheckAccessResponse
   {
     let caller = call.requester.principal
-    let principal =
+    var principal =
       request.principal.isEmpty ? node.identity(of: call).principal : request.principal
     guard principal == caller.name || caller.rights.hasEverywhere(.admin) else {
       let denial = Denial(caller.name, caller.rights, method: "asking for others", needs: .admin)
       throw Refusal.denied(denial).clientFailure
     }
+    principal = try self.principal(named: principal)
     let method = try AccessService.method(named: request.method)
     let rights = node.access.grantedRights(of: principal)
     let permission = Permission(method)

@@ -12,20 +12,32 @@ struct AccessService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.AccessService
-    context.registerWrite(&router, Method.createToken, .createToken) { (body) throws(Failure) in
-      let request = try CreateTokenRequest(decoding: body)
+    context.registerWrite(&router, Method.createToken) { (call) throws(Failure) in
+      let request = try CreateTokenRequest(decoding: call.request)
       try AccessService.refuseSecret(request.token?.principal, request.binding?.principal)
+      try refuseAddress(request.token?.principal, "token.principal")
+      return Command(try context.header(.createToken, call, Method.createToken), body: call.request)
     }
-    context.registerWrite(&router, Method.rotateToken, .rotateToken) { (body) throws(Failure) in
-      try AccessService.refuseSecret(try RotateTokenRequest(decoding: body).token)
+    context.registerWrite(&router, Method.rotateToken) { (call) throws(Failure) in
+      var request = try RotateTokenRequest(decoding: call.request)
+      request.token = try principal(named: request.token)
+      return Command(
+        try context.header(.rotateToken, call, Method.rotateToken), body: request.encoded())
     }
-    context.registerWrite(&router, Method.revokeToken, .revokeToken) { (body) throws(Failure) in
-      let request = try RevokeTokenRequest(decoding: body)
-      try AccessService.refuseSecret(request.token, request.principal)
+    context.registerWrite(&router, Method.revokeToken) { (call) throws(Failure) in
+      var request = try RevokeTokenRequest(decoding: call.request)
+      try AccessService.refuseSecret(request.token)
+      request.principal = try principal(named: request.principal)
+      return Command(
+        try context.header(.revokeToken, call, Method.revokeToken), body: request.encoded())
     }
     context.registerWrite(&router, Method.signIn) { (call) throws(Failure) in
       let header = try context.header(.signIn, call, Method.signIn)
       let request = try SignInRequest(decoding: call.request)
+      guard request.login.isEmpty, request.loginCode.isEmpty else {
+        let command = try LoginChallenge.confirm(request, by: credential(of: call))
+        return Command(header, body: command.encoded())
+      }
       // A value that is not a hash may be the secret itself, which must not reach the log.
       guard request.secretHash.count == 32 else {
         throw Refusal.badSecretHash(bytes: request.secretHash.count).clientFailure
@@ -36,7 +48,12 @@ struct AccessService {
       let header = try context.header(.signOut, call, Method.signOut)
       return Command(header, body: SignInCommand(by: credential(of: call)).encoded())
     }
-    context.registerWrite(&router, Method.createBinding, .createBinding)
+    context.registerWrite(&router, Method.createBinding) { (call) throws(Failure) in
+      let binding = try CreateBindingRequest(decoding: call.request).binding
+      try refuseAddress(binding?.principal, "binding.principal")
+      return Command(
+        try context.header(.createBinding, call, Method.createBinding), body: call.request)
+    }
     context.registerWrite(&router, Method.deleteBinding, .deleteBinding)
     context.registerWrite(&router, Method.disableAccess, .disableAccess)
     context.registerRead(&router, Method.listTokens, .listTokens)
@@ -44,6 +61,7 @@ struct AccessService {
     context.registerRead(&router, Method.listAuditEvents, .listAudit)
     node.serve(into: &router, Method.enableAccess, .write) { enable($0) }
     registerIssuers(into: &router)
+    registerPeople(into: &router)
     registerCurrent(&router, Method.getAccessReport) { report(to: $0) }
     registerCurrent(&router, Method.whoAmI) { call in
       call.respond(node.identity(of: call).encoded(), at: node.appliedPosition)
@@ -79,7 +97,7 @@ struct AccessService {
 
   /// Rejects a token that was given in place of a name. Requests are logged unchanged, so the token
   /// would be stored.
-  private static func refuseSecret(_ names: String?...) throws(Failure) {
+  static func refuseSecret(_ names: String?...) throws(Failure) {
     for case let name? in names
     where name.hasPrefix(AccessToken.prefix) && name.count > AccessToken.length - 4 {
       throw .field(

@@ -24,11 +24,12 @@ struct SingleSignOn {
   }
 
   func sendOptions(to call: NodeCall) throws(Failure) {
-    let name = try GetSignInOptionsRequest(decoding: call.request).issuer
+    let request = try GetSignInOptionsRequest(decoding: call.request)
+    let (name, login) = (request.issuer, request.browserLogin ? try browserLogin(of: call) : nil)
     let all = node.access.trustedIssuers
     let offered = all.filter { !$0.clientId.isEmpty }
     func respond(_ url: String) {
-      let options = SignInOptions(issuers: offered.map(\.name), authorizationUrl: url)
+      let options = SignInOptions(issuers: offered.map(\.name), authorizationUrl: url, login: login)
       call.respond(options.encoded(), at: node.appliedPosition)
     }
     if name.isEmpty { return respond("") }
@@ -40,6 +41,20 @@ struct SingleSignOn {
       let provider = try await providers.provider(of: issuer, at: now)
       return issuer.clientId.isEmpty ? "" : try provider.authorizationURL()
     }
+  }
+
+  private func browserLogin(of call: NodeCall) throws(Failure) -> BrowserLogin? {
+    guard node.access.isOn else { throw Refusal.signIn(.accessOff).clientFailure }
+    guard node.machineVersion.follows(.people) else { return nil }
+    guard case .token(let hash) = node.credential(of: call) else {
+      throw .field(
+        "browser_login", .fieldInvalid, "generate a token, and send it as the bearer token")
+    }
+    let login = LoginChallenge(hash: hash, seconds: UInt32(clamping: node.wallClock.seconds))
+    let url = node.readMachine { $0.noticeSettings.consoleUrl } ?? ""
+    return BrowserLogin(
+      id: login.id, code: login.code, consoleUrl: url.isEmpty ? node.consoleURL : url,
+      confirmed: node.access.holder(of: .token(hash)) != nil)
   }
 
   func exchange(_ call: NodeCall) throws(Failure) {
@@ -56,7 +71,7 @@ struct SingleSignOn {
     let issuers = request.issuer.isEmpty ? usable : [try find(request.issuer, in: usable)]
     let secret = request.code.isEmpty ? nil : try node.line(ofSecret: issuers[0].clientSecretName)
     let now = (wall: node.wallClock, monotonic: node.turn.now)
-    func finish(_ users: [VerifiedUser]) { signIn(users, request.secretHash, header, call) }
+    func finish(_ users: [VerifiedUser]) { signIn(users, request, header, call) }
     try run(on: verifications, for: call, then: finish) { [providers] () throws(Failure) in
       guard request.code.isEmpty else {
         return try await providers.redeem(request, of: issuers[0], secret: secret, at: now)
@@ -87,7 +102,8 @@ struct SingleSignOn {
 
   /// Signs in the first of the users that has a binding. There must be at least one user.
   private func signIn(
-    _ users: [VerifiedUser], _ hash: Bytes, _ header: CommandHeader, _ call: NodeCall
+    _ users: [VerifiedUser], _ request: ExchangeTokenRequest, _ header: CommandHeader,
+    _ call: NodeCall
   ) {
     let access = node.access
     guard
@@ -99,9 +115,17 @@ struct SingleSignOn {
     }
     var header = header
     header.principal = user.principal
-    let command = ExchangeTokenCommand(
+    var command = ExchangeTokenCommand(
       issuer: user.issuer.id, issuerVersion: user.issuer.version, displayName: user.displayName,
-      groups: access.bound(among: user.groups), secretHash: hash)
+      groups: access.bound(among: user.groups), secretHash: request.secretHash)
+    if request.code.isEmpty, node.machineVersion.follows(.people) { command.issued = user.issued }
+    // Apply checks this too, but a rejected user must not be able to fill the log.
+    do {
+      try access.checkAdmission(of: user.principal, issued: command.issued ?? .distantFuture)
+    } catch {
+      node.auditRejectedSignIn(call, of: "\(user.principal) \(user.displayName)")
+      return call.fail(error.clientFailure, at: node.appliedPosition)
+    }
     context.submit(Command(header, body: command.encoded()), call)
   }
 

@@ -25,6 +25,15 @@ extension Refusal.SignInRule {
       an issuer needs a client ID for people (--client), or an audience and a bound claim for programs \
       (as in --audience carillon --claim repository=example/jobs)
       """
+    case .lockedOut: "this account is locked out: ask an admin to run 'clusterctl access unlock'"
+    case .issuedBeforeRevocation:
+      """
+      this ID token was issued before your access was revoked: sign out of the provider or the proxy, \
+      and sign in again
+      """
+    case .loginEnded:
+      "this code has expired or has already been used: run 'clusterctl login --browser' again"
+    case .tooManyLogins: "too many logins were confirmed recently: try again in ten minutes"
     case .notRotatable:
       "a sign-in cannot be rotated: rotate the token that was used to sign in instead"
     }

@@ -85,6 +85,9 @@ package struct Cluster {
     do {
       let answer = try await client.unary(method.path, request.encoded(), options)
       let response = try Response(decoding: answer.message)
+      if output == .table || output == .wide, method != Methods.AccessService.getDisplayNames {
+        await People.learn(from: answer.message, self)
+      }
       // For reads, the command itself shows the record's warnings.
       if !options.isRead, printsWarnings { Terminal.warn(response.answerWarnings) }
       return response

@@ -64,6 +64,11 @@ extension StateMachine {
         output.put(Keys.key(.token, token.id), token.encoded())
         advanceAccessRevision(&output)
       }
+      for index in access.revocations.all.indices where access.revocations[index].time > time {
+        rewind.clamp(&access.revocations[index].time)
+        access.revocations.write(index, &output)
+        advanceAccessRevision(&output)
+      }
     case .hookCalls: hookCalls.correct(rewind, &output)
     case .throttles: throttles.correct(rewind, &output)
     case .consumers: consumers.correct(rewind, &output)

@@ -150,6 +150,7 @@ extension CommandKind {
     case .signOut: Spec("SignOut", .anyone, nil, .changesAccess)
     case .createIssuer: Spec("CreateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])
     case .updateIssuer: Spec("UpdateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])
+    case .setLockOut: Spec("SetLockOut", .admin, Person.rules, [.clusterWide, .changesAccess])
     case .deleteIssuer: Spec("DeleteIssuer", .admin, nil, [.clusterWide, .changesAccess])
     case .exchangeToken: Spec("ExchangeToken", .anyone, Token.rules, .changesAccess)
     case .recordFindings: Spec(proposedByNodes: [])

@@ -126,6 +126,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case createIssuer = 191
   case updateIssuer = 192
   case deleteIssuer = 193
+  case setLockOut = 197
   /// `ExchangeTokenCommand`, proposed by `Services`.
   case exchangeToken = 194
 

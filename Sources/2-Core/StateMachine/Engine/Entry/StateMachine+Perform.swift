@@ -172,6 +172,7 @@ extension StateMachine {
     case .signOut: try signOut(command.decode(SignInCommand.init), &output)
     case .createIssuer: try createIssuer(command.request(), command, &output)
     case .updateIssuer: try updateIssuer(command.request(), &output)
+    case .setLockOut: try setLockOut(command.request(), &output)
     case .deleteIssuer: try deleteIssuer(command.request(), &output)
     case .exchangeToken:
       try exchangeToken(command.decode(ExchangeTokenCommand.init), command, &output)

@@ -154,6 +154,7 @@ public enum Keys {
     case issuer = 0x3A
     case identity = 0x3B
     case silence = 0x3C
+    case revocation = 0x3D
     /// Keyed by job.
     case watchdog = 0x3E
     /// Keyed by `GateID`. Holds the usage of a rate limit, and any hold on the gate.

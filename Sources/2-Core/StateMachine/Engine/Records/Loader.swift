@@ -86,6 +86,7 @@ extension StateMachine {
         machine.access.put(token)
       case .silence: return machine.noticeState.silences.load(key, value)
       case .issuer: return machine.access.issuers.load(key, value)
+      case .revocation: return machine.access.revocations.load(key, value)
       case .identity: return machine.access.identities.load(key, value)
       case .indexedLabel:
         guard let hash = key.number() else { return false }

@@ -31,6 +31,7 @@ extension StateMachine {
       }
     case .silence: return noticeState.silences.memoryLines
     case .issuer: return access.issuers.memoryLines
+    case .revocation: return access.revocations.memoryLines
     case .identity: return access.identities.memoryLines
     case .freeze:
       for freeze in freezes.all { add("freeze", freeze.encoded(), "\(freeze.id)") }

@@ -52,7 +52,9 @@ extension Refusal {
     case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
     case .signIn(.unboundIssuer): (.invalidArgument, .fieldInvalid)
-    case .signIn(.lastingToken): (.permissionDenied, .permissionDenied)
+    case .signIn(.issuedBeforeRevocation): (.unauthenticated, .unauthenticated)
+    case .signIn(.tooManyLogins): (.resourceExhausted, .rateLimited)
+    case .signIn(.lastingToken), .signIn(.lockedOut): (.permissionDenied, .permissionDenied)
     case .signIn: (.failedPrecondition, .fieldInvalid)
     case .gate(let refusal): refusal.status
     case .secret(let refusal): refusal.status

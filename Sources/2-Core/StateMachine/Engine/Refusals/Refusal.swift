@@ -192,6 +192,11 @@ public enum Refusal: Error, Hashable, Sendable {
     case lastingToken = 9
     /// An issuer has neither a client ID nor an audience with a bound claim.
     case unboundIssuer = 10
+    case lockedOut = 11
+    case issuedBeforeRevocation = 12
+    /// A browser login has expired or was already confirmed.
+    case loginEnded = 13
+    case tooManyLogins = 14
   }
 
   /// Kinds of names, each with its own rules.

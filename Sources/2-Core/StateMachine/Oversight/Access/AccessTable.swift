@@ -17,6 +17,7 @@ public struct AccessTable: Sendable {
   var issuers = ResourceTable<IssuerRecord>()
   /// The users of issuers, in the order of their last sign-in.
   var identities = ResourceTable<IdentityRecord>()
+  var revocations = ResourceTable<RevocationRecord>()
   private var tokenIDs: [Credential: RecordID] = [:]
   private var accounts: [String: Account] = [:]
 
@@ -34,6 +35,7 @@ public struct AccessTable: Sendable {
 
   /// Returns the rights that a principal has while access control is on.
   public func grantedRights(of principal: String) -> AccessRights {
+    if !revocations.all.isEmpty, isLocked(principal) { return .nothing }
     if identity(of: principal) != nil {
       return AccessRights(grants: effectiveBindings(of: principal).map(\.grant))
     }
@@ -81,10 +83,11 @@ public struct AccessTable: Sendable {
 
   /// When the last token of an unrestricted admin expires, or the epoch if there is no such token.
   /// Certificates do not count, because the cluster does not know when they expire. Sign-ins do not
-  /// count either.
+  /// count either, and neither do the tokens of an issuer's users, which end with the issuer.
   public var adminsEnd: Instant {
     var end = Instant.epoch
     for token in tokens where token.end > end && token.secretHash != nil && token.signIn == nil {
+      guard !isUser(token.principal) else { continue }
       if bindings(of: token.principal).contains(where: \.makesAdmin) { end = token.end }
     }
     return end

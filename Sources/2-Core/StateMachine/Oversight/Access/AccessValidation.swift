@@ -31,10 +31,12 @@ enum AccessValidation {
     try Bounds.check(span: duration == .zero ? nil : duration, "lifetime", maxLifetime)
   }
 
-  static func token(_ request: CreateTokenRequest, at time: Instant) throws(Refusal) -> TokenRecord
+  /// - Parameter isPersonal: whether the principal is known to be a valid user of an issuer.
+  static func token(_ request: CreateTokenRequest, at time: Instant, isPersonal: Bool)
+    throws(Refusal) -> TokenRecord
   {
     guard let token = request.token else { throw .required("token") }
-    try check(principal: token.principal, "token.principal")
+    if !isPersonal { try check(principal: token.principal, "token.principal") }
     let lifetime = try lifetime(request.lifetime)
     if token.subject.isEmpty {
       return TokenRecord(

@@ -10,6 +10,8 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
   /// The principals of the user's groups.
   var groups: [String]
   var secretHash: Bytes
+  /// When the ID token was issued. Nil if the leader has just fetched it, and before machine version 11.
+  public var issued: Instant?
 
   public init(
     issuer: String, issuerVersion: UInt64, displayName: String, groups: [String], secretHash: Bytes
@@ -20,22 +22,25 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter()
-    record.byte(1)
+    record.byte(issued == nil ? 1 : 2)
     record.text(issuer)
     record.number(issuerVersion)
     record.text(displayName)
     record.texts(groups)
     record.blob(secretHash)
+    if let issued { record.time(issued) }
     return record.bytes
   }
 
   /// Returns nil if the bytes are not a valid encoding of this command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     self.init(
       issuer: record.text(), issuerVersion: record.number(), displayName: record.text(),
       groups: record.texts(), secretHash: record.blob())
+    if format == 2 { issued = record.time() }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -9,6 +9,8 @@ public struct SignInCommand: Hashable, Sendable {
   /// Empty for `SignOut`.
   public var secretHash: Bytes
   public var isTicket: Bool
+  /// When the browser login that this command confirms was started.
+  public var loginStart: Instant?
 
   public init(_ request: SignInRequest = SignInRequest(), by credential: Credential?) {
     self.credential = credential
@@ -18,7 +20,7 @@ public struct SignInCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter()
-    record.byte(1)
+    record.byte(loginStart == nil ? 1 : 2)
     switch credential {
     case nil: record.byte(0)
     case .token(let hash):
@@ -30,13 +32,15 @@ public struct SignInCommand: Hashable, Sendable {
     }
     record.blob(secretHash)
     record.flag(isTicket)
+    if let loginStart { record.time(loginStart) }
     return record.bytes
   }
 
   /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     switch record.byte() {
     case 0: credential = nil
     case 1: credential = .token(record.content())
@@ -45,6 +49,7 @@ public struct SignInCommand: Hashable, Sendable {
     }
     secretHash = record.blob()
     isTicket = record.flag()
+    if format == 2 { loginStart = record.time() }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -40,6 +40,7 @@ extension StateMachine {
     var change = AccessChange(access)
     let response = try add(request, command, to: &change)
     try commit(change, &output)
+    if command.isByOwner { readmit(request.token?.principal ?? "", &output) }
     return answer(output) { response.encoded() }
   }
 
@@ -47,7 +48,9 @@ extension StateMachine {
     _ request: CreateTokenRequest, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> CreateTokenResponse {
     try checkMayCreateTokens(command)
-    var token = try AccessValidation.token(request, at: time)
+    let isPersonal = version.follows(.people) && access.isUser(request.token?.principal ?? "")
+    var token = try AccessValidation.token(request, at: time, isPersonal: isPersonal)
+    if !command.isByOwner { try access.checkAdmission(of: token.principal, issued: .distantFuture) }
     token.creator = command.principal
     // A certificate's record is never renewed, so the flag applies only to bearer tokens.
     token.hasFixedExpiry =
@@ -153,7 +156,11 @@ extension StateMachine {
       for binding in bindings { change.remove(binding) }
     }
     try commit(change, &output)
-    forgetIdentity(of: request.principal, &output)
+    if version.follows(.people), !request.principal.isEmpty {
+      recordRevocation(of: request.principal, &output)
+    } else {
+      forgetIdentity(of: request.principal, &output)
+    }
     return answer(output) { Empty().encoded() }
   }
 

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// The commands and queries for issuers. None of them can remove the last admin, because an issuer's
-/// users have no lasting tokens.
+/// The commands and queries for issuers. None of them can remove the last admin, because the tokens of
+/// an issuer's users do not count as an admin's.
 extension StateMachine {
   mutating func createIssuer(
     _ request: CreateIssuerRequest, _ command: Invocation, _ output: inout ApplyOutput
@@ -79,7 +79,10 @@ extension StateMachine {
     of issuer: IssuerRecord, _ output: inout ApplyOutput
   ) throws(Refusal) {
     var change = AccessChange(access)
-    for token in access.signIns(of: issuer.id).reversed() { change.remove(token) }
+    for token in access.tokens.reversed()
+    where token.signIn?.parent == issuer.id
+      || version.follows(.people) && ExternalPrincipal(token.principal)?.issuer == issuer.name
+    { change.remove(token) }
     try commit(change, &output)
     for index in access.identities.all.indices.reversed()
     where ExternalPrincipal(access.identities[index].name)?.issuer == issuer.name {

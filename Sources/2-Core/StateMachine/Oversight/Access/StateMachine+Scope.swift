@@ -208,8 +208,11 @@ extension StateMachine {
     case .signIn, .signOut:
       let request = try command.decode(SignInCommand.init)
       let shown = request.credential.flatMap { access.token($0) }.map { " token=\($0.id)" } ?? ""
-      return CommandScope(
-        [], subject: command.principal + shown + (request.isTicket ? " ticket=true" : ""))
+      let kind = request.isTicket ? " ticket=true" : request.loginStart == nil ? "" : " login=true"
+      return CommandScope([], subject: command.principal + shown + kind)
+    case .setLockOut:
+      let request = try read(SetLockOutRequest.self)
+      return .cluster("\(request.principal) locked=\(request.locked)")
     case .exchangeToken:
       let groups = try command.decode(ExchangeTokenCommand.init).groups
       return CommandScope([], subject: ([command.principal] + groups).joined(separator: ", "))

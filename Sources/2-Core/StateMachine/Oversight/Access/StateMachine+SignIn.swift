@@ -26,6 +26,7 @@ extension StateMachine {
       guard shown.secretHash == hash else { throw .signIn(.ticketUsed) }
       return answer(output) { shown.message.encoded() }
     }
+    if let start = request.loginStart { try useLogin(hash, startedAt: start, &output) }
     let parent = shown.signIn?.parent ?? shown.id
     if let known = access.token(.token(hash)) {
       guard ticket == nil, known.secretHash == hash, known.signIn?.parent == parent,

@@ -5,7 +5,7 @@ import Units
 extension StateMachine {
   /// The maximum number of groups with a binding that one user may be in.
   static let maxBoundGroups = 256
-  /// How long a user is remembered after the last sign-in.
+  /// How long a user's groups are remembered after the last sign-in.
   private static let identityAge = TimeSpan.hours(24 * 30)
 
   /// Checks the issuer and the bindings again, because they may have changed while the leader was
@@ -18,6 +18,7 @@ extension StateMachine {
       issuer.version == request.issuerVersion
     else { throw .signIn(.issuerChanged) }
     let (user, groups) = (command.principal, access.bound(among: request.groups))
+    try access.checkAdmission(of: user, issued: request.issued ?? .distantFuture)
     guard !groups.isEmpty || !access.bindings(of: user).isEmpty else {
       throw .signIn(.issuerChanged)
     }
@@ -37,7 +38,7 @@ extension StateMachine {
       end: time + issuer.signInLifetime, creator: user)
     token.signIn = TokenRecord.SignIn(parent: issuer.id, isTicket: false, limit: token.end)
     var change = AccessChange(access)
-    let earlier = access.tokens.filter { $0.principal == user }
+    let earlier = access.tokens.filter { $0.principal == user && $0.signIn != nil }
     if !earlier.isEmpty, access.identity(of: user)?.groups != groups {
       // Rights belong to the principal, so these sign-ins would get groups that they never proved.
       for signIn in earlier { change.remove(signIn) }
@@ -46,6 +47,7 @@ extension StateMachine {
     }
     change.put(token)
     try commit(change, &output)
+    readmit(user, &output)
     forgetIdentity(of: user, &output)
     removeUnusedIdentities(&output)
     access.identities.insert(
@@ -62,16 +64,27 @@ extension StateMachine {
     advanceAccessRevision(&output)
   }
 
-  /// Removes at most 100 users that have neither a sign-in nor an operation, if they are old or the
-  /// table is full.
+  mutating func forgetGroups(at index: Int, _ output: inout ApplyOutput) {
+    access.identities[index].groups = []
+    access.identities.write(index, &output)
+  }
+
+  /// Forgets at most 100 users that have neither a token nor an operation, if they are old or the
+  /// table is full. While there is capacity, their addresses are kept for the records that name them.
   private mutating func removeUnusedIdentities(_ output: inout ApplyOutput) {
     let all = access.identities.all
     let cutoff = all.count < StateMachine.maxSignIns ? time - StateMachine.identityAge : time
+    let keepsNames = version.follows(.people) && all.count < StateMachine.maxSignIns
     let old = all.indices.prefix { all[$0].signInTime <= cutoff }
+      .filter { !keepsNames || !all[$0].groups.isEmpty }
     guard !old.isEmpty else { return }
     let used = Set(access.tokens.map(\.principal) + operations.all.map(\.creator))
     for index in old.filter({ !used.contains(all[$0].name) }).prefix(100).reversed() {
-      access.identities.remove(at: index, &output)
+      if keepsNames {
+        forgetGroups(at: index, &output)
+      } else {
+        access.identities.remove(at: index, &output)
+      }
     }
   }
 }

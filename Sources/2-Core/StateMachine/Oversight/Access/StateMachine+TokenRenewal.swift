@@ -32,7 +32,8 @@ extension AccessTable {
   /// Whether use by a connected worker extends the token. A principal with any other role is excluded,
   /// because opening a session must not make an operator's or an admin's token permanent.
   func isRenewable(_ token: TokenRecord, at time: Instant) -> Bool {
-    guard token.secretHash != nil, token.signIn == nil, !token.hasFixedExpiry, time < token.end
+    guard token.secretHash != nil, token.signIn == nil, !token.hasFixedExpiry, time < token.end,
+      !isUser(token.principal)
     else { return false }
     let bindings = bindings(of: token.principal)
     return !bindings.isEmpty && bindings.allSatisfy { $0.grant.role == .worker }

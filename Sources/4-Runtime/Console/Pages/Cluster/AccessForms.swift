@@ -92,7 +92,7 @@ enum AccessForms {
   }
 
   /// Generates a token, sends the request with its hash, and shows the token.
-  private static func issue(
+  static func issue(
     _ method: Messages.Method, to principal: String, _ visit: RequestContext,
     request: (Bytes) -> some WireMessage
   ) async throws -> Form.Outcome {

@@ -33,7 +33,7 @@ enum AccessPages {
       let word =
         token.renewable
         ? "renewable token"
-        : ExternalPrincipal(token.principal) != nil
+        : ExternalPrincipal(token.principal) != nil && !token.parent.isEmpty
           ? "single sign-on" : token.parent.isEmpty ? "token" : "console session"
       let kind: HTML =
         token.subject.isEmpty ? .text(word) : "certificate \(HTML.code(token.subject))"
@@ -43,8 +43,7 @@ enum AccessPages {
       proofs.add(
         token.id,
         [
-          .line(
-            principal(token.principal), token.displayName.isEmpty ? nil : .text(token.displayName)),
+          principal(token.principal),
           .code(token.id), kind, .time(token.expireTime),
           (canRotate ? visit.button("Rotate…", rotate, for: .admin) : "")
             + visit.button("Revoke…", revoke.with("of", token.principal), for: .admin),
@@ -61,6 +60,7 @@ enum AccessPages {
       [
         ClusterPage.heading(
           actions: [
+            visit.button("People", PeoplePages.address, for: .admin),
             visit.button("Single sign-on", Issuer.home, for: .admin),
             visit.button("Grant a role…", .access / "grant", for: .admin, isMain: true),
           ],
@@ -125,10 +125,10 @@ enum AccessPages {
   }
 
   private static func principal(_ name: String) -> HTML {
-    .link(name, Link.audit.with("filter", FilterText.term("principal", name)))
+    .link(markup: .person(name), Link.audit.with("filter", FilterText.term("principal", name)))
   }
 
-  private static func scope(_ binding: Binding) -> HTML {
+  static func scope(_ binding: Binding) -> HTML {
     let parts = [
       ("owner", binding.owner.isEmpty ? [] : [binding.owner]),
       ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),

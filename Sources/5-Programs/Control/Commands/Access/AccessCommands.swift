@@ -8,6 +8,7 @@ struct AccessCommand: AsyncParsableCommand {
     abstract: "Manage access control: roles, tokens, quotas and single sign-on.",
     subcommands: [
       AccessGrant.self, AccessRotate.self, AccessRevoke.self, AccessList.self, AccessTokens.self,
+      AccessCreateToken.self, AccessPeople.self, AccessLock.self, AccessUnlock.self,
       AccessEnable.self, AccessDisable.self, AccessWhoAmI.self, AccessCanI.self, IssuerCommand.self,
     ], defaultSubcommand: AccessList.self)
 }
@@ -35,7 +36,7 @@ struct AccessList: ListCommand {
       var table = Table(["PRINCIPAL", "ROLE", "SCOPE", "QUOTA", "BINDING"].map { .init($0) })
       for binding in bindings.sorted(by: { ($0.principal, $0.name) < ($1.principal, $1.name) }) {
         table.add([
-          binding.principal, binding.role.name, AccessText.scope(binding),
+          People.name(binding.principal), binding.role.name, AccessText.scope(binding),
           AccessText.quota(binding) ?? "–", binding.name,
         ])
       }
@@ -70,12 +71,12 @@ struct AccessTokens: ListCommand {
         let remark = !token.isValid ? " (expired)" : token.renewable ? " (renewable)" : ""
         let end = token.expireTime.map { AccessText.date($0) + remark }
         let kind =
-          ExternalPrincipal(token.principal) != nil
+          ExternalPrincipal(token.principal) != nil && !token.parent.isEmpty
           ? "single sign-on" : token.parent.isEmpty ? "token" : "console sign-in of \(token.parent)"
         table.add([
           token.id, AccessText.person(token.principal, token.displayName),
           token.subject.isEmpty ? kind : token.subject, end ?? "–",
-          token.creator,
+          People.name(token.creator),
         ])
       }
       return table
@@ -165,6 +166,9 @@ struct AccessCanI: ClusterCommand {
 
 extension Cluster {
   func tokens(of who: String?) async throws -> [Token] {
+    if let who, who.contains("@"), ExternalPrincipal(who) == nil {
+      return try await tokens(of: nil).filter { $0.displayName.lowercased() == who.lowercased() }
+    }
     let filter = who.map { FilterText.term("principal", $0) } ?? ""
     return try await Listing<Token> { size, token in
       let page: ListTokensResponse = try await read(

@@ -91,11 +91,17 @@ struct AccessGrant: ClusterCommand {
     if who.contains(":") {
       guard certificate == nil, days == nil, !newToken, !fixedExpiry else {
         throw Problem(
-          "'\(who)' signs in through an issuer, and gets no token or certificate",
-          hint: "remove --certificate, --days, --new-token and --fixed-expiry", status: .usage)
+          "'\(who)' signs in through an issuer, so this command creates no credential",
+          hint: """
+            remove --certificate, --days, --new-token and --fixed-expiry; for a personal token, use \
+            'clusterctl access create-token'
+            """, status: .usage)
       }
       let made: Binding = try await cluster.write(
         Methods.AccessService.createBinding, CreateBindingRequest(binding: wanted))
+      if who.hasPrefix("user:"), who.contains("@"), People.name(who) == who {
+        Terminal.warn(["this role applies only if the provider uses email addresses as subjects"])
+      }
       return printer.object(CreateTokenResponse(binding: made), name: made.name) { lines(made) }
     }
     if certificate != nil {

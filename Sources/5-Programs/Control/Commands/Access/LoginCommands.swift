@@ -7,11 +7,14 @@ internal import Units
 
 struct LoginCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "login", abstract: "Log in to a cluster with a token.",
+    commandName: "login", abstract: "Log in to a cluster with a token or a browser.",
     discussion: """
       Saves the cluster's addresses, its certificate authority (CA) and your token for later \
       commands. The command prompts for the token, or reads it from --token-file or standard \
       input.
+
+      With --browser, it prints a link and a code, and waits until you confirm the code in the console. \
+      The browser may be on another machine.
 
       With --jwt-file, it exchanges a token from a trusted issuer, such as a CI service, for a \
       short-lived token of the cluster.
@@ -21,6 +24,7 @@ struct LoginCommand: AsyncParsableCommand {
 
       Examples:
         clusterctl login 10.0.0.1:7600
+        clusterctl login 10.0.0.1:7600 --browser
         clusterctl login 10.0.0.1:7600 --tls-authority authority.pem \\
           --token-file token
         clusterctl login 10.0.0.1:7600 --jwt-file id-token.txt
@@ -40,8 +44,12 @@ struct LoginCommand: AsyncParsableCommand {
     help: ArgumentHelp(
       "The issuer to use with --jwt-file, if several accept the token.", valueName: "name"))
   var issuer = ""
+  @Flag(help: "Log in by confirming a code in the console.") var browser = false
 
   func run() async throws {
+    guard !browser || jwtFile == nil && global.tokenFile == nil else {
+      throw Problem("--browser cannot be used with --jwt-file or --token-file", status: .usage)
+    }
     let jwt = try readJWT()
     let context =
       try address.map { try Context.parse([$0], origin: "the command line") }
@@ -53,11 +61,12 @@ struct LoginCommand: AsyncParsableCommand {
     if options.certificates == nil, let authority = try await confirmedAuthority(of: context) {
       options = try context.transport(global, authority: logins.keep([authority]))
     }
-    let token = jwt == nil ? try readToken() : NewToken().token
+    let token = jwt == nil && !browser ? try readToken() : NewToken().token
     do { try options.setToken(token, for: context.addresses) } catch {
       throw Problem(error, status: .usage)
     }
     let cluster = try await Cluster.connect(global, context, options)
+    if browser { try await awaitConfirmation(on: cluster) }
     if let jwt {
       let _: Token = try await cluster.write(
         Methods.AccessService.exchangeToken,
@@ -90,6 +99,34 @@ struct LoginCommand: AsyncParsableCommand {
     if (try? AccessToken.reading(file: nil)).map({ $0 != token }) == true {
       Terminal.printError("note: CARILLON_TOKEN is set and takes precedence over this login")
     }
+  }
+
+  private func awaitConfirmation(on cluster: Cluster) async throws {
+    func poll() async throws -> BrowserLogin? {
+      let options: SignInOptions = try await cluster.read(
+        Methods.AccessService.getSignInOptions, GetSignInOptionsRequest(browserLogin: true))
+      return options.login
+    }
+    guard let login = try await poll() else {
+      throw Problem(
+        "this cluster does not support --browser yet",
+        hint: "finish upgrading it, or log in with a token", status: .unavailable)
+    }
+    let base = login.consoleUrl.dropLast(login.consoleUrl.hasSuffix("/") ? 1 : 0)
+    let what = base.isEmpty ? "this path of the cluster's console" : "this link in a browser"
+    Terminal.printError(
+      "open \(what):\n  \(base)/login/\(login.id)\nand enter the code \(login.code)")
+    let end = TimeText.now() + min(cluster.limit ?? .minutes(10), .minutes(10))
+    while TimeText.now() < end {
+      try await Task.sleep(for: .seconds(1))
+      do {
+        if try await poll()?.confirmed == true { return }
+      } catch let problem as Problem where problem.isTransient || problem.status == .unavailable {
+        Terminal.warn([problem.message])
+      }
+    }
+    throw Problem(
+      "the code was not confirmed in time", hint: "run the command again", status: .tryAgain)
   }
 
   /// Returns nil if --jwt-file is not given.

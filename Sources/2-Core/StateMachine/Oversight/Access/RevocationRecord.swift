@@ -1,0 +1,43 @@
+import Units
+
+/// Rejects credentials that the cluster does not store and therefore cannot delete: a user's ID tokens,
+/// and the code of a browser login.
+struct RevocationRecord: StoredResource {
+  static let keyKind = Keys.Kind.revocation
+  static let kind = Refusal.ResourceKind.principal
+
+  enum State: UInt8 {
+    case locked = 1
+    case revoked = 2
+    /// The principal was unlocked or has signed in again.
+    case readmitted = 3
+    case usedLogin = 4
+  }
+
+  var id: RecordID
+  /// A principal, or the hash of a browser login's token.
+  var name: String
+  var state: State
+  /// ID tokens that were issued up to this time are rejected in every state.
+  var time: Instant
+
+  var version: UInt64 { 1 }
+}
+
+extension RevocationRecord {
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.byte(state.rawValue)
+    record.text(name)
+    record.time(time)
+    return record.bytes
+  }
+
+  init?(_ id: RecordID, _ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1, let state = State(rawValue: record.byte()) else { return nil }
+    self.init(id: id, name: record.text(), state: state, time: record.time())
+    if record.isDamaged { return nil }
+  }
+}

@@ -1,0 +1,109 @@
+import Messages
+public import Units
+
+extension AccessTable {
+  func revocation(of name: String) -> RevocationRecord? {
+    revocations.index(named: name).map { revocations[$0] }
+  }
+
+  func isLocked(_ principal: String) -> Bool { revocation(of: principal)?.state == .locked }
+
+  /// Returns when a principal was locked, or when it was revoked if it still has no role.
+  public func lockOutTime(of principal: String) -> Instant? {
+    guard let record = revocation(of: principal), record.state != .readmitted else { return nil }
+    return grantedRights(of: principal) == .nothing ? record.time : nil
+  }
+
+  public func isLockedOut(_ principal: String) -> Bool { lockOutTime(of: principal) != nil }
+
+  /// Checks that a principal may get a token in return for a proof that was issued at the given time.
+  public func checkAdmission(of principal: String, issued: Instant) throws(Refusal) {
+    let records = aliases(of: principal).compactMap(revocation)
+    if records.contains(where: { $0.state == .locked }) { throw .signIn(.lockedOut) }
+    if records.contains(where: { issued <= $0.time }) { throw .signIn(.issuedBeforeRevocation) }
+  }
+
+  /// Returns the principal, and the same user's principals at the provider's other issuers.
+  fileprivate func aliases(of principal: String) -> [String] {
+    guard let user = ExternalPrincipal(principal) else { return [principal] }
+    let all = issuers.all.map { "user:\($0.name)/\(user.name)" }
+    return [principal] + all.filter { $0 != principal && isSamePerson($0, principal) }
+  }
+}
+
+/// Maintains the revocation records.
+extension StateMachine {
+  /// The maximum number of browser logins that are confirmed and have not yet expired.
+  private static let maxUsedLogins = 1_000
+
+  mutating func setLockOut(
+    _ request: SetLockOutRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard version.follows(.people) else { throw .unreadable("") }
+    let who = request.principal
+    guard !who.isEmpty else { throw .required("principal") }
+    // A group may give a role to a user who has never signed in.
+    guard ExternalPrincipal(who)?.kind != .group,
+      access.isUser(who) || access.isLocked(who) || !access.bindings(of: who).isEmpty
+        || access.tokens.contains(where: { $0.principal == who })
+    else { throw .notFound(.principal, name: who) }
+    let names = access.aliases(of: who).filter { access.isLocked($0) != request.locked }
+    if request.locked {
+      let count = access.revocations.all.count { $0.state == .locked }
+      guard count < StateMachine.maxAccessRecords else { throw .quota(.principal, count: count) }
+      var change = AccessChange(access)
+      for token in access.tokens where names.contains(token.principal) { change.remove(token) }
+      try commit(change, &output)
+    }
+    for name in names {
+      // An ID token's time is in whole seconds, and one from just after the unlocking must be accepted.
+      let cutoff = request.locked ? time : time - .seconds(1)
+      setRevocation(of: name, request.locked ? .locked : .readmitted, cutoff, &output)
+    }
+    return answer(output) { access.person(who).encoded() }
+  }
+
+  /// Keeps the user's address, which earlier records still show.
+  mutating func recordRevocation(of principal: String, _ output: inout ApplyOutput) {
+    if let index = access.identities.index(named: principal) { forgetGroups(at: index, &output) }
+    setRevocation(of: principal, access.isLocked(principal) ? .locked : .revoked, time, &output)
+  }
+
+  mutating func readmit(_ principal: String, _ output: inout ApplyOutput) {
+    guard let record = access.revocation(of: principal), record.state != .readmitted else { return }
+    setRevocation(of: principal, .readmitted, record.time, &output)
+  }
+
+  /// Uses up a browser login, so that it cannot make its token valid again after a revocation.
+  mutating func useLogin(
+    _ hash: ContentHash, startedAt start: Instant, _ output: inout ApplyOutput
+  ) throws(Refusal) {
+    // The node that started the login may have a clock that is slightly ahead.
+    let oldest = time - .minutes(10)
+    guard start > oldest, start < time + .minutes(1), access.token(.token(hash)) == nil,
+      access.revocation(of: hash.description) == nil
+    else { throw .signIn(.loginEnded) }
+    let all = access.revocations.all
+    let logins = all.indices.filter { all[$0].state == .usedLogin }
+    let expired = logins.filter { all[$0].time <= oldest }.prefix(100)
+    guard logins.count - expired.count < StateMachine.maxUsedLogins else {
+      throw .signIn(.tooManyLogins)
+    }
+    for index in expired.reversed() { access.revocations.remove(at: index, &output) }
+    setRevocation(of: hash.description, .usedLogin, start, &output)
+  }
+
+  private mutating func setRevocation(
+    of name: String, _ state: RevocationRecord.State, _ cutoff: Instant, _ output: inout ApplyOutput
+  ) {
+    let latest = max(cutoff, access.revocation(of: name)?.time ?? cutoff)
+    var replaced = access.revocations.index(named: name)
+    if replaced == nil, access.revocations.all.count >= 2 * StateMachine.maxAccessRecords {
+      replaced = access.revocations.all.firstIndex { [.revoked, .readmitted].contains($0.state) }
+    }
+    if let replaced { access.revocations.remove(at: replaced, &output) }
+    let record = RevocationRecord(id: entry.nextID(), name: name, state: state, time: latest)
+    access.revocations.insert(record, &output)
+    advanceAccessRevision(&output)
+  }
+}

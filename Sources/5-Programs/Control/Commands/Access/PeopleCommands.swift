@@ -1,0 +1,111 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct AccessPeople: ListCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "people", abstract: "List the users of single sign-on, and who is locked out.",
+    discussion: """
+      Examples:
+        clusterctl access people
+        clusterctl access people alice@example.org
+      """)
+
+  @OptionGroup var listing: ListOptions
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "List only the people with this email address or principal.") var who: String?
+
+  func run(on cluster: Cluster) async throws {
+    let people = try await Listing<Person> { size, token in
+      let page: ListPeopleResponse = try await cluster.read(
+        Methods.AccessService.listPeople, ListPeopleRequest(pageSize: size, pageToken: token))
+      return (page.people, page.nextPageToken)
+    }.items.filter {
+      who == nil || $0.principal == who || $0.displayName.lowercased() == who?.lowercased()
+    }
+    Printer(format: cluster.output).list(listing.limited(people), names: \.principal) { people, _ in
+      var table = Table(["PERSON", "PRINCIPAL", "SIGNED IN", "GROUPS", "ROLES"].map { .init($0) })
+      for one in people {
+        table.add([
+          one.displayName, one.principal, one.signInTime.map { AccessText.date($0) } ?? "–",
+          one.groups.joined(separator: ", "),
+          one.locked ? "locked out" : one.bindings.map(AccessText.role).joined(separator: "; "),
+        ])
+      }
+      return table
+    }
+  }
+}
+
+struct AccessLock: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "lock", abstract: "Lock a person or program out.",
+    discussion: """
+      Ends all tokens, sessions and streams, and rejects every sign-in until 'clusterctl access unlock'.
+
+      Examples:
+        clusterctl access lock alice@example.org
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "An email address or a principal.") var who: String
+
+  func run(on cluster: Cluster) async throws { try await cluster.setLockOut(of: who, true) }
+}
+
+struct AccessUnlock: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "unlock", abstract: "End a lock-out.",
+    discussion: """
+      The roles apply again. Earlier tokens and ID tokens remain invalid.
+
+      Examples:
+        clusterctl access unlock alice@example.org
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "An email address or a principal.") var who: String
+
+  func run(on cluster: Cluster) async throws { try await cluster.setLockOut(of: who, false) }
+}
+
+struct AccessCreateToken: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "create-token", abstract: "Create a token without granting a role.",
+    discussion: """
+      A token for a user of single sign-on acts as that person, with the groups of their latest sign-in.
+
+      Examples:
+        clusterctl access create-token user:company/00u7 --days 30
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The principal that the token authenticates.") var who: String
+  @Option(help: ArgumentHelp("The number of days for which the token is valid.", valueName: "n"))
+  var days = 90
+
+  func run(on cluster: Cluster) async throws {
+    let new = NewToken()
+    let request = CreateTokenRequest(
+      token: Token(principal: who), lifetime: try NewToken.lifetime(days: days),
+      secretHash: new.hash)
+    let made: CreateTokenResponse = try await new.send {
+      try await cluster.write(Methods.AccessService.createToken, request)
+    }
+    new.print(made, as: cluster.output, text: new.lines(made.token))
+  }
+}
+
+extension Cluster {
+  fileprivate func setLockOut(of who: String, _ locked: Bool) async throws {
+    let person: Person = try await write(
+      Methods.AccessService.setLockOut, SetLockOutRequest(principal: who, locked: locked))
+    if person.signInTime == nil, ExternalPrincipal(who) != nil {
+      Terminal.warn(["nobody has signed in as '\(who)': check it with 'clusterctl access people'"])
+    }
+    let name = AccessText.person(person.principal, person.displayName)
+    Printer(format: output).object(person, name: person.principal) {
+      ["\(name) is \(locked ? "locked out" : "unlocked")"]
+    }
+  }
+}
