@@ -602,6 +602,7 @@ CONSOLE: list[Case] = [
     ("AccessService.CreateBinding", "|UNIMPLEMENTED|NOT_FOUND|NAME_INVALID", {"binding": {
         "principal": "group:i-~/dba", "role": "VIEWER"}}),
     ("AccessService.ExchangeToken", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32), "jwt": "a.b.c"}),
+    ("AccessService.SetLockOut", "|UNIMPLEMENTED|NOT_FOUND", {"principal": "user:i-~/a", "locked": True}),
     ("AccessService.DeleteIssuer", "|UNIMPLEMENTED|NOT_FOUND", {"issuer": "i-~"}),
 ]
 

@@ -22,12 +22,14 @@ extension SingleNode {
     send(.createBinding, CreateBindingRequest(binding: Binding(principal: principal, role: role)))
   }
 
-  fileprivate func exchange(_ secret: String, _ groups: [String], as who: String = user) -> Command
-  {
+  fileprivate func exchange(
+    _ secret: String, _ groups: [String], as who: String = user, issued: Instant? = nil
+  ) -> Command {
     let issuer = machine.access.trustedIssuers[0]
-    let command = ExchangeTokenCommand(
+    var command = ExchangeTokenCommand(
       issuer: issuer.id, issuerVersion: issuer.version, displayName: "u1@example.org",
       groups: groups.map { "group:company/\($0)" }, secretHash: Self.hash(secret))
+    command.issued = issued
     return Command(CommandHeader(.exchangeToken, principal: who), body: command.encoded())
   }
 
@@ -36,6 +38,26 @@ extension SingleNode {
     -> CommandOutcome
   {
     apply([exchange(secret, groups, as: who)])[0]
+  }
+
+  @discardableResult
+  fileprivate mutating func lock(_ who: String, _ locked: Bool = true) -> CommandOutcome {
+    send(.setLockOut, SetLockOutRequest(principal: who, locked: locked))
+  }
+
+  @discardableResult
+  fileprivate mutating func personalToken(_ secret: String) -> CommandOutcome {
+    send(
+      .createToken, CreateTokenRequest(token: Token(principal: user), secretHash: Self.hash(secret))
+    )
+  }
+
+  /// Confirms a browser login with the sign-in "a".
+  fileprivate mutating func confirm(_ secret: String, start: Instant) -> CommandOutcome {
+    var command = SignInCommand(
+      SignInRequest(secretHash: Self.hash(secret)), by: .token(ContentHash(of: Bytes("a".utf8))))
+    command.loginStart = start
+    return apply([Command(CommandHeader(.signIn, principal: user), body: command.encoded())])[0]
   }
 
   fileprivate func expiry(_ secret: String) -> Instant? {
@@ -104,7 +126,9 @@ extension SingleNode {
     ])
     let lasting = CommandOutcome.refused(.signIn(.lastingToken))
     #expect(outcomes == [lasting, lasting, lasting, .refused(.lastAdmin)])
-    #expect(node.grant(user, .viewer).reason == .nameInvalid)
+    #expect(node.grant("group:company/ops", .viewer).reason == .nameInvalid)
+    #expect(node.grant(user, .admin).isSuccess)
+    #expect(node.lock("ann") == .refused(.lastAdmin))
 
     node.tick(after: .hours(11))
     let again = SignInCommand(
@@ -112,7 +136,7 @@ extension SingleNode {
     node.apply([Command(CommandHeader(.signIn, principal: user), body: again.encoded())])
     #expect(node.expiry("new") == node.expiry("a"))
     node.send(.deleteIssuer, DeleteIssuerRequest(issuer: "company"), principal: user)
-    #expect(node.machine.access.signIns == 0)
+    #expect(!node.machine.access.tokens.contains { $0.principal == user })
     #expect(node.audited.map(\.displayName) == ["u1@example.org"])
   }
 
@@ -131,6 +155,95 @@ extension SingleNode {
       node.enter("c", "ops", as: "user:company/u2")
     }
     #expect(node.roles.isEmpty)
+    #expect(node.machine.access.shownName(of: user) == "u1@example.org (\(user))")
+  }
+
+  @Test func revocationRejectsEarlierIDTokensEvenAfterANewSignIn() {
+    var node = SingleNode.withIssuer()
+    let old = node.exchange("b", ["root"], issued: node.clock)
+    node.enter("a", "root")
+    node.send(.revokeToken, RevokeTokenRequest(principal: user))
+    #expect(node.machine.access.isLockedOut(user))
+    #expect(node.apply([old]) == [.refused(.signIn(.issuedBeforeRevocation))])
+    node.tick(after: .seconds(1))
+    let outcomes = node.apply([node.exchange("c", ["ops"], issued: node.clock), old])
+    #expect(outcomes[1] == .refused(.signIn(.issuedBeforeRevocation)))
+    #expect(node.roles == [.operator] && !node.machine.access.isLockedOut(user))
+  }
+
+  @Test func lockOutEndsAllAccessUntilItIsUndone() throws {
+    var node = SingleNode.withIssuer()
+    func addTwin(_ name: String) {
+      node.send(
+        .createIssuer,
+        CreateIssuerRequest(issuer: Issuer(name: name, url: company.url, clientId: "a")))
+    }
+    addTwin("twin")
+    node.enter("a", "ops")
+    #expect(node.personalToken("p").isSuccess)
+    #expect(node.enter("t", "ops", as: "user:twin/u1").isSuccess)
+    let old = node.exchange("b", ["ops"], issued: node.clock)
+    node.lock(user)
+    #expect(["a", "p", "t"].compactMap(node.expiry).isEmpty && node.roles.isEmpty)
+    addTwin("later")
+    node.send(.revokeToken, RevokeTokenRequest(principal: "user:twin/u1"))
+    for issuer in ["company", "twin", "later"] {
+      #expect(node.enter("c", "ops", as: "user:\(issuer)/u1") == .refused(.signIn(.lockedOut)))
+    }
+    #expect(node.personalToken("q") == .refused(.signIn(.lockedOut)))
+    #expect(try node.reloaded().access.isLockedOut(user))
+
+    node.lock(user, false)
+    #expect(node.roles == [.operator] && node.expiry("p") == nil)
+    #expect(node.apply([old]) == [.refused(.signIn(.issuedBeforeRevocation))])
+    #expect(node.enter("c", "ops").isSuccess)
+    for name in ["nobody", "group:company/ops", "user:other/u1"] {
+      #expect(node.lock(name).reason == .notFound)
+    }
+  }
+
+  @Test func accessResetUnlocksTheAdmin() {
+    var node = SingleNode.withIssuer()
+    node.grant("admin", .admin)
+    #expect(node.lock("admin").isSuccess)
+    let reset = CreateTokenRequest.admin(hash: SingleNode.hash("new"))
+    node.send(.createToken, reset, principal: BuiltInPrincipal.owner("n1"))
+    #expect(node.machine.access.rights(of: "admin").hasEverywhere(.admin))
+  }
+
+  @Test func personalTokenHasTheGroupsOfTheLatestSignIn() {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "root")
+    node.personalToken("p")
+    node.enter("b", "ops")
+    #expect(node.expiry("p") != nil && node.expiry("a") == nil && node.roles == [.operator])
+  }
+
+  @Test func addressStandsAloneOnlyWhileOnePersonHasIt() {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "ops")
+    #expect(node.machine.access.shownNames(of: [user, "ann"]) == ["u1@example.org", "ann"])
+    node.enter("b", "ops", as: "user:company/u2")
+    #expect(node.machine.access.shownName(of: user) == "u1@example.org (\(user))")
+    #expect(node.machine.access.people(withAddress: "U1@example.org") == [user, "user:company/u2"])
+  }
+
+  @Test func browserLoginWorksOnceAndExpires() throws {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "ops")
+    let (start, ended) = (node.clock, CommandOutcome.refused(.signIn(.loginEnded)))
+    #expect(node.confirm("b", start: start + .hours(1)) == ended)
+    node.tick(after: .minutes(9))
+    let made = node.confirm("b", start: start).message(Token.self)
+    let token = try #require(made)
+    #expect(token.principal == user && node.expiry("b") == node.expiry("a"))
+    #expect(node.confirm("b", start: start) == ended)
+    node.send(.revokeToken, RevokeTokenRequest(token: token.id))
+    #expect(node.confirm("b", start: start) == ended)
+    node.tick(after: .minutes(1))
+    #expect(node.confirm("c", start: start) == ended)
+    #expect(node.confirm("d", start: node.clock).isSuccess)
+    #expect(node.machine.access.revocations.all.count == 1)
   }
 
   @Test func bindingsNameGroupsExactly() {

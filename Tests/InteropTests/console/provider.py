@@ -35,6 +35,9 @@ class Handler(BaseHTTPRequestHandler):
             modulus = encoded(provider.key.public_key().public_numbers().n.to_bytes(256))
             key = {"kty": "RSA", "kid": provider.key_id, "n": modulus, "e": "AQAB"}
             self.reply(200, {"keys": [key]})
+        elif target.path == "/userinfo":
+            is_known = self.headers["Authorization"] == "Bearer opaque"
+            self.reply(200 if is_known else 401, provider.user_info)
         elif target.path == "/authorize":
             asked, code = dict(parse_qsl(target.query)), secrets.token_hex() + "+/&"
             provider.asked = provider.codes[code] = asked
@@ -42,6 +45,7 @@ class Handler(BaseHTTPRequestHandler):
             self.reply(302, Location=provider.detour(f"{asked['redirect_uri']}?{query}"))
         else:
             paths = {"issuer": "", "jwks_uri": "/keys", "token_endpoint": "/token"}
+            paths["userinfo_endpoint"] = "/userinfo"
             paths["authorization_endpoint"] = "/authorize?tenant=a"
             self.reply(provider.status, {name: provider.url + path for name, path in paths.items()})
 
@@ -55,7 +59,8 @@ class Handler(BaseHTTPRequestHandler):
             "redirect_uri": form["redirect_uri"],
         }
         if proof.items() <= asked.items():
-            self.reply(200, {"id_token": self.server.token(nonce=asked["nonce"])})
+            token = self.server.token(nonce=asked["nonce"])
+            self.reply(200, {"id_token": token, "access_token": "opaque"})
         else:
             self.reply(400, {"error": "invalid_grant"})
 
@@ -74,6 +79,7 @@ class Provider(ThreadingHTTPServer):
             self.socket = tls.wrap_socket(self.socket, server_side=True)
         self.url = f"{'https' if tls else 'http'}://127.0.0.1:{self.server_port}"
         self.codes, self.claims, self.status, self.detour = {}, {}, 200, lambda url: url
+        self.user_info = {}
         self.replace_key()
         threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
 
@@ -87,7 +93,8 @@ class Provider(ThreadingHTTPServer):
     def token(self, alg="RS256", **claims):
         usual = {"iss": self.url, "aud": "carillon", "exp": int(time.time()) + 600}
         usual |= {"sub": "u1", "email": "u1@example.org", "groups": ["ops"]}
-        parts = {"alg": alg, "kid": self.key_id}, usual | claims | self.claims
+        claims = {k: v for k, v in (usual | claims | self.claims).items() if v is not None}
+        parts = {"alg": alg, "kid": self.key_id}, claims
         signed = ".".join(encoded(json.dumps(part).encode()) for part in parts)
         signature = self.key.sign(signed.encode(), padding.PKCS1v15(), hashes.SHA256())
         return f"{signed}.{'' if alg == 'none' else encoded(signature)}"

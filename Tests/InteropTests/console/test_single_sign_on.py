@@ -64,7 +64,7 @@ class SingleSignOn(ConsoleTest):
     def is_signed_in(self, name="u1@example.org"):
         self.sees(name, within=self.page.get_by_role("banner"))
 
-    def test_runner_signs_in_and_restarts_a_service(self):
+    def test_runner_uses_console_and_clusterctl(self):
         port = free_port()
         user = {"sub": "00u7", "email": "desk@example.org", "groups": ["helpdesk"]}
         flags = "--host", "127.0.0.1", "--port", port, "--user-claims", json.dumps(user)
@@ -104,6 +104,78 @@ class SingleSignOn(ConsoleTest):
             audit, r"desk@example.org \(user:company/00u7\).*ExecuteJob +done +restart"
         )
 
+        # The terminal and the browser use different nodes, and the browser has to sign in first.
+        site = self.site
+        self.press("Sign out", within=self.page.get_by_role("banner"))
+        other = next(node for name, node in site.nodes.items() if name != site.name)
+        command = BIN / "clusterctl", "login", other.address, "--browser"
+        login = site.spawn("login", *command, environment=site.client_environment())
+        self.enterContext(login).wait_for("enter the code")
+        path, code = re.search(r"http\S+(/login/\S+)\s.* code (\S+)", login.output()).groups()
+        self.open(f"{path}?login_code={code}")
+        self.press("Sign in with company")
+        self.page.get_by_placeholder("sub").fill("00u7")
+        self.press("Authorize")
+        self.sees("will act as desk@example.org")
+        expect(self.field("Code")).to_have_value("")
+        self.tolerate(400, 409)
+        self.fill({"Code": "AAAA-AAAA"})
+        self.press("Confirm")
+        self.is_refused("does not match")
+        self.fill({"Code": code.lower()})
+        self.press("Confirm")
+        self.is_told("now logged in")
+        self.assertEqual(login.wait()[0], 0, login.output())
+        said = self.ctl("access tokens --endpoint", other.address, token="", statuses=[77])
+        self.assertIn("but desk@example.org may only", said)
+        self.open(path)
+        self.fill({"Code": code})
+        self.press("Confirm")
+        self.is_refused("already been used")
+
+    def test_person_is_found_by_address_and_locked_out(self):
+        self.trust()
+        who, address = "user:company/u3", "pat@example.org"
+        jwt = self.provider.token(sub="u3", email=address, iat=int(time.time()) - 60)
+        _, session = self.exchange(jwt)
+        said = self.ctl(f"access grant user:company/{address} admin", statuses=[65])
+        self.assertIn(f"use '{who}'", said)
+        token = re.search(r"cl_\w+", self.ctl("access create-token", who))[0]
+        self.assertEqual(len(self.ctl("access tokens -o name", address).split()), 2)
+        self.ctl("job create pay --command true --approval operator --approval-not-self")
+        run = session.ok("POST", "/jobs/pay:execute", {})["id"]
+        self.assertIn(address, self.ctl("execution approvals"))
+        personal = API(self.site.api.port, headers={"Authorization": f"Bearer {token}"})
+        answer = personal.ask("POST", f"/executions/{run}:approve", {})
+        self.assertIn(f"'{address}' requested this execution", answer.message)
+
+        self.ctl("access lock", address)
+        self.assertIn("locked out", self.ctl("access people", address))
+        self.assertIn("locked out", self.exchange(jwt)[0].message)
+        for api in session, personal:
+            eventually("the token ends", lambda api=api: api.ask("GET", "/jobs").status == 401)
+        self.exchange(self.provider.token(sub="u4", email=address))
+        self.assertIn("several people", self.ctl("access unlock", address, statuses=[65]))
+        self.ctl("access unlock", who)
+        self.assertIn("issued before", self.exchange(jwt)[0].message)
+        later = self.provider.token(sub="u3", iat=int(time.time()) + 60)
+        self.assertEqual(self.exchange(later)[0].status, 200)
+
+    def test_groups_come_from_userinfo_and_two_tabs_sign_in(self):
+        self.trust()
+        provider = self.provider
+        provider.claims, provider.user_info = {"groups": None}, {"sub": "u9", "groups": ["ops"]}
+        self.open("/sign-in/with/company")
+        self.is_refused("did not describe this user")
+        provider.user_info["sub"] = "u1"
+        callbacks = []
+        provider.detour = lambda url: callbacks.append(url) or self.site.url + "/sign-in"
+        for _ in range(2):
+            self.open("/sign-in/with/company")
+        for url in callbacks:
+            self.page.goto(url)
+            self.is_signed_in()
+
     def test_code_flow_uses_pkce_state_and_nonce(self):
         self.trust("--client carillon --client-secret oidc/secret --scope groups")
         provider = self.provider
@@ -122,7 +194,7 @@ class SingleSignOn(ConsoleTest):
         for old, new in ("state=", "state=x"), ("/company?", "/other?"):
             provider.detour = lambda url, old=old, new=new: url.replace(old, new)
             self.press("Sign in with company")
-            self.is_refused("started in another window")
+            self.is_refused("started in another browser")
         # The last code is still unused, but belongs to another flow's verifier.
         code = re.search("code=[^&]*", self.page.url)[0]
         provider.detour = lambda url: re.sub("code=[^&]*", code, url)
@@ -147,17 +219,18 @@ class SingleSignOn(ConsoleTest):
 
     def test_form_survives_the_end_of_a_sign_in(self):
         self.trust()
+        self.provider.claims = {"sub": "u2"}
         self.open("/pools/-/new")
         self.press("Sign in with company")
         self.fill({"Name": "tapes", "Units": "2"})
-        self.ctl("access revoke user:company/u1")
+        self.ctl("access revoke u1@example.org")
         self.press("Create")
         with self.page.context.expect_page() as tab:
             self.control("Sign in with company").click()
         expect(tab.value.get_by_role("banner")).to_contain_text("u1@example.org")
         tab.value.close()
         self.press("Return to the form", "Create")
-        self.assertEqual(self.site.get("/pools/tapes")["creator"], "user:company/u1")
+        self.assertEqual(self.site.get("/pools/tapes")["creator"], "user:company/u2")
 
     def test_proxy_forwards_a_token_and_own_tokens_still_count(self):
         self.trust("--client carillon --audience proxy")
@@ -171,6 +244,9 @@ class SingleSignOn(ConsoleTest):
         self.is_refused("algorithm")
         forward(groups=["ops", *(secrets.token_hex(18) for _ in range(200))])
         self.is_signed_in()
+        forward(sub="u5", email="next@example.org")
+        self.is_signed_in("next@example.org")
+        self.assertEqual(self.ctl("access tokens u1@example.org -o name"), "")
         self.press("Sign out", within=self.page.get_by_role("banner"))
         self.fill({"Token": self.admin})
         self.press("Sign in")

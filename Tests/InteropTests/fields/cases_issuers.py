@@ -16,6 +16,13 @@ def issuer(w, suffix=""):
     return w.api("CreateIssuer", issuer=definition(w.name + suffix))["name"]
 
 
+def two_people(w):
+    for name in w.name, w.name + "b":
+        w.api("CreateBinding", binding={"principal": name, "role": "VIEWER"})
+        w.api("SetLockOut", principal=name, locked=True)
+    return {}
+
+
 def stored(w, _):
     """Also deletes the issuer, because a cluster can have only a few."""
     found = w.attempt("GetIssuer", issuer=w.name)
@@ -52,7 +59,11 @@ method(
     pages("ListIssuers", "name = other"),
     reads=True,
 )
-method("GetSignInOptions", lambda w: {}, tested(CODE, "issuer"), reads=True)
+method("GetSignInOptions", lambda w: {}, tested(CODE, "issuer") | tested("runner_uses_console_and_clusterctl", "browser_login"), reads=True)
+PERSON = "person_is_found_by_address_and_locked_out"
+method("SetLockOut", lambda w: {}, tested(PERSON, "principal locked"))
+method("GetDisplayNames", lambda w: {}, tested(PERSON, "principals"), reads=True)
+method("ListPeople", two_people, pages("ListPeople", "principal = other"), reads=True)
 method(
     "ExchangeToken",
     lambda w: {},
