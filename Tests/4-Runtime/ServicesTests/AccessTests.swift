@@ -133,7 +133,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a stream ends when its token expires or its role is revoked")
+  @Test("a stream ends when its token expires, its role is revoked or its principal is locked out")
   func expiry() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
@@ -142,6 +142,11 @@ import Units
     let _: Empty = try await cluster.ask(
       0, Method.deleteBinding, DeleteBindingRequest(binding: "vic-viewer"), by: "admin")
     #expect(try await demoted.waitForEnd()?.code == .permissionDenied)
+    try await cluster.grant("lou", .viewer)
+    let locked = try await cluster.subscribe(0, by: "lou")
+    let _: Person = try await cluster.ask(
+      0, Method.setLockOut, SetLockOutRequest(principal: "lou", locked: true), by: "admin")
+    #expect(try await locked.waitForEnd()?.code == .unauthenticated)
     try await cluster.grant("brief", .viewer, lifetime: .seconds(3))
     let end = try await cluster.open(
       0, Methods.EventService.subscribe, [], closes: true, by: "brief"

@@ -118,7 +118,7 @@ class SingleSignOn(ConsoleTest):
         self.press("Authorize")
         self.sees("will act as desk@example.org")
         expect(self.field("Code")).to_have_value("")
-        self.tolerate(400, 409)
+        self.tolerate(400)
         self.fill({"Code": "AAAA-AAAA"})
         self.press("Confirm")
         self.is_refused("does not match")
@@ -142,8 +142,10 @@ class SingleSignOn(ConsoleTest):
         self.assertIn(f"use '{who}'", said)
         token = re.search(r"cl_\w+", self.ctl("access create-token", who))[0]
         self.assertEqual(len(self.ctl("access tokens -o name", address).split()), 2)
-        self.ctl("job create pay --command true --approval operator --approval-not-self")
-        run = session.ok("POST", "/jobs/pay:execute", {})["id"]
+        self.site.post(
+            "/jobs", name="pay", command="true", approval={"by": "OPERATOR", "notSelf": True}
+        )
+        run = session.ok("POST", "/jobs/pay/execute", {})["id"]
         self.assertIn(address, self.ctl("execution approvals"))
         personal = API(self.site.api.port, headers={"Authorization": f"Bearer {token}"})
         answer = personal.ask("POST", f"/executions/{run}:approve", {})

@@ -279,8 +279,14 @@ method(
     reads=True,
 )
 SIGN_IN = Tested("StateMachineTests/SignInTests.swift:ticketMakesOneSignIn")
-LOGIN = Tested("InteropTests/console/test_single_sign_on.py:test_runner_uses_console_and_clusterctl")
-method("SignIn", lambda w: {}, {"secret_hash": SIGN_IN, "ticket": SIGN_IN, "login": LOGIN, "login_code": LOGIN})
+LOGIN = Tested(
+    "InteropTests/console/test_single_sign_on.py:test_runner_uses_console_and_clusterctl"
+)
+method(
+    "SignIn",
+    lambda w: {},
+    {"secret_hash": SIGN_IN, "ticket": SIGN_IN, "login": LOGIN, "login_code": LOGIN},
+)
 ADMIN = Tested("StateMachineTests/RareFieldTests.swift:enablingMakesTheAdminThatItNames")
 method("EnableAccess", lambda w: {}, dict.fromkeys(("principal", "secret_hash", "lifetime"), ADMIN))
 

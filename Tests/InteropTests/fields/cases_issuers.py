@@ -59,7 +59,12 @@ method(
     pages("ListIssuers", "name = other"),
     reads=True,
 )
-method("GetSignInOptions", lambda w: {}, tested(CODE, "issuer") | tested("runner_uses_console_and_clusterctl", "browser_login"), reads=True)
+method(
+    "GetSignInOptions",
+    lambda w: {},
+    tested(CODE, "issuer") | tested("runner_uses_console_and_clusterctl", "browser_login"),
+    reads=True,
+)
 PERSON = "person_is_found_by_address_and_locked_out"
 method("SetLockOut", lambda w: {}, tested(PERSON, "principal locked"))
 method("GetDisplayNames", lambda w: {}, tested(PERSON, "principals"), reads=True)
