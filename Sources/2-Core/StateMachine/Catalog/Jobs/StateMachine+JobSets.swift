@@ -14,7 +14,8 @@ extension StateMachine {
       throw .tooMany("jobs", count: request.jobs.count, maximum: StateMachine.maxJobs)
     }
     if version.follows(.syncing),
-      request.commit.utf8.count > 128 || request.commit.utf8.contains(where: { $0 < 33 || $0 > 126 })
+      request.commit.utf8.count > 128
+        || request.commit.utf8.contains(where: { $0 < 33 || $0 > 126 })
     {
       throw .badName("commit", kind: .commit, name: request.commit.prefix(bytes: 129))
     }
