@@ -58,7 +58,7 @@ import Units
 
     let flow = Job(name: "flow", steps: [FlowStep(name: "b"), FlowStep(name: "manual")])
     #expect(apply([flow]).deniedRule == .stepOutsideSet)
-    node.grant("git", .runner, Binding(names: ["manual"]))
+    node.grant("git", .operator, Binding(names: ["manual"]))
     #expect(apply([flow]).isSuccess)
   }
 

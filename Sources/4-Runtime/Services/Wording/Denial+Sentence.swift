@@ -43,7 +43,7 @@ extension Denial {
     case .jobOutsideSet:
       "job '\(name)' exists outside this set, so taking it over requires the admin role"
     case .stepOutsideSet:
-      "a step that runs job '\(name)' from outside this set requires the runner role for it"
+      "a step that runs job '\(name)' from outside this set requires the operator role for it"
     case .moduleNotGranted:
       "attaching job '\(name)' to a module requires a syncer role that names the module"
     case .ownerChange: "moving job '\(name)' into or out of a synced set requires the admin role"

@@ -137,6 +137,9 @@ struct JobApply: ClusterCommand {
       jobs, such as 5 or 50%.
       """, valueName: "limit"))
   var maxPrune: PruneLimit?
+  @Option(
+    help: ArgumentHelp("Record this commit in the history of each changed job.", valueName: "hash"))
+  var commit = ""
   @Flag(help: "Show the differences without changing anything.") var dryRun = false
   @Flag(help: "Like --dry-run, but exit with status 1 if the cluster differs from the files.")
   var check = false
@@ -163,7 +166,7 @@ struct JobApply: ClusterCommand {
     let stored = try await StoredJobs.read(prune ? nil : names, on: cluster)
     let plans = try wanted.map { try JobPlan($0, in: stored) }
     let surplus = stored.surplus(of: owner, besides: Set(names))
-    let template = ApplyJobsRequest(prune: prune, owner: owner)
+    let template = ApplyJobsRequest(prune: prune, owner: owner, commit: commit, compareOnly: check)
     var whole = JobSetApplier(plans: plans, template: template, cluster: cluster)
     var stepwise = JobApplier(plans: plans, owner: owner, cluster: cluster)
     let isWhole = try await whole.check(surplus: surplus)

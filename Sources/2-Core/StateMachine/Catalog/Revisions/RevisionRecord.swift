@@ -75,6 +75,7 @@ struct RevisionRecord: Sendable {
   var author = ""
   var cause = JobRevision.Cause.unspecified
   var restored: UInt64 = 0
+  var commit = ""
   var snapshot: JobSnapshot
   var previous: JobSnapshot?
 
@@ -98,17 +99,19 @@ struct RevisionRecord: Sendable {
   var message: JobRevision {
     JobRevision(
       version: number, createTime: Rendering.time(time), author: author, cause: cause,
-      restoredVersion: restored, changes: changes, schedulesRecorded: snapshot.schedules != nil)
+      restoredVersion: restored, changes: changes, schedulesRecorded: snapshot.schedules != nil,
+      commit: commit)
   }
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 512)
     let hasSchedules = (snapshot.schedules ?? previous?.schedules) != nil
-    record.byte(hasSchedules ? 2 : 1)
+    record.byte((hasSchedules ? 2 : 1) | (commit.isEmpty ? 0 : 4))
     record.time(time)
     record.text(author)
     record.byte(UInt8(clamping: cause.rawValue))
     record.number(restored)
+    if !commit.isEmpty { record.text(commit) }
     for version in [snapshot, previous] {
       version?.write(to: &record)
       if hasSchedules { version?.writeSchedules(to: &record) }
@@ -124,10 +127,11 @@ extension RevisionRecord {
     }
     var record = RecordReader(stored.value)
     let format = record.byte()
-    guard format == 1 || format == 2 else { return nil }
+    guard [1, 2].contains(format & ~4) else { return nil }
     self.init(
       job: job, number: number.rawValue, time: record.time(), author: record.text(),
       cause: JobRevision.Cause(rawValue: Int32(record.byte())), restored: record.number(),
+      commit: format & 4 == 0 ? "" : record.text(),
       snapshot: JobSnapshot(from: &record))
     if format & 2 != 0 { snapshot.readSchedules(from: &record) }
     if !record.isAtEnd { previous = JobSnapshot(from: &record) }

@@ -59,7 +59,10 @@ extension StateMachine {
   /// Writes the versions that a command has created, with the command's principal as their author.
   mutating func writeRevisions(of command: Invocation, _ output: inout ApplyOutput) {
     let restored = command.kind == .rollbackJob ? (try? JobRollback(command))?.restored : nil
+    let isApply = command.kind == .applyJobs && version.follows(.syncing)
+    let commit = isApply ? (try? ApplyJobsRequest(decoding: command.item.body))?.commit : nil
     for var revision in completedRevisions {
+      revision.commit = commit ?? ""
       (revision.author, revision.restored) = (command.principal, restored ?? 0)
       revision.cause = revision.previous == nil ? .created : command.kind.revisionCause
       output.put(RevisionRecord.key(revision.job, revision.number), revision.encoded())

@@ -21,7 +21,9 @@ extension StateMachine {
     let rights = access.rights(of: command.principal)
     if rights.isSyncer {
       guard let denial = try denial(ofSync: request, command, scope) else { return true }
-      guard rights.has(.operator) else { throw .denied(denial) }
+      guard rights.has(.operator),
+        scope.items.allSatisfy({ rights.has(.operator, over: $0.target) })
+      else { throw .denied(denial) }
     }
     if request.validateOnly, request.compareOnly {
       for index in scope.items.indices where scope.items[index].role == .admin {
@@ -72,7 +74,7 @@ extension StateMachine {
       return deny(lacksModule ? .moduleNotGranted : nil, item.kind, item.name)
     }
     let step = try flowScope(of: command, beside: scope).items.first {
-      !syncs(rights, job: $0.name) && !rights.has(.runner, over: $0.target)
+      !syncs(rights, job: $0.name) && !rights.has(.operator, over: $0.target)
     }
     return step.map { deny(.stepOutsideSet, .job, $0.name) }
   }
