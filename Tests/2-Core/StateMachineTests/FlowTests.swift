@@ -182,7 +182,7 @@ import Units
     let (flow, theirs) = (node.enqueue("outer"), node.enqueue("theirs"))
     let requests = [
       EnqueueRequest(job: "ours", children: [EnqueueRequest(job: "ours")]),
-      EnqueueRequest(job: "outer"),
+      EnqueueRequest(job: "outer", priority: 1),
       EnqueueRequest(job: "ours", children: [EnqueueRequest(job: "theirs")]),
       EnqueueRequest(job: "ours", parent: theirs?.text ?? ""),
     ]

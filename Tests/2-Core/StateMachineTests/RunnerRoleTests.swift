@@ -100,7 +100,8 @@ import Units
   }
 
   @Test mutating func deduplicationGivesARunnerNoAccessToOtherRuns() throws {
-    node.edit("restart", "deduplication") {
+    node.edit("restart", "deduplication", "payload_schema") {
+      $0.payloadSchema = Bytes(#"{"properties":{"key":{}}}"#.utf8)
       $0.deduplication = Deduplication(conflict: .replace, keyPointer: "/key")
     }
     let request = ExecuteJobRequest(job: "restart", payload: Bytes(#"{"key":1}"#.utf8))

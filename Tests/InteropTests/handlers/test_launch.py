@@ -155,14 +155,16 @@ class Join(Case):
     def ctl(self, *arguments, **keys):
         return ctl(*arguments, **keys, **self.variables)
 
-    def test_running_a_flow_needs_the_jobs_of_its_steps(self):
+    def test_backfilling_a_flow_needs_the_jobs_of_its_steps(self):
         self.ctl("job", "create", "other", "--command", "true")
         self.ctl("job", "create", "our-flow", "--step", "other")
         self.ctl("job", "create", "our-own", "--step", "a -- true")
         self.ctl("access", "grant", "oli", "operator", "--name", "our-*")
         self.ctl("access", "can-i", "execute", "our-own", "--as", "oli")
-        self.ctl("access", "can-i", "pause", "our-flow", "--as", "oli")
-        denied = self.ctl("access", "can-i", "execute", "our-flow", "--as", "oli", status=1)
+        self.ctl("access", "can-i", "execute", "our-flow", "--as", "oli")
+        denied = self.ctl(
+            "access", "can-i", "BackfillSchedule", "our-flow", "--as", "oli", status=1
+        )
         self.assertIn("other", denied.stdout)
 
     def test_a_host_joins_and_gets_secrets(self):

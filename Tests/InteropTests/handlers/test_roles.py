@@ -47,6 +47,7 @@ class Roles(unittest.TestCase):
             ("access can-i execute restart", 0, "yes"),
             ("run restart-slowly --on host=db1", DENIED, "overriding"),
             ("run restart-slowly --delay 1h", DENIED, "overriding"),
+            ('run restart-slowly --payload {"x":1}', DENIED, "does not declare the value 'x'"),
             ("job disable restart", DENIED, "may only run jobs named restart*"),
         ]:
             with self.subTest(words):

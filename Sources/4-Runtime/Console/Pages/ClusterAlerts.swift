@@ -21,6 +21,7 @@ struct ClusterAlerts {
         kind: .laggingConsumer, state: "LAGGING", noun: "consumer",
         list: Link.consumers.with("filter", "lagging = true")),
       Kind(kind: .expiringToken, state: "EXPIRING", noun: "token", list: .access),
+      Kind(kind: .lockedOutAuthor, state: "LOCKED_OUT", noun: "author", list: .schedules),
     ]
   }
 

@@ -54,7 +54,7 @@ enum OverviewPage {
       (summary.count("NEEDS_ATTENTION"), "job"), (count(.absentHost), "host"),
       (count(.unreachableRecipient), "unreachable recipient"),
       (count(.laggingConsumer) + UInt64(withDeadLetters), "consumer"),
-      (count(.expiringToken), "token"),
+      (count(.expiringToken), "token"), (count(.lockedOutAuthor), "locked-out author"),
     ])
     // The alerts about absent hosts report the same problem.
     let warnings = status.codedWarnings.filter { alerts == nil || $0.code != .workersOnAbsentHosts }

@@ -54,7 +54,8 @@ enum SelfService {
     try visit.over(job).requireForForm(.runner)
     let bySchema = PayloadFields(schema: job.payloadSchema)
     let whole = Field("payload", "Payload", .lines(6), hint: "Optional JSON.")
-    var form = Form("Run \(job.name)", bySchema?.fields ?? [whole], visit, back: job.link)
+    let fields = bySchema?.fields ?? (job.payloadSchema.isEmpty ? [] : [whole])
+    var form = Form("Run \(job.name)", fields, visit, back: job.link)
     form.about = about(job)
     @Sendable func payload(_ values: FormValues) throws(Failure) -> Bytes {
       try bySchema?.payload(values) ?? values.bytes("payload")

@@ -26,9 +26,11 @@ extension AccessService {
         denial = Denial(
           principal, rights, method: String(method.name), needs: method.role, for: kind,
           named: request.resource)
-      } else if AccessService.startsRuns.contains(method),
+      } else if (AccessService.startsOneJob + AccessService.startsRuns).contains(method),
         let job = node.readMachine({
-          $0.stepJob(of: request.resource, beyond: rights, method.role)
+          $0.stepJob(
+            of: request.resource, with: AccessService.startsOneJob.contains(method) ? [] : nil,
+            beyond: rights, method.role)
         })
       {
         denial = Denial(
@@ -54,10 +56,14 @@ extension AccessService {
 
   /// The methods that also need their role over the jobs of a flow's steps.
   private static let startsRuns = [
-    Methods.JobService.executeJob, Methods.ExecutionService.enqueue,
     Methods.ExecutionService.enqueueBatch, Methods.ExecutionService.requeueExecutions,
+    Methods.ScheduleService.backfillSchedule,
+  ]
+  /// The methods that need that role only for overrides and undeclared values.
+  private static let startsOneJob = [
+    Methods.JobService.executeJob, Methods.ExecutionService.enqueue,
     Methods.ScheduleService.createSchedule, Methods.ScheduleService.updateSchedule,
-    Methods.ScheduleService.triggerSchedule, Methods.ScheduleService.backfillSchedule,
+    Methods.ScheduleService.triggerSchedule,
   ]
 
   private static func method(named name: String) throws(Failure) -> Messages.Method {

@@ -31,6 +31,10 @@ extension Findings {
     warning(about: .laggingConsumer, facts.alerts?.consumers.map(\.name), "Also lagging")
   }
 
+  var authors: Finding? {
+    warning(about: .lockedOutAuthor, facts.alerts?.authors.map(\.name), "Also locked out")
+  }
+
   var tokens: Finding? {
     warning(about: .expiringToken, facts.alerts?.tokens.map(\.principal), "Also expiring")
   }

@@ -9,6 +9,11 @@ extension Denial {
   }
 
   private var requirement: String {
+    if let undeclaredValue {
+      let value =
+        undeclaredValue.isEmpty ? "a payload" : "the value '\(undeclaredValue.prefix(80))'"
+      return "the job does not declare \(value), so setting it requires the operator role"
+    }
     let isRun = ["ExecuteJob", "Enqueue"].contains(method)
     if isRun, rights.isRunner, kind == .settings {
       return """
@@ -22,10 +27,11 @@ extension Denial {
     let needsRole = "\(activity) requires the \(role.name) role"
     guard rights.has(role) else { return needsRole }
     if kind == .module, ["CreateJob", "UpdateJob", "ApplyJobs"].contains(method) {
+      let more = name.isEmpty ? "" : "or changing its target or configuration, "
       let module = name.isEmpty ? "any module" : "module '\(name.prefix(80))'"
       return """
         changing a job's program, placement, user or secrets, or weakening its isolation or masking, \
-        requires permission to apply \(module)
+        \(more)requires permission to apply \(module)
         """
     }
     return switch (kind, name) {
@@ -69,7 +75,7 @@ extension Denial {
     case "ApplyJobs" where role != .admin: "applying jobs"
     case "ApplyJobs" where name.isEmpty: "pruning jobs without a syncer role for their owner"
     case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin,
-      "RollbackJob" where role == .admin:
+      "RollbackJob" where role == .admin, "ApplyModule" where role == .admin:
       "removing or weakening the approval rule of job '\(name.prefix(80))'"
     case "ApproveExecution", "RefuseExecution": "approving or rejecting this execution"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"

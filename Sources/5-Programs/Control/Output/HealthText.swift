@@ -13,6 +13,7 @@ enum HealthText {
     (.unreachableRecipient, "undelivered", "unreachable recipient"),
     (.laggingConsumer, "lagging", "lagging consumer"),
     (.expiringToken, "expiring", "expiring token"),
+    (.lockedOutAuthor, "locked out", "locked-out author"),
   ]
 
   /// Returns a dash if the node's release does not report health.
@@ -66,6 +67,7 @@ enum HealthText {
     case .unreachableRecipient: "clusterctl notification list --undelivered"
     case .laggingConsumer: "clusterctl consumer list --filter 'lagging = true'"
     case .expiringToken: "clusterctl access tokens"
+    case .lockedOutAuthor: "clusterctl doctor"
     default: "clusterctl job list --health unhealthy"
     }
   }

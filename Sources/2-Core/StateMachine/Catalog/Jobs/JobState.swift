@@ -17,6 +17,8 @@ struct JobState: Sendable {
   var created = Instant.epoch
   var updated = Instant.epoch
   var creator = ""
+  /// Nil unless a person with a narrowed role defined steps that run other jobs.
+  var stepAuthor: Boxed<StepAuthor>?
   /// The module that the job belongs to, if any. The waiting executions of such a job use its
   /// newest definition.
   var module = RecordID.none
@@ -125,6 +127,7 @@ struct JobState: Sendable {
   private static let definedAtBit: UInt8 = 0x40
   private static let revisionsBit: UInt8 = 0x20
   private static let permanentBit: UInt8 = 0x10
+  private static let stepAuthorBit: UInt8 = 0x08
 
   var lastStart: ReadyIndex.LastStart {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
@@ -169,13 +172,15 @@ struct JobState: Sendable {
     record.text(creator)
     record.id(module)
     record.text(owner)
+    let authorship = stepAuthor == nil ? 0 : JobState.stepAuthorBit
     let permanence = disableRecord?.isPermanent == true ? JobState.permanentBit : 0
     record.byte(
       deletion.rawValue | (isAttached ? JobState.attachedBit : 0)
         | (definedAt == nil ? 0 : JobState.definedAtBit)
         | (hasRevisions ? JobState.revisionsBit : 0)
-        | permanence)
+        | permanence | authorship)
     if let definedAt { record.number(definedAt) }
+    stepAuthor?.value.write(to: &record)
     definition.write(to: &record)
     // Up to machine version 2, the record ends here.
     if disableRecord == nil && lastDeclaration == nil { return record.bytes }
@@ -208,11 +213,14 @@ struct JobState: Sendable {
     job.owner = record.text()
     let service = record.byte()
     job.deletion =
-      Deletion(rawValue: service & ~(attachedBit | definedAtBit | revisionsBit | permanentBit))
+      Deletion(
+        rawValue: service
+          & ~(attachedBit | definedAtBit | revisionsBit | permanentBit | stepAuthorBit))
       ?? .none
     job.hasRevisions = service & revisionsBit != 0
     job.isAttached = service & attachedBit != 0
     if service & definedAtBit != 0 { job.definedAt = record.number() }
+    if service & stepAuthorBit != 0 { job.stepAuthor = Boxed(StepAuthor(from: &record)) }
     let definition = JobDefinition(from: &record)
     job.name = definition.name
     if !record.isAtEnd {

@@ -138,6 +138,13 @@ enum JobValidation {
     if mask.contains("target.wave_percent"), new.target.orEmpty.wavePercent > 0 {
       base.target?.wave = 0
     }
+    // Clearing the rule's last option would leave an empty message, which means that there is no rule.
+    if version.follows(.rightsFollowWork), RequestRules(base)?.approval?.by == .unspecified,
+      mask.contains("approval.not_self") && !new.approval.orEmpty.notSelf
+        || mask.contains("approval.expires_after") && new.approval?.expiresAfter == nil
+    {
+      base.approval?.by = .operator
+    }
     return normalized(
       try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version), at: version)
   }

@@ -39,7 +39,7 @@ extension StateMachine {
   @inline(__always)
   func tracksRequester(of job: Int32) -> Bool {
     version.follows(.deduplicationAndApproval)
-      && (hasRequestRules(job)
+      && (tracksAllRequesters || hasRequestRules(job)
         || jobs[version: jobs[job: job].current].definition.policy.flow != nil)
   }
 }

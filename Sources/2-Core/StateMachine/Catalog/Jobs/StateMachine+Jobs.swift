@@ -78,6 +78,7 @@ extension StateMachine {
     job.created = time
     job.updated = time
     job.creator = principal
+    job.stepAuthor = stepAuthor(of: definition, replacing: nil, by: principal)
     job.module = module
     job.owner = owner
     job.hasRevisions = version.follows(.jobRevisions)
@@ -113,6 +114,9 @@ extension StateMachine {
     else { return false }
     let previous = fullSnapshot(ofJob: slot)
     jobs[job: slot].definedAt = nil
+    if event != "job.enabled", event != "job.disabled" {
+      jobs[job: slot].stepAuthor = stepAuthor(of: definition, replacing: slot, by: principal)
+    }
     if let owner { jobs[job: slot].owner = owner }
     addVersion(slot, definition, after: previous, &output)
     if let event { announceJob(event, slot, principal, &output) }

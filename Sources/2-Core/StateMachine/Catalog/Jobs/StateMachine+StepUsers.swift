@@ -54,6 +54,9 @@ extension StateMachine {
         problem = "whose module is disabled: enable the module, or change the step"
       } else if !isInService(job: step.jobName) {
         problem = "which does not exist: create the job, or change the step"
+      } else if let found, !permitsStep(found, of: slot) {
+        problem =
+          "which the step's author may not run: ask an operator of both jobs to edit the flow"
       } else if lacksStepJobs(below: step) {
         problem = "which has a step whose job is missing: see the warnings of '\(step.jobName)'"
       } else {
@@ -79,11 +82,14 @@ extension StateMachine {
   }
 
   /// Returns a job that the named job runs as a step, at any depth, and over which `rights` lack the
-  /// role. Used by `CheckAccess`.
-  public func stepJob(of job: String, beyond rights: AccessRights, _ role: Access.Role) -> String? {
+  /// role, if starting the job with this payload requires it. Used by `CheckAccess`.
+  public func stepJob(
+    of job: String, with payload: [UInt8]?, beyond rights: AccessRights, _ role: Access.Role
+  ) -> String? {
     guard version.follows(.flows), let slot = jobs.slot(nameOrID: job) else { return nil }
-    return jobsOfSteps(flowDefinition(of: slot)?.steps ?? []).first {
-      !rights.has(role, over: target(ofJob: $0))
-    }
+    return jobsCaused(byStarting: jobs[version: jobs[job: slot].current].definition, with: payload)
+      .first {
+        !rights.has(role, over: target(ofJob: $0))
+      }
   }
 }

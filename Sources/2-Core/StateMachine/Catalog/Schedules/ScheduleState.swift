@@ -77,6 +77,8 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var calendars: [CalendarState] = []
 
   public internal(set) var creator = ""
+  /// Nil if the schedule was defined without access control, or before machine version 11.
+  var authors: Boxed<Authors>?
   public internal(set) var pausedBy = ""
   public internal(set) var pausedSince = Instant.epoch
   /// When the pause ends, or the epoch if it is indefinite. Only `ScheduleTable.setPauseEnd`
@@ -141,6 +143,14 @@ public struct ScheduleState: Sendable, Hashable {
     fileprivate static let payloadMark = UInt64.max
   }
 
+  /// The principals that last chose the schedule's times and its payload.
+  struct Authors: Sendable, Hashable {
+    var times = ""
+    var payload = ""
+
+    var names: [String] { [String]().addingRequesters([times, payload]) }
+  }
+
   struct TriggerPayload: Sendable, Hashable {
     var bytes: Bytes
     var contentType: String
@@ -179,6 +189,12 @@ public struct ScheduleState: Sendable, Hashable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 256)
+    // Format 3 puts the authors in front of a record of another format.
+    if let authors {
+      record.byte(3)
+      record.text(authors.value.times)
+      record.text(authors.value.payload)
+    }
     record.byte(isExtended ? 2 : 1)
     record.text(name)
     record.id(job)
@@ -245,7 +261,11 @@ public struct ScheduleState: Sendable, Hashable {
 
   init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
-    let format = record.byte()
+    var format = record.byte()
+    if format == 3 {
+      authors = Boxed(Authors(times: record.text(), payload: record.text()))
+      format = record.byte()
+    }
     guard format == 1 || format == 2 else { return nil }
     self.id = id
     name = record.text()

@@ -102,6 +102,7 @@ extension Rendering {
     schedule.createTime = state.created
     schedule.updateTime = state.updated
     schedule.creator = state.creator
+    schedule.authors = state.authors?.value.names ?? []
     if state.isPaused {
       schedule.pause = Pause(
         note: state.note, author: state.pausedBy, startTime: time(state.pausedSince),

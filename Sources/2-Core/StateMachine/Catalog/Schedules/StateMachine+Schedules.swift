@@ -74,6 +74,7 @@ extension StateMachine {
     schedule.created = time
     schedule.updated = time
     schedule.creator = principal
+    schedule.authors = authors(of: schedule, after: nil, by: principal)
     schedule.decided = time
     schedule.isSuspended = jobs[job: job].isSuspended
     link(&schedule, &output)
@@ -99,6 +100,7 @@ extension StateMachine {
     new.copyState(from: old)
     if new.isEnabled != old.isEnabled { new.enabledState = definition.enabledState }
     let ended = versionEndedBySchedule(of: old.job)
+    new.authors = authors(of: new, after: old, by: principal)
     new.number = old.number + 1
     new.updated = time
     if !new.hasSameDueTimes(as: old) || new.isActive && !old.isActive {
@@ -229,6 +231,7 @@ extension ScheduleState {
     created = other.created
     updated = other.updated
     creator = other.creator
+    authors = other.authors
     isPaused = other.isPaused
     isDisabledByFile = other.isDisabledByFile
     isPausePermanent = other.isPausePermanent

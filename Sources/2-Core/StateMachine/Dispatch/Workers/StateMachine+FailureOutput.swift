@@ -26,7 +26,8 @@ extension StateMachine {
     try checkEmitted(emitted, by: execution, in: session)
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
-      source: defaultSource(jobs[job: execution.job].name, kind: "job"), principal: "")
+      source: defaultSource(jobs[job: execution.job].name, kind: "job"),
+      requesters: execution.options.sharedRequesters)
     if let refusal = refuse(events: emitted, from: origin, path: { "fail.events[\($0)]" }) {
       throw refusal.forReport
     }

@@ -47,6 +47,7 @@ extension StateMachine {
         try checkDedupRule(of: new, "complete.enqueues[\(index)].")
       }
       (new.cause, new.root, new.chain) = (execution.id, execution.root, execution.chain)
+      new.otherRequesters = execution.options.requesters
       let decision = deduplicate(&new)
       // The completing execution releases its own deduplication key, so a follow-up may take it.
       let isFreed = decision.other == execution.id

@@ -52,7 +52,8 @@ extension StateMachine {
     var created: [RecordID] = []
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
-      source: defaultSource(jobs[job: execution.job].name, kind: "job"), principal: "")
+      source: defaultSource(jobs[job: execution.job].name, kind: "job"),
+      requesters: execution.options.sharedRequesters)
     if !report.events.isEmpty || !report.followUps.isEmpty,
       let refusal = refuse(events: report.events, followUps: report.followUps, from: origin)
     {

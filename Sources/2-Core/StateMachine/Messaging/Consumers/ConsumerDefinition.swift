@@ -8,6 +8,8 @@ struct ConsumerDefinition: Sendable {
   /// does not receive them.
   var job = RecordID.none
   let matcher: EventMatcher
+  /// The people who moved the cursor, or replayed or requeued events, and the next offset at that time.
+  var redeliveries: [(principal: String, end: UInt64)] = []
 
   static let maxInFlight: UInt32 = 10_000
   static let maxDuration = TimeSpan.hours(24)
@@ -15,6 +17,10 @@ struct ConsumerDefinition: Sendable {
   static let maxLaggingAfter = TimeSpan.hours(24 * 366)
 
   var isPaused: Bool { message.pause != nil }
+
+  func requesters(ofEventAt offset: UInt64) -> [String] {
+    [message.author] + redeliveries.filter { offset < $0.end }.map(\.principal)
+  }
 
   /// The default is not stored, because consumers created under earlier machine versions do not
   /// have this field.
@@ -156,6 +162,10 @@ struct ConsumerDefinition: Sendable {
     record.byte(1)
     record.id(job)
     record.blob(message.encoded())
+    for (principal, end) in redeliveries {
+      record.text(principal)
+      record.number(end)
+    }
     return record.bytes
   }
 
@@ -168,6 +178,10 @@ struct ConsumerDefinition: Sendable {
     else { return nil }
     self.message = message
     self.matcher = matcher
+    while !record.isAtEnd, !record.isDamaged {
+      redeliveries.append((record.text(), record.number()))
+    }
+    if record.isDamaged { return nil }
   }
 
   // MARK: Selection

@@ -10,6 +10,7 @@ extension StateMachine {
     if let refusal = Names.refuse(given.name, "consumer.name") { throw refusal }
     var message = Consumer(name: given.name, version: 1)
     (message.createTime, message.updateTime, message.creator) = (time, time, command.principal)
+    if !given.job.isEmpty { message.author = author(command.principal) }
     let definition = try define(
       ConsumerDefinition.merge(given, into: message, mask: [], version: version))
     var start = events.next
@@ -47,7 +48,13 @@ extension StateMachine {
     guard merged.job.isEmpty == old.message.job.isEmpty else {
       throw .notUpdatable(.consumer, path: "job")
     }
-    let new = try define(merged)
+    var new = try define(merged)
+    new.redeliveries = old.redeliveries
+    if new.job != .none,
+      new.job != old.job || merged.filter?.encoded() != old.message.filter?.encoded()
+    {
+      new.message.author = author(command.principal)
+    }
     if request.validateOnly || new.encoded() == old.encoded() {
       var consumer = consumers[index]
       consumer.definition = new
@@ -114,6 +121,7 @@ extension StateMachine {
     guard case .offset(let offset) = request.to else { throw .required("offset") }
     let start = try cursor(at: offset, "offset")
     consumers.forgetPendingEvents(index, &output)
+    noteRedelivery(to: index, by: command.principal, &output)
     consumers.change(index) { $0.progress.restart(at: start) }
     return commit("moved", consumer: index, command.principal, &output)
   }

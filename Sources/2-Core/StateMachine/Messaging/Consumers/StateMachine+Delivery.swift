@@ -93,6 +93,11 @@ extension StateMachine {
       job: consumers[index].definition.job, selecting: event,
       by: consumers[index].definition.matcher.filter.names)
     listener.reenter = consumers[index].definition.message.reenter
+    var event = event
+    if tracksAllRequesters {
+      let own = consumers[index].definition.requesters(ofEventAt: event.offset)
+      event.requesters = Boxed((event.requesters?.value ?? []).addingRequesters(own))
+    }
     guard let execution = start(listener, for: event, isReplay: item.origin == .replay, &output)
     else {
       // The event is a duplicate, or its chain of causes forbids the start, which

@@ -88,7 +88,7 @@ extension StateMachine {
     output.delete(Keys.key(.coalescedRun, ended.id))
     if jobs[job: ended.job].deletion.allowsRetries {
       var new = execution(of: ended.job, for: run.newest, isReplay: run.isReplay, count: run.count)
-      new.otherRequesters = run.requesters
+      new.otherRequesters += run.requesters
       createExecution(new, &output)
     }
     releaseChain(of: run.newest)

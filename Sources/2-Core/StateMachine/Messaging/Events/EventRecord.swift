@@ -18,6 +18,8 @@ public struct EventRecord: Hashable, Sendable {
   /// The execution that emitted this event, or that the event describes.
   public var execution = RecordID.none
   public var principal = ""
+  /// The requesters of `execution`, who also become the requesters of the runs that the event starts.
+  var requesters: Boxed<[String]>?
   public var headers: [Label] = []
   /// The listeners that led to this event. Stored from machine version 9 on.
   var chain: [RecordID] = []
@@ -60,7 +62,12 @@ public struct EventRecord: Hashable, Sendable {
   }
 
   func write(to record: inout RecordWriter) {
-    record.byte(1)
+    if let requesters {
+      record.byte(2)
+      record.texts(requesters.value)
+    } else {
+      record.byte(1)
+    }
     record.id(id)
     record.time(time)
     record.text(name)
@@ -88,7 +95,11 @@ public struct EventRecord: Hashable, Sendable {
 
   public init?(offset: UInt64, _ bytes: Bytes) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    switch record.byte() {
+    case 1: break
+    case 2: requesters = Boxed(record.texts())
+    default: return nil
+    }
     self.offset = offset
     id = record.id()
     time = record.time()

@@ -31,6 +31,7 @@ struct EventOrigin: Sendable {
   var source = ""
   var principal = ""
   var isNamedByRoot = false
+  var requesters: Boxed<[String]>?
 }
 
 extension EventRecord {
@@ -55,6 +56,7 @@ extension EventRecord {
     if root == .none { root = id }
     execution = origin.execution
     principal = origin.principal
+    requesters = origin.requesters
     headers = new.headers
     hasHTTPHeaders = new.hasHTTPHeaders
     chain = origin.chain

@@ -36,7 +36,7 @@ extension StateMachine {
     } else {
       let count: UInt64? = coalesces ? 1 : nil
       var new = execution(of: job, for: event, isReplay: isReplay, count: count)
-      if isTracked, isReplay { new.otherRequesters = [replayer] }
+      if isTracked, isReplay { new.otherRequesters.append(replayer) }
       return createExecution(new, &output)
     }
     return nil
@@ -63,6 +63,7 @@ extension StateMachine {
     new.root = event.root
     new.chain = event.chain + [jobs[job: job].id]
     if tracksRequester(of: job) { new.principal = event.principal }
+    if let inherited = event.requesters { new.otherRequesters = inherited.value }
     if count != nil { new.dedupKey = event.dedupKey }
     return new
   }

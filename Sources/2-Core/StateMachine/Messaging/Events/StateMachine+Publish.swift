@@ -185,7 +185,8 @@ extension StateMachine {
     new.payload = text.close()
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id,
-      chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot)
+      chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot,
+      requesters: execution.options.sharedRequesters)
     guard execution.options.isOwnPart, execution.options.flow?.host.isEmpty == true else {
       return publish(new, origin, &output)
     }

@@ -19,6 +19,14 @@ struct CodeChange {
     return !texts[0].utf8.elementsEqual(texts[1].utf8)
   }
 
+  /// Whether the change gives a module's code another configuration, or runs it on other hosts.
+  var affectsUseOfModule: Bool {
+    let configs = [new, old].map { job in
+      (try? JSON(parsing: job.config)).map { Bytes($0.encoded.utf8) } ?? job.config
+    }
+    return configs[0] != configs[1] || new.target.orEmpty != old.target.orEmpty
+  }
+
   var affectsIsolation: Bool { old.isolation == .sandbox && new.isolation != .sandbox }
 
   var affectsResourcesNetwork: Bool {

@@ -5,8 +5,14 @@ import Units
 struct JobDirectory: Sendable {
   private var targets: [RecordID: AccessTarget] = [:]
   private var ids: [String: RecordID] = [:]
+  private var withNotSelfRule: Set<RecordID> = []
+
+  /// Whether any job bars its requesters from approving.
+  var hasNotSelfRule: Bool { !withNotSelfRule.isEmpty }
 
   mutating func put(_ id: RecordID, _ definition: JobDefinition) {
+    let hasRule = definition.policy.requests?.value.approval?.notSelf == true
+    if hasRule != withNotSelfRule.contains(id) { withNotSelfRule.formSymmetricDifference([id]) }
     let target = definition.target
     guard targets[id] != target else { return }
     targets[id] = target
@@ -14,6 +20,7 @@ struct JobDirectory: Sendable {
   }
 
   mutating func remove(_ id: RecordID) {
+    withNotSelfRule.remove(id)
     if let target = targets.removeValue(forKey: id) { ids[target.name] = nil }
   }
 

@@ -24,6 +24,23 @@ extension StateMachine {
     }
   }
 
+  /// A deploy or a rollback of a module needs the same role to weaken an approval rule as an edit does.
+  func approvalItems(deploying declared: [JobDefinition], in module: String) -> [CommandScope.Item]
+  {
+    guard version.follows(.rightsFollowWork) else { return [] }
+    let old = modules.index(ofName: module).map { modules.modules[$0] } ?? ModuleState()
+    return declared.flatMap { new -> [CommandScope.Item] in
+      guard let slot = jobs.slot(named: new.name), jobs[job: slot].isDeclared(by: old.id),
+        requestRules(of: slot)?.approval != nil
+      else { return [] }
+      let current = jobs[version: jobs[job: slot].current].definition
+      let merged = lastDeclaration(of: slot, in: old).map {
+        new.deployed(over: current, since: $0.definition, at: version)
+      }
+      return approvalItems(from: current.effectiveMessage, to: (merged ?? new).message)
+    }
+  }
+
   /// Returns the modules that the caller must be allowed to apply. A job that moves between modules
   /// has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
@@ -32,7 +49,11 @@ extension StateMachine {
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)
     let change = CodeChange(old: old, new: new, protectsParameters: version.follows(.parameters))
-    guard change.needsModuleRights else { return approval }
+    let isSetByModule =
+      version.follows(.rightsFollowWork) && modules.index(ofName: new.module) != nil
+    guard change.needsModuleRights || isSetByModule && change.affectsUseOfModule else {
+      return approval
+    }
     return approval
       + [old.module, new.module].map {
         CommandScope.Item(

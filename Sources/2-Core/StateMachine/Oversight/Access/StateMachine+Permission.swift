@@ -18,6 +18,8 @@ public struct Denial: Hashable, Sendable {
   /// record.
   public var kind: Refusal.ResourceKind
   public var name: String
+  /// The value that a runner chose although the job does not declare it. Empty for the whole payload.
+  public var undeclaredValue: String?
 
   public init(
     _ principal: String, _ rights: AccessRights, method: String, needs role: Access.Role,

@@ -22,9 +22,16 @@ extension StateMachine {
             named: item.name))
       }
     }
-    if try command.overridesNothing { return true }
+    var denial = Denial(command.principal, rights, method: method, needs: .operator)
+    if version.follows(.rightsFollowWork), let payload = try onlyChoice(of: command),
+      let job = jobs.slot(named: item.target.name)
+    {
+      denial.undeclaredValue = jobs[version: jobs[job: job].current].definition.undeclaredValue(
+        in: payload)
+    }
+    if denial.undeclaredValue == nil, try command.overridesNothing { return true }
     if rights.has(.operator, over: item.target) { return false }
-    throw .denied(Denial(command.principal, rights, method: method, needs: .operator))
+    throw .denied(denial)
   }
 
   func mayOnlyRun(_ job: Int32, _ principal: String) -> Bool {
@@ -57,7 +64,7 @@ extension CommandKind {
 extension Invocation {
   /// Whether the request sets only the fields that runners may set. Listing those, instead of the
   /// forbidden ones, keeps a field that is added later from being open to runners by accident.
-  fileprivate var overridesNothing: Bool {
+  var overridesNothing: Bool {
     get throws(Refusal) {
       switch kind {
       case .executeJob:

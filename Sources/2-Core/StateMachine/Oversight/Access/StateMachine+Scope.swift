@@ -172,7 +172,8 @@ extension StateMachine {
       let declared = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
       return CommandScope(
         [module] + movedJobs(of: manifest.name) + declared.flatMap { replacing($0.name) }
-          + scopeItems(emittersOf: manifest),
+          + scopeItems(emittersOf: manifest)
+          + approvalItems(deploying: declared, in: manifest.name),
         subject: "\(manifest.name) version=\(manifest.release)")
     case .enableModule:
       let name = try read(EnableModuleRequest.self).module

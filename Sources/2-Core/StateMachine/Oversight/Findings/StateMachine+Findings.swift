@@ -61,6 +61,9 @@ extension StateMachine {
     for token in report.tokens {
       add("tokens", token.id, report.alert(about: token), isSevere: token.end - now <= .hours(24))
     }
+    for author in report.authors {
+      add("authors", author.name, report.alert(about: author), since: author.since)
+    }
     let failing = failingRecipients(since: now - .minutes(5))
     let isSevere = noticeState.operators.allSatisfy(failing.contains)
     let routes = Dictionary(grouping: report.recipients) { noticeState.route(to: $0.name) }

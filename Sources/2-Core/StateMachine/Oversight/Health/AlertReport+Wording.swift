@@ -10,6 +10,7 @@ extension AlertReport {
     case .unreachableRecipient: recipients.count
     case .laggingConsumer: consumers.count
     case .expiringToken: tokens.count
+    case .lockedOutAuthor: authors.count
     case .noProgress, .impairedNode, .unspecified, .unrecognized: 0
     }
   }
@@ -23,6 +24,7 @@ extension AlertReport {
     case .unreachableRecipient: recipients.prefix(limit).map(alert(about:))
     case .laggingConsumer: consumers.prefix(limit).map(alert(about:))
     case .expiringToken: tokens.prefix(limit).map(alert(about:))
+    case .lockedOutAuthor: authors.prefix(limit).map(alert(about:))
     case .noProgress, .impairedNode, .unspecified, .unrecognized: []
     }
   }
@@ -31,7 +33,8 @@ extension AlertReport {
     let others: [Alert.Kind] = [
       .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken,
     ]
-    let kinds = omitJobs ? others : [.unhealthyJob] + others
+    var kinds = omitJobs ? others : [.unhealthyJob] + others
+    if !authors.isEmpty { kinds.append(.lockedOutAuthor) }
     let states: [JobHealth.State] = omitJobs ? [] : [.failing, .overdue, .stuck, .stale]
     let counts =
       kinds.map { ($0.protoName, count(of: $0)) } + states.map { ($0.protoName, jobs.count($0)) }
@@ -106,6 +109,18 @@ extension AlertReport {
         \(replace) the token with 'clusterctl access rotate \(token.id)'. If it is no longer \
         used, revoke it with 'clusterctl access revoke --id \(token.id)'.
         """, time: token.end)
+  }
+
+  func alert(about author: LockedOutAuthor) -> Alert {
+    let more = author.schedules.count > 5 ? " and \(author.schedules.count - 5) more" : ""
+    let names = author.schedules.prefix(5).joined(separator: ", ") + more
+    return Alert(
+      kind: .lockedOutAuthor, subject: author.name,
+      message: "This principal is locked out, but its schedules still run: \(names).",
+      nextStep: """
+        Review each schedule. Delete it, or take it over by editing it, for example with \
+        'clusterctl schedule update \(author.schedules[0]) --description TEXT'.
+        """, time: author.since)
   }
 
   /// Returns the name for use in a suggested command, or a placeholder if a shell would interpret

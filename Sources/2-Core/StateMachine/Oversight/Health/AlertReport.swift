@@ -25,6 +25,12 @@ public struct AlertReport: Sendable {
     public var isForWorkers: Bool
   }
 
+  public struct LockedOutAuthor: Sendable {
+    public var name: String
+    var since: Instant?
+    var schedules: [String]
+  }
+
   /// The number of alerts of each kind that are shown in detail.
   public static let maxDetailed = 10
 
@@ -38,6 +44,7 @@ public struct AlertReport: Sendable {
   public var recipients: [UnreachableRecipient] = []
   public var consumers: [ConsumerStatistics] = []
   public var tokens: [ExpiringToken] = []
+  public var authors: [LockedOutAuthor] = []
 
   public init() {}
 }
@@ -61,6 +68,7 @@ extension StateMachine {
       .sorted { ($0.oldestPending ?? .epoch, $0.name) < ($1.oldestPending ?? .epoch, $1.name) }
     if access.isOn, !self.visibility(for: principal, as: .admin).isLimited {
       report.tokens = expiringTokens(at: report.now)
+      report.authors = lockedOutAuthors
     }
     return report
   }

@@ -10,6 +10,7 @@ extension StateMachine {
   ) {
     var state = ApprovalState(decision: .waiting)
     (state.role, state.notSelf) = (rule.by == .admin ? .admin : .operator, rule.notSelf)
+    state.requesters = live.options.requesters
     for name in others + [requester] where !name.isEmpty && !state.requesters.contains(name) {
       state.requesters.append(name)
     }
@@ -29,6 +30,7 @@ extension StateMachine {
   func reviseApproval(of live: inout LiveExecution, by requester: String) {
     guard var state = live.options.approval else { return }
     state.revision += 1
+    state.requesters = state.requesters.addingRequesters(live.options.requesters)
     if !requester.isEmpty, !state.requesters.contains(requester) {
       state.requesters = state.requesters.prefix(1) + [requester]
     }
@@ -115,7 +117,7 @@ extension StateMachine {
     if let note = live.options.approval?.note, !note.isEmpty { text.member("note", note) }
     let origin = EventOrigin(
       cause: live.id, root: live.root, execution: live.id, chain: live.chain,
-      source: StateMachine.systemSource)
+      source: StateMachine.systemSource, requesters: live.options.sharedRequesters)
     return (NewEvent(name: name, key: job, payload: text.closed()), origin)
   }
 

@@ -117,6 +117,10 @@ extension StateMachine {
       live.options.limits = limitOptions(live.options.limits, job: live.job, payload: new.payload)
     }
     if decision.disposition == .debounced { postpone(&live, for: &new) }
+    if tracksAllRequesters {
+      collectRequesters(of: &new)
+      live.options.requesters = live.options.requesters.addingRequesters(new.options.requesters)
+    }
     reviseApproval(of: &live, by: new.principal)
     if live.options.runner != new.principal { live.options.runner = nil }
     live.labelHashes = indexLabels(of: &new, id, version: live.version, &output)

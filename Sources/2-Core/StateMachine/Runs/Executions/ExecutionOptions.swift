@@ -11,10 +11,13 @@ struct ExecutionOptions: Sendable, Hashable {
     var deduplication: Boxed<Deduplication>?
     var approval: Boxed<ApprovalState>?
     var runner: Boxed<String>?
+    var requesters: Boxed<[String]>?
 
     var mask: UInt8 {
       (limits == nil ? 0 : 1) | (attempts == nil ? 0 : 2) | (flow == nil ? 0 : 4) | requestMask
+        | requesterMask
     }
+    private var requesterMask: UInt8 { requesters == nil ? 0 : 64 }
     private var requestMask: UInt8 {
       (deduplication == nil ? 0 : 8) | (approval == nil ? 0 : 16) | (runner == nil ? 0 : 32)
     }
@@ -68,6 +71,15 @@ struct ExecutionOptions: Sendable, Hashable {
     set { change { $0.runner = newValue.map(Boxed.init) } }
   }
 
+  /// The people who chose the execution's time or values. See `StateMachine.tracksAllRequesters`.
+  var requesters: [String] {
+    get { sharedRequesters?.value ?? [] }
+    set { change { $0.requesters = newValue.isEmpty ? nil : Boxed(newValue) } }
+  }
+
+  @inline(__always)
+  var sharedRequesters: Boxed<[String]>? { sections?.value.requesters }
+
   private mutating func change(_ body: (inout Sections) -> Void) {
     var changed = sections?.value ?? Sections()
     body(&changed)
@@ -89,6 +101,7 @@ struct ExecutionOptions: Sendable, Hashable {
     if let deduplication { record.blob(deduplication.encoded()) }
     if let approval { record.blob(approval.encoded()) }
     if let runner { record.text(runner) }
+    if let sharedRequesters { record.texts(sharedRequesters.value) }
   }
 
   init(from record: inout RecordReader) {
@@ -99,6 +112,7 @@ struct ExecutionOptions: Sendable, Hashable {
     if mask & 8 != 0 { deduplication = try? Deduplication(decoding: record.blob()) }
     if mask & 16 != 0 { approval = try? ApprovalState(decoding: record.blob()) }
     if mask & 32 != 0 { runner = record.text() }
+    if mask & 64 != 0 { requesters = record.texts() }
     if mask != sections?.value.mask ?? 0 { record.fail() }
   }
 }

@@ -84,6 +84,7 @@ extension StateMachine {
     let requested = new.version ?? jobs[job: new.job].current
     if case .some = jobs[version: requested].parameters { addDefaults(to: &new) }
     let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
+    if tracksAllRequesters { collectRequesters(of: &new) }
     if hasOptions || hasFlow(job: jobSlot) || new.version != nil { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id
     let current = new.version ?? jobs[job: new.job].current

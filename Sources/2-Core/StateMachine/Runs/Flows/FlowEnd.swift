@@ -89,6 +89,7 @@ enum FlowReason {
   static let hostAway = "HOST_AWAY"
   /// A member's job did not exist when the run was fixed, or has been deleted with its module.
   static let jobUnavailable = "JOB_UNAVAILABLE"
+  static let stepNotPermitted = "STEP_NOT_PERMITTED"
   /// A child that had not started was cancelled with its parent, or after a sibling failed.
   static let flowEnded = "FLOW_ENDED"
   /// A step's `for_each` does not point to a list.

@@ -31,6 +31,11 @@ extension Rendering {
   static func explanation(of part: FailedPart) -> String {
     switch part.endReason {
     case FlowReason.jobUnavailable: "job '\(part.job)' does not exist"
+    case FlowReason.stepNotPermitted:
+      """
+      whoever defined the step or chose its values may not run job '\(part.job)': grant that person \
+      the operator role for the job, or change the flow
+      """
     case FlowReason.notAList: "the value that it fans out over is not a JSON list"
     case FlowReason.listTooLong:
       """

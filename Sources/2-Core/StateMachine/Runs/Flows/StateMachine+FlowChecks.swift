@@ -90,7 +90,11 @@ extension StateMachine {
     var (names, seen, open) = ([String](), Set<String>(), steps)
     while let step = open.popLast() {
       let name = step.jobName
-      guard step.runsJob, seen.insert(name).inserted, let slot = jobs.slot(named: name) else {
+      // A run also finds a step's job by its ID.
+      guard step.runsJob, seen.insert(name).inserted,
+        let slot = version.follows(.rightsFollowWork)
+          ? jobs.slot(nameOrID: name) : jobs.slot(named: name)
+      else {
         continue
       }
       names.append(name)

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// Access control for flows: a principal who starts a flow or defines its steps needs permission to
-/// run each of its jobs.
+/// Access control for flows: a principal who defines steps, or chooses more for them than their flow
+/// declares, needs permission to run each of their jobs.
 extension StateMachine {
   /// Returns the records that a command touches through flows, in addition to those that
   /// `scope(of:)` lists.
@@ -26,10 +26,51 @@ extension StateMachine {
     case .enqueueItems: options = try command.decode(EnqueueItemsCommand.init).flowOptions
     case .requeue: options = try command.decode(RequeueCommand.init).sources.map(\.archivedFlow)
     case .executeJob, .triggerSchedule, .createSchedule, .updateSchedule, .startBackfill: break
+    case .createConsumer, .updateConsumer, .seekConsumer, .startReplay, .startRequeueEvents:
+      guard version.follows(.rightsFollowWork) else { return CommandScope([]) }
+      return CommandScope(
+        flowItems(of: scope.items.filter { $0.kind == .job }.map(\.target.name), []))
+    case .enableModule where version.follows(.rightsFollowWork):
+      // Enabling creates the jobs that were declared while the module was disabled.
+      let index = modules.index(nameOrID: try read(EnableModuleRequest.self).module)
+      let declared = index.map { modules.modules[$0].definitions } ?? []
+      steps = declared.filter { jobs.slot(named: $0.name) == nil }.flatMap(\.steps)
+      return CommandScope(flowItems(of: [], steps: steps, []))
     default: return CommandScope([])
+    }
+    if version.follows(.rightsFollowWork),
+      let job = scope.items.first.flatMap({ jobs.slot(named: $0.target.name) }), hasFlow(job: job),
+      let payload = try onlyChoice(of: command),
+      jobsCaused(byStarting: jobs[version: jobs[job: job].current].definition, with: payload)
+        .isEmpty
+    {
+      return CommandScope([])
     }
     let items = flowItems(of: scope.items.map(\.target.name), steps: steps, options)
     return CommandScope(items.filter { !own.contains($0.name) })
+  }
+
+  /// Returns the payload of a command that starts one job, or nil if it also chooses how the job runs.
+  func onlyChoice(of command: Invocation) throws(Refusal) -> Bytes? {
+    var schedule: Schedule?
+    switch command.kind {
+    case .executeJob, .enqueue:
+      guard try command.overridesNothing else { return nil }
+      if command.kind == .enqueue { return try (command.request() as EnqueueRequest).payload }
+      return try (command.request() as ExecuteJobRequest).payload
+    case .triggerSchedule:
+      let request: TriggerScheduleRequest = try command.request()
+      guard request.payload.isEmpty else { return request.payload }
+      return (try? scheduleIndex(request.schedule)).map { schedules[$0].payload }
+    case .createSchedule: schedule = try (command.request() as CreateScheduleRequest).schedule
+    case .updateSchedule:
+      let request: UpdateScheduleRequest = try command.request()
+      guard let new = request.schedule, let index = try? scheduleIndex(new.reference) else { break }
+      schedule = try? ScheduleValidation.merge(
+        Rendering.schedule(self, index), new, request.updateMask, at: version)
+    default: break
+    }
+    return schedule.flatMap { $0.priority == 0 && $0.queue.isEmpty ? $0.payload : nil }
   }
 
   /// Returns the parents and children that `options` name, and all jobs that run as steps of those

@@ -153,6 +153,7 @@ extension StateMachine {
     let live = executions[slot]
     if !(flows[live.id]?.source.usesOuterPins ?? false),
       let part = unavailableStep(among: jobs[version: live.version].definition.steps, in: live.id)
+        ?? forbiddenStep(ofRun: live)
     {
       return part
     }

@@ -35,6 +35,7 @@ extension StateMachine {
     if selection.target.isJob { return replay(step.events, selection, for: &operation, &output) }
     guard let index = consumers.resources.index(of: selection.target.id) else { return false }
     let kind = operation.spec.kind
+    if kind != .discardEvents { noteRedelivery(to: index, by: operation.creator, &output) }
     for event in step.stubs {
       guard kind == .discardEvents || consumers.capacity(index) > 0 else { return false }
       if mutations.contains(.endsReplayEarly), event.offset == selection.last {

@@ -27,6 +27,7 @@ struct PortableJob: Sendable {
       (one.createTime, one.updateTime, one.nextRunTime, one.lastRunTime) = (nil, nil, nil, nil)
       (one.lastExecution, one.lastState, one.lastSuccessTime) = ("", .unspecified, nil)
       (one.runs, one.skips, one.missed, one.buffered, one.liveExecutions) = (0, 0, 0, 0, 0)
+      one.authors = []
       (one.skippedTimes, one.skipNext, one.toBeComputed, one.nextRunSkipped) = ([], 0, false, false)
       one.pause = nil
       if one.zone.isEmpty { one.zone = "UTC" }

@@ -225,6 +225,7 @@ enum SchedulePage {
       ("End time", .time(schedule.endTime)),
       ("Jitter", exact(schedule.jitter)), ("Spread", exact(schedule.spread)),
       ("Content type", .code(schedule.contentType)), ("Labels", .labels(schedule.labels)),
+      ("Authors", .excerpt(schedule.authors.joined(separator: ", "))),
       ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.excerpt(schedule.creator))"),
     ])
   }
