@@ -80,6 +80,12 @@ import Units
     #expect(jobs[0].schedules.map(\.schedule) == jobs[1].schedules.map(\.schedule))
   }
 
+  @Test(arguments: ["{}", #"{"notSelf": false}"#])
+  func approvalWithOnlyDefaultsRequiresAnOperator(rule: String) throws {
+    let jobs = try read(Bytes(#"{"name": "a", "command": "x", "approval": \#(rule)}"#.utf8))
+    #expect(jobs.map(\.job.approval) == [Approval(by: .operator)])
+  }
+
   @Test func commandHasItsOwnDefaults() throws {
     let stored = cluster(Job(name: "j", retry: RetryPolicy(retries: 0), command: "x", atBoot: true))
     let start = #"{"name":"j","command":"x","schedule":"@reboot""#

@@ -95,8 +95,9 @@ extension StateMachine {
     }
     var seen: Set<Int32> = []
     let slots = started.compactMap { jobs.slot(nameOrID: $0) }.filter { seen.insert($0).inserted }
+    let steps = steps + slots.flatMap { flowDefinition(of: $0)?.steps ?? [] }
     return items
-      + jobsOfSteps(steps + slots.flatMap { flowDefinition(of: $0)?.steps ?? [] }).map {
+      + jobsCaused(by: steps).map {
         CommandScope.Item(kind: .job, name: $0, target: target(ofJob: $0), isLookedUp: false)
       }
   }
