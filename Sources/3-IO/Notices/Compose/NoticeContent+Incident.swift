@@ -32,6 +32,7 @@ extension NoticeContent {
         subject.isEmpty ? "undelivered email" : "undelivered notifications to \(subject)"
       case "consumers": "lagging consumer \(subject)"
       case "tokens": "expiring token \(subject)"
+      case "authors": "locked-out author \(subject)"
       case "member": "problem with node \(subject)"
       case "schedules": "stalled schedules"
       default: "\(type) problem\(subject.isEmpty ? "" : " on \(subject)")"

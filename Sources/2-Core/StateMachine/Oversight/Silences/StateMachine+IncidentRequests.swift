@@ -64,7 +64,8 @@ extension StateMachine {
 
   private func shows(_ incident: OpenIncident, to principal: String?) -> Bool {
     // Only admins may list tokens.
-    let role: Access.Role = incident.finding?.check == "tokens" ? .admin : .viewer
+    let role: Access.Role =
+      ["tokens", "authors"].contains(incident.finding?.check ?? "") ? .admin : .viewer
     let visibility = visibility(for: principal, as: role)
     return !visibility.isLimited || incident.jobs.contains { visibility.shows(job: $0) }
   }

@@ -81,7 +81,7 @@ enum IncidentPages {
   static func findings(_ visit: RequestContext) async throws -> HTML {
     let list: ListIncidentsResponse? = try await visit.readIfServed(
       Methods.NoticeService.listIncidents, ListIncidentsRequest(pageSize: Listing.pageSize))
-    let omitted = ["", "member", "hosts", "notices", "consumers", "tokens"]
+    let omitted = ["", "member", "hosts", "notices", "consumers", "tokens", "authors"]
     let found = (list?.incidents ?? []).filter { !omitted.contains($0.check) }
     let shown: HTML = found.isEmpty ? "" : try await table(found, visit).html
     guard list?.nextPageToken.isEmpty == false else { return shown }
