@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// The access target of each job. Queries take the directory to other threads. Unlike `JobTable`,
