@@ -202,7 +202,7 @@ enum ConsumerPages {
       ("Retry delay", waits), ("Max re-entries", limit(consumer.reenter)),
       ("Lag alert threshold", .duration(consumer.laggingAfter)),
       ("Labels", .labels(consumer.labels)),
-      ("Author", .excerpt(consumer.author)),
+      ("Author", .person(consumer.author)),
       ("Created", .author(of: Pause(author: consumer.creator, startTime: consumer.createTime))),
     ])
   }

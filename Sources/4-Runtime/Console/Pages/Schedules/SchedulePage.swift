@@ -225,7 +225,7 @@ enum SchedulePage {
       ("End time", .time(schedule.endTime)),
       ("Jitter", exact(schedule.jitter)), ("Spread", exact(schedule.spread)),
       ("Content type", .code(schedule.contentType)), ("Labels", .labels(schedule.labels)),
-      ("Authors", .excerpt(schedule.authors.joined(separator: ", "))),
+      ("Authors", HTML(schedule.authors.map { HTML.person($0) }, separator: ", ")),
       ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.excerpt(schedule.creator))"),
     ])
   }
