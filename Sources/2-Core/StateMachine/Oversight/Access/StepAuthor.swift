@@ -52,7 +52,7 @@ extension StateMachine {
     guard access.isOn, let author = jobs[job: flow].stepAuthor?.value else { return true }
     let target = jobs.directory.target(of: jobs[job: job].id)
     return author.jobs.contains(jobs[job: job].id) || jobs[job: job].creator == author.principal
-      || author.rights.has(.operator, over: target)
+      || author.rights.has(.operator, over: target) || syncs(author.rights, job: target.name)
       || access.rights(of: author.principal).has(.operator, over: target)
   }
 }
