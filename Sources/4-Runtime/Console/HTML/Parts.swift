@@ -79,7 +79,7 @@ extension HTML {
   /// Returns text such as `by night-shift, 02:10: until the disk is replaced`.
   static func author(of pause: Pause?, bytes maximum: Int = 1_024) -> HTML {
     guard let pause else { return "" }
-    let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(excerpt(pause.author))"
+    let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(person(pause.author))"
     let when = HTML(
       [pause.permanent ? "permanently" : "", who, time(pause.startTime)], separator: ", ")
     return HTML([when, excerpt(pause.note, bytes: maximum)], separator: ": ")

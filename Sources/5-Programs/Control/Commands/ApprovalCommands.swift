@@ -71,7 +71,8 @@ struct ExecutionApprovals: WatchableCommand {
     for execution in executions {
       let approval = execution.approval ?? ApprovalState()
       let askers =
-        approval.requesters.isEmpty ? [ChoiceText.name(execution.origin)] : approval.requesters
+        approval.requesters.isEmpty
+        ? [ChoiceText.name(execution.origin)] : approval.requesters.map(People.name)
       table.add([
         execution.id, execution.job, askers.joined(separator: ", "), approval.approver,
         moment(execution.dueTime), moment(approval.expireTime),
@@ -180,7 +181,7 @@ extension ApprovalState {
       return "required from \(approver)\(until)\(replaced)"
     }
     let when = time.map { " at \(TimeText.utc($0))" } ?? ""
-    let (who, why) = (by.isEmpty ? "" : " by \(by)", note.isEmpty ? "" : ": \(note)")
+    let (who, why) = (by.isEmpty ? "" : " by \(People.name(by))", note.isEmpty ? "" : ": \(note)")
     let outcome = decision == .refused ? "rejected" : ChoiceText.name(decision)
     return "\(outcome)\(who)\(when)\(why)"
   }

@@ -136,7 +136,7 @@ enum FreezeText {
   static func line(_ freeze: FreezeRecord, now: Instant) -> String {
     let pause = freeze.pause ?? Pause()
     let note = pause.note.split(whereSeparator: \.isNewline).joined(separator: " ")
-    return "FROZEN   \(extent(freeze, now: now)), by \(pause.author)"
+    return "FROZEN   \(extent(freeze, now: now)), by \(People.name(pause.author))"
       + (note.isEmpty ? "" : ": \(note)") + "   (\(freeze.id))"
   }
 

@@ -188,7 +188,7 @@ enum JobText {
   }
 
   private static func who(_ off: Pause) -> String {
-    [off.author.isEmpty ? "" : "by \(off.author)", off.note].filter { !$0.isEmpty }
+    [off.author.isEmpty ? "" : "by \(People.name(off.author))", off.note].filter { !$0.isEmpty }
       .joined(separator: ": ") + (off.permanent ? " (permanent)" : "")
   }
 

@@ -37,7 +37,8 @@ struct JobHistoryList: ClusterCommand {
           + (item.schedulesRecorded ? [] : ["(schedules not recorded)"])
         let time = item.createTime.map { TimeText.moment($0, now: TimeText.now()) } ?? "–"
         table.add([
-          "\(item.version)", time, item.author.isEmpty ? "–" : item.author, item.action,
+          "\(item.version)", time, item.author.isEmpty ? "–" : People.name(item.author),
+          item.action,
           changes.first ?? "",
         ])
         for change in changes.dropFirst() { table.add(["", "", "", "", change]) }

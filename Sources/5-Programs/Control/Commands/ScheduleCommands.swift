@@ -63,7 +63,8 @@ enum ScheduleText {
     lines += FieldLine.windows("exclusions", schedule.exclusions)
     if let pause = schedule.pause {
       let note = pause.note.isEmpty ? "" : ": \(pause.note)"
-      lines.append(FieldLine.text("paused", "by \(pause.author)\(end(of: pause))\(note)"))
+      lines.append(
+        FieldLine.text("paused", "by \(People.name(pause.author))\(end(of: pause))\(note)"))
     }
     if let text = ScheduleSkip.text(schedule, now: TimeText.now()) { lines.append("skips \(text)") }
     return lines + schedule.warnings.map { "warning: \($0)" }

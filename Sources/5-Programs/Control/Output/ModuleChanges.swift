@@ -107,7 +107,7 @@ struct ModuleChanges {
 
   private func who(_ pause: Pause) -> String {
     var parts: [String] = []
-    if !pause.author.isEmpty { parts.append("by \(pause.author)") }
+    if !pause.author.isEmpty { parts.append("by \(People.name(pause.author))") }
     if let time = pause.startTime {
       parts.append("since \(TimeText.moment(time, now: TimeText.now()))")
     }

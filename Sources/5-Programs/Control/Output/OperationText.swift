@@ -49,7 +49,7 @@ enum OperationText {
       default: "done"
       }
     var line = "operation \(operation.id) \(operation.state.protoName ?? "")"
-    if !operation.cancelledBy.isEmpty { line += " by \(operation.cancelledBy)" }
+    if !operation.cancelledBy.isEmpty { line += " by \(People.name(operation.cancelledBy))" }
     if let start = operation.createTime, let end = operation.endTime {
       line += " \(operation.state == .succeeded ? "in" : "after") \(TimeText.duration(end - start))"
     }
@@ -81,7 +81,7 @@ enum OperationText {
       let end = operation.range?.endTime.map(TimeText.utc) ?? "the newest event"
       add("range", "\(TimeText.utc(start)) until \(end)")
     }
-    let creator = operation.creator.isEmpty ? "" : " by \(operation.creator)"
+    let creator = operation.creator.isEmpty ? "" : " by \(People.name(operation.creator))"
     add("started", operation.createTime.map { TimeText.moment($0, now: now) + creator })
     add("ended", operation.endTime.map { TimeText.moment($0, now: now) })
     if operation.state == .running { add("progress", progress(operation)) }
@@ -104,7 +104,7 @@ enum OperationText {
         NumberText.grouped(operation.failed), NumberText.grouped(operation.skipped),
         operation.createTime.map { TimeText.moment($0, now: now) } ?? "–",
       ]
-      table.add(cells + (wide ? [operation.creator] : []) + [operation.description])
+      table.add(cells + (wide ? [People.name(operation.creator)] : []) + [operation.description])
     }
     return table
   }

@@ -40,7 +40,7 @@ struct SettingsHistory: ListCommand {
       let time = later.updateTime.map { TimeText.moment($0, now: TimeText.now()) } ?? ""
       for setting in Setting.all where new[setting.name] != old[setting.name] {
         table.add([
-          "\(later.version)", time, later.author, setting.name, setting.text(in: old),
+          "\(later.version)", time, People.name(later.author), setting.name, setting.text(in: old),
           setting.text(in: new),
         ])
       }

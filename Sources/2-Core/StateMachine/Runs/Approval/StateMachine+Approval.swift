@@ -170,9 +170,10 @@ extension Rendering {
   static func waitingForApproval(_ machine: StateMachine, _ slot: Int32) -> Waiting {
     let state = machine.executions[slot].options.approval.orEmpty
     let names = state.requesters.map { "'\($0)'" }.joined(separator: " and ")
-    let others = state.notSelf && !names.isEmpty ? " other than \(names)" : ""
     // The principal of an issuer's user is often an opaque ID.
     let people = state.requesters.map(machine.access.displayName).filter { !$0.isEmpty }
+    let excluded = people.count == state.requesters.count ? "the requester" : names
+    let others = state.notSelf && !names.isEmpty ? " other than \(excluded)" : ""
     let origin = people.isEmpty ? "" : " (requested by '\(people.joined(separator: "' and '"))')"
     return Waiting(
       reason: .approval,

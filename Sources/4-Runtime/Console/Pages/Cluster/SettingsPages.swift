@@ -44,7 +44,7 @@ enum SettingsPages {
         table.add(
           "\(later.version)-\(new.name)",
           [
-            .time(later.updateTime), .excerpt(later.author), .text(new.label), value(old),
+            .time(later.updateTime), .person(later.author), .text(new.label), value(old),
             value(new),
           ])
       }

@@ -27,7 +27,7 @@ enum EventPage {
           .facts([
             ("Source", .link(event.source, all.with("source", event.source))),
             ("Key", .link(event.key, all.with("key", event.key))),
-            ("Published by", .excerpt(event.creator)),
+            ("Published by", .person(event.creator)),
             ("Delayed until", isWaiting ? nil : .time(event.notBeforeTime)),
             ("Content type", .code(event.contentType)), ("Headers", .labels(event.headers)),
           ])),

@@ -136,7 +136,7 @@ extension ApprovalState {
   var verdict: HTML? {
     guard decision == .approved || decision == .refused else { return nil }
     let why: HTML = note.isEmpty ? "" : ": \(HTML.excerpt(note, bytes: 1_000))"
-    return "\(DisplayName.of(decision.word)) by \(HTML.excerpt(by)) \(HTML.time(time))\(why)"
+    return "\(DisplayName.of(decision.word)) by \(HTML.person(by)) \(HTML.time(time))\(why)"
   }
 }
 

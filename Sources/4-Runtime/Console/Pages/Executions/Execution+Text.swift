@@ -84,7 +84,7 @@ extension Execution {
     case .handler: return "Started by execution \(HTML.execution(causation))"
     default:
       let isAnonymous = creator.isEmpty || creator == "anonymous"
-      return "Started manually\(if: !isAnonymous, " by \(HTML.excerpt(creator))")"
+      return "Started manually\(if: !isAnonymous, " by \(HTML.person(creator))")"
     }
   }
 }

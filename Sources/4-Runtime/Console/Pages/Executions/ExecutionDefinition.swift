@@ -53,7 +53,7 @@ enum ExecutionDefinition {
       }
     let origin = HTML.line(
       change.job == job ? nil : "in job \(HTML.job(change.job))",
-      change.author.isEmpty ? nil : "by \(change.author)", .time(change.time))
+      change.author.isEmpty ? nil : "by \(HTML.person(change.author))", .time(change.time))
     return (label, "\(shown ?? "") \(HTML.muted(origin))")
   }
 }

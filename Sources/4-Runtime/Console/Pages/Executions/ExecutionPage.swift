@@ -165,7 +165,7 @@ enum ExecutionPage {
       ("Fairness key", .code(execution.fairnessKey)),
       ("Pools", PoolPages.links(execution.pools)),
       ("Created", .exactTime(execution.createTime)),
-      ("Created by", .excerpt(execution.creator)), ("Finished", .exactTime(execution.endTime)),
+      ("Created by", .person(execution.creator)), ("Finished", .exactTime(execution.endTime)),
       // The log that a flow's page shows belongs to its parts.
       (
         "Log size",

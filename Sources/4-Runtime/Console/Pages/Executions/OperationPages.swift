@@ -31,7 +31,7 @@ enum OperationPages {
         [
           Badge.html(operation.state), .id(operation.id, .operation(operation.id)),
           purpose(operation), progress(operation),
-          .excerpt(operation.creator),
+          .person(operation.creator),
           .time(operation.createTime),
         ])
     }
@@ -72,8 +72,8 @@ enum OperationPages {
             "Time remaining",
             isRunning && operation.kind != .backfill ? .duration(operation.estimate) : nil
           ),
-          ("Started", "\(HTML.time(operation.createTime)) by \(HTML.excerpt(operation.creator))"),
-          ("Finished", .time(operation.endTime)), ("Stopped by", .excerpt(operation.cancelledBy)),
+          ("Started", "\(HTML.time(operation.createTime)) by \(HTML.person(operation.creator))"),
+          ("Finished", .time(operation.endTime)), ("Stopped by", .person(operation.cancelledBy)),
         ]),
       ])
   }

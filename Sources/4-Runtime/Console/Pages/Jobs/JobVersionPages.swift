@@ -24,7 +24,7 @@ enum JobVersionPages {
       table.add(
         number,
         [
-          .text(number), .time(revision.createTime), .excerpt(revision.author),
+          .text(number), .time(revision.createTime), .person(revision.author),
           .text(cause + note) + differences(revision.changes), action,
         ])
     }
@@ -47,7 +47,8 @@ enum JobVersionPages {
     let choices = page.versions.filter { $0.version != job.version }.map {
       (
         value: "\($0.version)",
-        label: "\($0.version): \($0.action)\($0.author.isEmpty ? "" : " by \($0.author)")"
+        label: "\($0.version): \($0.action)"
+          + ($0.author.isEmpty || $0.author.hasPrefix("user:") ? "" : " by \($0.author)")
       )
     }
     let target = Field("to", "Version", .choice(choices), choices.first?.value ?? "")

@@ -70,7 +70,7 @@ enum ModulePages {
       history.add(
         String(index),
         [
-          .excerpt(version.version), .time(version.applyTime), .excerpt(version.author),
+          .excerpt(version.version), .time(version.applyTime), .person(version.author),
           isNewest ? visit.button("Roll back…", back) : "",
         ])
     }

@@ -46,7 +46,7 @@ enum FreezePages {
           isOver ? Badge.html("ENDED", .quiet) : Badge.html("Active", .paused),
           "\(freeze.scope.word.lowercased())\(selection(of: freeze))",
           .author(of: freeze.pause),
-          "\(end)\(if: !freeze.endedBy.isEmpty, " by \(HTML.excerpt(freeze.endedBy))")",
+          "\(end)\(if: !freeze.endedBy.isEmpty, " by \(HTML.person(freeze.endedBy))")",
           .text(freeze.leftOut.of("run")),
           isOver ? makeUp : visit.overCluster.button("Unfreeze…", ending),
         ])

@@ -135,7 +135,7 @@ enum SchedulePage {
     let due = execution.due?.dueTime ?? execution.dueTime ?? .epoch
     var how: HTML? = execution.due?.fireTime.map { "started \(HTML.duration($0 - due)) late" }
     if execution.origin == .manual {
-      how = "started manually by \(HTML.excerpt(execution.creator))"
+      how = "started manually by \(HTML.person(execution.creator))"
     }
     if let backfill = execution.due?.backfill, !backfill.isEmpty {
       how = "started by backfill \(HTML.id(backfill, .operation(backfill)))"
@@ -226,7 +226,7 @@ enum SchedulePage {
       ("Jitter", exact(schedule.jitter)), ("Spread", exact(schedule.spread)),
       ("Content type", .code(schedule.contentType)), ("Labels", .labels(schedule.labels)),
       ("Authors", HTML(schedule.authors.map { HTML.person($0) }, separator: ", ")),
-      ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.excerpt(schedule.creator))"),
+      ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.person(schedule.creator))"),
     ])
   }
 }

@@ -42,7 +42,7 @@ extension Consumer: NamedResource {
     if lagging { return waiting.isEmpty ? "lagging" : "lagging, \(waiting)" }
     guard let pause else { return waiting.isEmpty ? "active" : waiting }
     let end = pause.untilTime.map { " until \(TimeText.moment($0, now: TimeText.now()))" } ?? ""
-    let author = pause.author.isEmpty ? "" : " by \(pause.author)"
+    let author = pause.author.isEmpty ? "" : " by \(People.name(pause.author))"
     return "paused\(author)\(end)" + (pause.note.isEmpty ? "" : ": \(pause.note)")
   }
 

@@ -125,7 +125,7 @@ enum FlowText {
 
   private static func rejection(of node: FlowNode) -> String? {
     guard let approval = node.execution?.approval, approval.decision == .refused else { return nil }
-    return "rejected" + (approval.by.isEmpty ? "" : " by \(approval.by)")
+    return "rejected" + (approval.by.isEmpty ? "" : " by \(People.name(approval.by))")
       + (approval.note.isEmpty ? "" : ": \(approval.note)")
   }
 

@@ -46,7 +46,8 @@ extension Queue {
 
   var pauseText: String {
     guard let pause else { return "" }
-    return "by \(pause.author)\(pauseEndText)" + (pause.note.isEmpty ? "" : ": \(pause.note)")
+    return "by \(People.name(pause.author))\(pauseEndText)"
+      + (pause.note.isEmpty ? "" : ": \(pause.note)")
   }
 
   var pauseEndText: String { ScheduleText.end(of: pause) }

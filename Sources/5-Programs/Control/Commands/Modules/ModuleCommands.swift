@@ -8,7 +8,7 @@ enum ModuleText {
   static func disabled(_ off: Pause) -> [String] {
     let time = off.startTime.map { TimeText.moment($0, now: TimeText.now()) } ?? ""
     return [
-      "  disabled  \(time)" + (off.author.isEmpty ? "" : " by \(off.author)")
+      "  disabled  \(time)" + (off.author.isEmpty ? "" : " by \(People.name(off.author))")
         + (off.note.isEmpty ? "" : ": \(off.note)") + (off.permanent ? " (permanent)" : "")
     ]
   }
@@ -142,7 +142,7 @@ struct ModuleGet: ClusterCommand {
       }
       for past in module.history {
         let time = past.applyTime.map { TimeText.moment($0, now: TimeText.now()) } ?? ""
-        lines.append("  previous  \(past.version)  applied \(time) by \(past.author)")
+        lines.append("  previous  \(past.version)  applied \(time) by \(People.name(past.author))")
       }
       return lines
     }

@@ -50,7 +50,8 @@ struct IncidentList: ListCommand {
     var table = Table(titles.map { .init($0) }, width: wide ? nil : Terminal.width)
     let now = TimeText.now()
     for one in incidents {
-      var states = one.acknowledgeTime == nil ? [] : ["acknowledged by \(one.acknowledgedBy)"]
+      var states =
+        one.acknowledgeTime == nil ? [] : ["acknowledged by \(People.name(one.acknowledgedBy))"]
       if let end = one.silenceEndTime { states.append("silenced until \(TimeText.minute(end))") }
       let omitted = Int(one.jobCount) - one.jobs.count
       let jobs = one.jobs.joined(separator: ", ") + (omitted > 0 ? " and \(omitted) more" : "")

@@ -29,7 +29,9 @@ struct SilenceList: ListCommand {
       var table = Table(
         [.init("ID"), .init("SILENCED"), .init("UNTIL"), .init("BY"), .init("NOTE")],
         width: wide ? nil : Terminal.width)
-      for one in silences { table.add([one.id, one.subject, one.endText, one.creator, one.note]) }
+      for one in silences {
+        table.add([one.id, one.subject, one.endText, People.name(one.creator), one.note])
+      }
       return table
     }
   }
