@@ -30,7 +30,7 @@ struct WantedJob {
     Terminal.warn(StatedJob.warnings(values).map { "\(source.place): \($0)" })
     do { job = try StatedJob.job(values) } catch { throw source.locating(error, under: "") }
     // As in a manifest, the key asks for approval. To the API, an empty message means the opposite.
-    if source["approval"]?.json.objectMembers != nil, job.approval.orEmpty == Approval() {
+    if source["approval"]?.json.objectMembers != nil, job.approval ?? Approval() == Approval() {
       job.approval = Approval(by: .operator)
     }
     for (values, source) in listed { try add(values, source) }
