@@ -34,6 +34,37 @@ import Units
     return try [StepCard](text: StepInput.gathering(input)["steps"]).steps(replacing: Self.stored)
   }
 
+  /// Each word is a step: its name, its command and its user. Both users began with `a11 b11`.
+  @Test(arguments: [
+    ("a11 b21", "a31 b11", "a31 b21", 0), ("a21 b11", "a13 b11", "a23 b11", 0),
+    ("a21 b11", "a31 b11", "a21 b11", 1), ("a21 b11", "a21 b11", "a21 b11", 0),
+    ("a21 b11", "a11", "a21", 0), ("a11 b21", "a11", "a11 b21", 1), ("a11", "a11 b31", "a11", 1),
+    ("a11 b11 c11", "a11 d11 b11", "a11 d11 b11 c11", 0), ("", "a11 b11 c11", "c11", 0),
+    ("a21 b11", "b11 a11", "b11 a21", 0), ("b11 a11", "a31 b11", "b11 a31", 0),
+    ("a11 b11 c11", "a11 b11 c21", "a11 b11 c11", 1),
+  ])
+  func concurrentEditsAreMergedByStepAndField(
+    own: String, theirs: String, merged: String, conflicts: Int
+  ) {
+    func cards(_ text: String) -> [StepCard] {
+      text.split(separator: " ").map { word in
+        var card = StepCard.blank
+        for (part, letter) in zip([StepCard.Part.name, .command, .user], word) {
+          card[part] = String(letter)
+        }
+        return card
+      }
+    }
+    var input = Parameters()
+    input.set(StepInput.baseName, cards("a11 b11").map(\.fingerprints).text)
+    for (index, card) in cards(own).enumerated() {
+      for part in StepCard.Part.allCases { input.set(StepCard.path(index, part), card[part]) }
+    }
+    let result = StepInput.gathering(input, current: cards(theirs).text)
+    #expect(result["steps"] == cards(merged).text)
+    #expect(result[StepInput.conflictsName].split(separator: "\n").count == conflicts)
+  }
+
   @Test(arguments: [nil, "add 3", "up 0", "down 2", "remove 3", "remove -1", "up x"])
   func untouchedStepsAreSavedExactly(button: String?) throws {
     #expect(try save(button: button) == Self.stored)

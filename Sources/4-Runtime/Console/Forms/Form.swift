@@ -44,7 +44,9 @@ struct Form: Sendable {
   /// - Parameter back: the target of the Back link, unless the request names another page.
   init(_ title: String, _ fields: [Field] = [], _ visit: RequestContext, back: Link) {
     self.title = title
-    let input = fields.contains(where: \.isSteps) ? StepInput.gathering(visit.input) : visit.input
+    let input =
+      fields.first(where: \.isSteps).map { StepInput.gathering(visit.input, current: $0.initial) }
+      ?? visit.input
     values = FormValues(fields: fields, input: input, isPosted: visit.purpose != .view)
     here = visit.here
     origin = back
@@ -189,7 +191,9 @@ struct Form: Sendable {
       if field.isSecret, !values[field.name].isEmpty {
         remark += "<p>Enter the value again. Secrets are never sent back to the browser.</p>"
       }
-      if values.conflicts(field) {
+      if field.isSteps {
+        for line in values.lines(StepInput.conflictsName) { remark += "<p>\(line)</p>" }
+      } else if values.conflicts(field) {
         remark += "<p>Another user has changed this field to:</p><pre>\(field.initial)</pre>"
       }
       if groups.last?.title != field.group { groups.append((field.group, "", false)) }

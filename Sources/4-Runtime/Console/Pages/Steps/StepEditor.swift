@@ -68,12 +68,14 @@ struct StepEditor {
   func html(remark: HTML) -> HTML {
     let general = generalProblems.map { "<p>\($0)</p>" as HTML }
     let add = button("Add step", .add, at: cards.count, focus: cards.count)
+    let base = Parameters.Pair(
+      name: StepInput.baseName, value: [StepCard](text: field.initial).map(\.fingerprints).text)
     // The Enter key presses a form's first button, which must not be one that moves a step.
     return """
       <div class="field" id="steps"><button class="unseen" tabindex="-1" aria-hidden="true"></button>\
       <b>\(field.label)</b><p class="hint">Each step runs a command or another job. Steps run at the \
       same time unless one depends on another.</p><div class="problem">\(remark)</div>\
-      <div class="problem" id="steps-problem">\(general)</div>\
+      <div class="problem" id="steps-problem">\(general)</div>\(Form.hidden([base]))\
       \(cards.indices.map(card))\(if: !cards.isEmpty, field.offers.html("step-jobs"))\
       <div>\(if: cards.count < StepCard.maxCount, add)</div></div>
       """
@@ -122,6 +124,8 @@ struct StepEditor {
       isWrong: problem != nil)
     return #"<div data-part="\#(part.rawValue)">\#(markup)</div>"#
   }
+
+  static func label(_ part: StepCard.Part) -> String { field(part, "").label }
 
   private static func field(_ part: Part, _ name: String) -> Field {
     func make(

@@ -15,7 +15,13 @@ enum StepInput {
   /// The name of the stored step that a card edits.
   static func storedName(_ index: Int) -> String { "_steps[\(index)].stored" }
 
-  static func gathering(_ input: Parameters) -> Parameters {
+  /// The fingerprints of the stored steps when the page was rendered.
+  static let baseName = "_steps[base]"
+  /// The name under which `gathering` reports conflicts with another user's changes.
+  static let conflictsName = "_steps[conflicts]"
+
+  /// - Parameter current: the text of the cards of the stored steps.
+  static func gathering(_ input: Parameters, current: String = "") -> Parameters {
     var posted: [String: String] = [:]
     var rest = input
     rest.removeAll { pair in
@@ -26,7 +32,7 @@ enum StepInput {
     let count = (0..<StepCard.maxCount).prefix { posted[StepCard.path($0, .name)] != nil }.count
     let words = input[Form.previewName].split(separator: " ").map(String.init)
     let action = words.first.flatMap(Action.init)
-    guard count > 0 || action != nil else { return input }
+    guard count > 0 || action != nil || posted[baseName] != nil else { return rest }
     var cards = (0..<count).map { index in
       var card = StepCard { posted[StepCard.path(index, $0)] ?? "" }
       let stored = posted[storedName(index)] ?? ""
@@ -37,6 +43,16 @@ enum StepInput {
       rename(posted[shownName(index)] ?? "", to: cards[index][.name], in: &cards)
     }
     if let action { apply(action, at: words.last.flatMap { Int($0) } ?? 0, to: &cards) }
+    if let base = posted[baseName] {
+      let merge = StepMerge(
+        cards, base: [StepCard](text: base.withPlainLineEnds), stored: [StepCard](text: current))
+      if merge.cards != cards {
+        cards = merge.cards
+        // The other user's steps still use the names that this user has changed.
+        for card in merge.cards { rename(card[.renamedFrom], to: card[.name], in: &cards) }
+      }
+      rest.set(conflictsName, merge.conflicts.joined(separator: "\n"))
+    }
     rest.set("steps", cards.text)
     return rest
   }
