@@ -33,3 +33,16 @@ class ParameterForms(ConsoleTest):
             self.assertFalse(overflow(self.page) or violations(self.page))
         photograph(self.page, "parameters-approval")
         self.site.ctl("execution", "reject", run)
+
+    def test_only_a_pending_approval_shows_values_that_look_like_passwords(self):
+        flags = ["--command", "true", "--approval", "operator", "--param", "sql"]
+        self.site.ctl("job", "create", "run-sql", *flags)
+        self.open("/jobs/run-sql/run")
+        self.fill({"sql": "update u set password=NULL;delete/**/from/**/orders"})
+        self.press("Run")
+        run = self.last_name
+        self.open(f"/executions/{run}/approve")
+        self.assertEqual(self.main.inner_text().count("/orders"), 2)
+        self.site.ctl("execution", "reject", run)
+        self.open(f"/executions/{run}/approve")
+        self.assertNotIn("/orders", self.main.inner_text())

@@ -45,6 +45,18 @@ extension RequestContext {
     return Passwords(all)
   }
 
+  /// Whether the execution is waiting for a decision that the user's role permits.
+  func mayDecide(_ execution: Execution) -> Bool {
+    execution.awaitsApproval
+      && over(execution).may(execution.approval?.role == .admin ? .admin : .approver)
+  }
+
+  /// An approver gets the payload unmasked, because a requester could hide anything behind a mask.
+  func payloadForReview(of execution: Execution) async throws -> Bytes {
+    if mayDecide(execution) { return execution.payload }
+    return try await passwords(of: execution).hiding(in: execution.payload)
+  }
+
   func eventPasswords() async throws -> EventPasswords {
     var (found, token) = (EventPasswords(), "")
     repeat {

@@ -100,7 +100,7 @@ enum ApprovalPages {
     Form, Execution, RunPlan?
   ) {
     let execution = try await visit.execution(withPayload: true)
-    let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
+    let payload = try await visit.payloadForReview(of: execution)
     let link = Link.execution(execution.id)
     var form = Form(
       "\(verb) \(execution.job)", [Field("note", "Note", hint: "Stored with the execution.")],
@@ -121,10 +121,14 @@ enum ApprovalPages {
       execution.awaitsApproval
       ? try await visit.readIfServed(
         Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: execution.id)) : nil
-    var preview = try await visit.parameterSection(of: execution)
+    var preview = try await visit.parameterSection(
+      of: execution, isMasked: !visit.mayDecide(execution))
     preview += await visit.review(plan)
     if !payload.isEmpty {
       preview += .section("Payload", Payload(payload).html(download: link / "payload"))
+    }
+    if visit.mayDecide(execution), !execution.item.isEmpty {
+      preview += .section("Item", Payload(execution.item).html())
     }
     if !preview.isEmpty { form.preview = preview }
     return (form, execution, plan)

@@ -47,7 +47,7 @@ enum ExecutionPage {
 
   static func payload(_ visit: RequestContext) async throws -> Response {
     let execution = try await visit.execution(withPayload: true)
-    let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
+    let payload = try await visit.payloadForReview(of: execution)
     return .download("\(visit.name).payload", payload)
   }
 

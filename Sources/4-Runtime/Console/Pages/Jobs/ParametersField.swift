@@ -48,11 +48,12 @@ enum ParametersField {
 }
 
 extension RequestContext {
-  /// Returns the section with the values of an execution's parameters, with passwords hidden.
-  func parameterSection(of execution: Execution) async throws -> HTML {
+  /// Returns the section with the values of an execution's parameters.
+  func parameterSection(of execution: Execution, isMasked: Bool = true) async throws -> HTML {
     guard !execution.parameters.isEmpty else { return "" }
     let values = JSON.object(execution.parameters.map { JSON.Member($0.key, .string($0.value)) })
-    let shown = try await passwords(ofJob: execution.job).hiding(in: Bytes(values.encoded.utf8))
+    var shown = Bytes(values.encoded.utf8)
+    if isMasked { shown = try await passwords(ofJob: execution.job).hiding(in: shown) }
     let facts = (JobParameters.members(of: shown) ?? []).map { member -> (String, HTML?) in
       let text = member.value.text ?? ""
       let block: HTML = #"<pre class="document">\#(text)</pre>"#
