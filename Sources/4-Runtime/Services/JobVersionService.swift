@@ -25,7 +25,8 @@ struct JobVersionService {
     rollback(&router, Methods.JobService.rollbackJob)
   }
 
-  private func read<Answer: WireMessage>(
+  /// Registers a read whose response is masked on another thread.
+  func read<Answer: WireMessage>(
     _ router: inout Router, _ method: Messages.Method, _ kind: QueryKind,
     hide: @escaping @Sendable (inout Answer) -> Void
   ) {

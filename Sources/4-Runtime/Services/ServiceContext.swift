@@ -218,7 +218,10 @@ struct ServiceContext {
       }
     case .updateSchedule:
       submit(command, after: check, for: call) { call.finish(withSyncWarning($0).with(warnings)) }
-    case _ where check == nil && warnings == nil: node.submit(command, answering: call)
+    case let kind
+    where check == nil && warnings == nil
+      && (kind == .enqueue || AuditValues.requestType(of: kind) == nil):
+      node.submit(command, answering: call)
     default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }
     }
   }

@@ -156,7 +156,7 @@ import Units
       settings: Settings(auditAge: .hours(24 * 20)), updateMask: ["audit_age"])
     node.send(.updateSettings, update, after: .hours(24 * 10))
     #expect(try node.reloaded().settings == node.machine.settings)
-    for left in [6, 1, 0] {
+    for left in [8, 1, 0] {
       node.tick(after: .hours(24 * 9))
       if case .success(let body) = node.query(Query(.retention, [])) { node.propose(.retain, body) }
       #expect(

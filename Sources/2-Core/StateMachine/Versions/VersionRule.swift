@@ -305,6 +305,8 @@ public struct VersionRule: Sendable {
   public static let deletedChannels = VersionRule(since: .v11)
   /// The time for which a window or a stop held a run back does not make its schedule overdue.
   public static let heldRunsAreNotOverdue = VersionRule(since: .v11)
+  /// Audit events record values, and each changed job has an event of its own.
+  public static let auditValues = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.
   public static let timeCanBeSetBack = VersionRule(since: .v11)
   /// ApplyJobs warns about the missing jobs of steps only after it has created all jobs of the set.

@@ -58,7 +58,7 @@ struct AccessService {
     context.registerWrite(&router, Method.disableAccess, .disableAccess)
     context.registerRead(&router, Method.listTokens, .listTokens)
     context.registerRead(&router, Method.listBindings, .listBindings)
-    context.registerRead(&router, Method.listAuditEvents, .listAudit)
+    context.registerAuditList(&router)
     node.serve(into: &router, Method.enableAccess, .write) { enable($0) }
     registerIssuers(into: &router)
     registerPeople(into: &router)

@@ -34,7 +34,7 @@ extension ServiceContext {
   ) {
     let node = node
     guard let check, call?.isAnswered(command.header.idempotency) != true else {
-      return node.submit(command, for: call, completion: completion)
+      return submitAudited(command, for: call, completion: completion)
     }
     if let denial = node.readMachine({ $0.denial(of: command) }) {
       // The command itself must stay out of the log, where a permission granted in the meantime
@@ -46,7 +46,7 @@ extension ServiceContext {
       }
     }
     check { failure in
-      guard let failure else { return node.submit(command, for: call, completion: completion) }
+      guard let failure else { return submitAudited(command, for: call, completion: completion) }
       refuse(command, failure, at: node.appliedPosition, call, completion)
     }
   }

@@ -117,7 +117,9 @@ final class NoticeService {
   ) {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { [self] call in
       let submit = { [self] (command: Command) in
-        node.submit(command, for: call) { [self] in call.finish($0.with(warnings(about: $0))) }
+        context.submitAudited(command, for: call) { [self] in
+          call.finish($0.with(warnings(about: $0)))
+        }
       }
       context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
         try NoticeService.check(channel(body) ?? NoticeChannel())

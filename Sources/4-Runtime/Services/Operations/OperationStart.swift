@@ -150,7 +150,7 @@ struct OperationStart {
   ) {
     let node = context.node
     guard isDryRun else {
-      return node.submit(Command(header, body: start.encoded()), for: call) {
+      return context.submitAudited(Command(header, body: start.encoded()), for: call) {
         call.finish(render($0).with(warnings))
       }
     }

@@ -16,6 +16,8 @@ package struct Table {
   package var rows: [[String]] = []
   /// The maximum width of a line, to which cells are truncated, or nil for no limit.
   var width: Int?
+  /// The indented lines below the rows, by row number. The titles are row 0.
+  private var details: [Int: [String]] = [:]
 
   package init(_ columns: [Column], width: Int? = nil) {
     self.columns = columns
@@ -27,6 +29,11 @@ package struct Table {
     rows.append(cells.map(LogText.printable))
   }
 
+  /// Adds lines below the last row, which do not affect the widths of the columns.
+  mutating func addDetails(_ lines: [String]) {
+    details[rows.count] = lines.map { Table.cut("    " + LogText.printable($0), to: width ?? .max) }
+  }
+
   /// The lines of the table, starting with the titles and without trailing spaces.
   package var lines: [String] {
     var widths = columns.map(\.title.count)
@@ -34,7 +41,7 @@ package struct Table {
       for (index, cell) in row.enumerated() { widths[index] = max(widths[index], cell.count) }
     }
     if let width { fit(&widths, into: width) }
-    return ([columns.map(\.title)] + rows).map { row in
+    return ([columns.map(\.title)] + rows).enumerated().flatMap { number, row -> [String] in
       var line = ""
       for (index, cell) in row.enumerated() {
         let isLast = index == row.count - 1
@@ -47,7 +54,7 @@ package struct Table {
         if !isLast { line += "  " }
       }
       while line.last == " " { line.removeLast() }
-      return line
+      return [line] + details[number, default: []]
     }
   }
 

@@ -7,9 +7,11 @@ public import Units
 /// command: kind u16 | flags u8 | principal: u8 length, bytes
 ///        | [session u64] | [scope 2 × u64, body 2 × u64 | [ttl u16] | [checked record u64]]
 ///        | [trace: u8 length, bytes] | [origin: u8 length, bytes] | body: u32 length, bytes
+///        | [number of audit bytes at the end of the body u16]
 /// ```
 /// Little-endian. Flags of the entry: 1 small step.
-/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl, 32 checked record.
+/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl, 32 checked record,
+/// 64 audit values.
 public struct CommandBatch: Sendable {
   /// The size at which a batch stops growing, in bytes. A batch's first command may exceed it.
   public static let softLimit = 1 << 20
@@ -52,10 +54,11 @@ public struct CommandBatch: Sendable {
     let ttl = header.idempotency?.ttl ?? 0
     let checked = header.idempotency?.checkedThrough ?? RecordID.none
     let keyFlags: UInt8 = (ttl == 0 ? 0 : 16) | (checked == .none ? 0 : 32)
+    let auditFlag: UInt8 = header.auditBytes == 0 ? 0 : 64
     let flags: UInt8 =
       (header.session == .none ? 0 : 1) | (header.idempotency == nil ? 0 : 2)
       | (header.trace.isEmpty ? 0 : 4) | (header.origin.isEmpty ? 0 : 8)
-      | keyFlags
+      | keyFlags | auditFlag
     bytes.append(littleEndian: header.kind.rawValue)
     bytes.append(flags)
     appendShort(header.principal)
@@ -72,6 +75,7 @@ public struct CommandBatch: Sendable {
     if !header.origin.isEmpty { appendShort(header.origin) }
     bytes.append(littleEndian: UInt32(body.count))
     bytes.append(contentsOf: body)
+    if auditFlag != 0 { bytes.append(littleEndian: header.auditBytes) }
   }
 
   /// Writes the leader's time and seed. The batch is then ready to be proposed.
@@ -117,6 +121,7 @@ public struct CommandBatchReader: Sendable {
     /// The kind's number in the log. It is not a `CommandKind`, so that a kind that is unknown to
     /// this build can be reported.
     public var kind: UInt16
+    fileprivate var auditBytes: UInt16 = 0
     public var session = RecordID.none
     public var idempotency: CommandHeader.Idempotency?
     // These are ranges because each slice would cost a reference count operation.
@@ -130,6 +135,7 @@ public struct CommandBatchReader: Sendable {
     public var trace: ArraySlice<UInt8> { batch[traceRange] }
     public var origin: ArraySlice<UInt8> { batch[originRange] }
     public var body: ArraySlice<UInt8> { batch[bodyRange] }
+    var auditValues: Bytes { Bytes(batch[bodyRange.upperBound...].prefix(Int(auditBytes))) }
     var bodySize: Int { bodyRange.count }
   }
 
@@ -173,11 +179,17 @@ public struct CommandBatchReader: Sendable {
     }
     guard let trace = flags & 4 == 0 ? 0..<0 : short(),
       let origin = flags & 8 == 0 ? 0..<0 : short(),
-      let length = reader.littleEndian(UInt32.self), let body = reader.skip(Int(length))
+      let length = reader.littleEndian(UInt32.self), var body = reader.skip(Int(length))
     else { return nil }
+    var auditBytes: UInt16 = 0
+    if flags & 64 != 0 {
+      guard let count = reader.littleEndian(UInt16.self), count <= length else { return nil }
+      (auditBytes, body) = (count, body.dropLast(Int(count)))
+    }
     left -= 1
     return Item(
-      kind: kind, session: session, idempotency: key, batch: batch, principalRange: principal,
+      kind: kind, auditBytes: auditBytes, session: session, idempotency: key, batch: batch,
+      principalRange: principal,
       traceRange: trace, originRange: origin, bodyRange: body)
   }
 
@@ -204,6 +216,7 @@ extension Command {
       idempotency: item.idempotency, trace: String(decoding: item.trace, as: UTF8.self))
     header.origin = String(decoding: item.origin, as: UTF8.self)
     self.init(header, body: Bytes(item.body))
+    attach(auditValues: item.auditValues)
   }
 }
 

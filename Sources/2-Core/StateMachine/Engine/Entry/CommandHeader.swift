@@ -4,6 +4,8 @@ public import Units
 /// idempotency key.
 public struct CommandHeader: Hashable, Sendable {
   public var kind: CommandKind
+  /// The number of bytes that `Command.attach(auditValues:)` has appended to the body.
+  var auditBytes: UInt16 = 0
   /// The caller. A name longer than 255 bytes of UTF-8 is truncated.
   public var principal: String
   /// The worker's session, or `none` for kinds that do not need one.
@@ -73,6 +75,13 @@ public struct Command: Hashable, Sendable {
   public init(_ header: CommandHeader, body: Bytes = []) {
     self.header = header
     self.body = body
+  }
+
+  /// Appends an encoded `AuditEvent` of less than 64 KiB, which apply stores without reading it. It
+  /// must be the last change to the command, and requires `MachineVersion.v11`.
+  public mutating func attach(auditValues values: Bytes) {
+    header.auditBytes = UInt16(values.count)
+    body += values
   }
 
   /// An upper bound on the command's size in a batch, in bytes.

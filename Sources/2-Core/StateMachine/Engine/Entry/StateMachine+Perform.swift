@@ -21,9 +21,12 @@ extension StateMachine {
       if command.kind != .exchangeToken {
         audit?.displayName = access.displayName(of: command.principal)
       }
+      let start = audit == nil ? nil : auditStart(of: command)
       let before = output.changes.count
       let outcome = try dispatch(command, &output)
-      if let audit, output.changes.count > before { entry.audit.add(audit) }
+      if let audit, output.changes.count > before {
+        if let start { addAudit(audit, of: command, since: start) } else { entry.audit.add(audit) }
+      }
       return outcome
     } catch {
       return .refused(error)

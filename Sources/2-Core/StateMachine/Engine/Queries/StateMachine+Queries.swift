@@ -188,7 +188,8 @@ extension StateMachine {
     case .getIssuer: return getIssuer(try GetIssuerRequest(decoding: query.body))
     case .listIssuers: return try listIssuers(ListIssuersRequest(decoding: query.body))
     case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
-    case .listAudit: return try AuditList.begin(ListAuditEventsRequest(decoding: query.body))
+    case .listAudit:
+      return try AuditList.begin(ListAuditEventsRequest(decoding: query.body), auditMasking())
     case .barrier: return .answer([])
     // No permission check is needed. A caller only knows the hash if it has the bundle, can see its
     // module, or received a lease that names it.

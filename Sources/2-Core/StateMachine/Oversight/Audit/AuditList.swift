@@ -7,34 +7,44 @@ struct AuditList: Sendable {
   private let page: Page
   /// Events older than this cannot match the filter.
   private let oldest: Instant
+  /// The cluster's masking rules, which `Services` takes out of each event.
+  private let masking: AuditMasking
   private var response = ListAuditEventsResponse()
   private var scanned: UInt64 = 0
   private var work = 0
   private var bytes = 0
 
   private static let batch = 500
+  private static let batchBytes = 4 << 20
 
-  static func begin(_ request: ListAuditEventsRequest) throws(Failure) -> QueryStep {
+  static func begin(_ request: ListAuditEventsRequest, _ masking: AuditMasking) throws(Failure)
+    -> QueryStep
+  {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
-        "principal", "method", "subject", "peer", "display_name", .init("code", .number),
+        "principal", "method", "subject", "peer", "display_name", "job", "execution",
+        .init("code", .number),
         .init("time", .time),
       ], path: "audit")
     let bounds = page.filter.requiredTerms.filter {
       !$0.isNegated && ($0.op == .greater || $0.op == .greaterOrEqual)
     }
-    return AuditList(page: page, oldest: bounds.compactMap(\.time).max() ?? .epoch)
-      .read(after: page.after)
+    return AuditList(
+      page: page, oldest: bounds.compactMap(\.time).max() ?? .epoch, masking: masking
+    )
+    .read(after: page.after)
   }
 
   private func read(after key: UInt64) -> QueryStep {
     var range = Keys.all(.audit)
     if key > 0, page.isDescending { range.upper = Keys.key(.audit, key) }
     if key > 0, !page.isDescending { range.lower = Keys.key(.audit, key) + [0] }
-    // Records are small, so a batch always reaches the count limit before the byte limit.
     return .read(
-      [.scan(range, reversed: page.isDescending, limit: AuditList.batch, bytes: 4 << 20)],
+      [
+        .scan(
+          range, reversed: page.isDescending, limit: AuditList.batch, bytes: AuditList.batchBytes)
+      ],
       QueryRun { found in
         var list = self
         return list.addMatches(found.first ?? [])
@@ -52,11 +62,18 @@ struct AuditList: Sendable {
       scanned += 1
       last = id.rawValue
       guard matches(record) else { continue }
-      response.events.append(record.message(id))
-      bytes += stored.value.count
+      var event = record.message(id)
+      event.changes += masking.rows
+      response.events.append(event)
+      bytes += max(stored.value.count, event.encoded().count)
       if response.events.count == page.size || bytes > Page.maxBytes { return answer(next: last) }
     }
-    guard records.count == AuditList.batch else { return answer(next: nil) }
+    // The byte limit of a scan is approximate, so any large batch may have been cut short.
+    let size = records.reduce(0) { $0 + $1.value.count }
+    work += size / 64
+    guard records.count == AuditList.batch || size > AuditList.batchBytes / 2 else {
+      return answer(next: nil)
+    }
     guard scanned >= Page.maxExamined || work >= Filter.maxWorkElsewhere else {
       return read(after: last)
     }
@@ -65,17 +82,28 @@ struct AuditList: Sendable {
   }
 
   private mutating func matches(_ record: AuditRecord) -> Bool {
-    page.filter.matches(work: &work) { field in
-      switch field {
-      case "principal": .text(record.principal)
-      case "display_name": .text(record.displayName)
-      case "method": .text(record.method)
-      case "subject": .text(record.subject)
-      case "peer": .text(record.origin)
-      case "code": .number(UInt64(record.code.rawValue))
-      default: .time(record.time)
-      }
+    let job = record.details?.value.job ?? ""
+    let execution = Rendering.text(record.details?.value.execution ?? RecordID.none)
+    let verdict = page.filter.verdict { term in
+      let found: Filter.Value =
+        switch term.field {
+        // A search for text in the subject also finds an approval by its job, and a run by its id.
+        case "subject" where term.op == .has:
+          .text(record.subject + (job.isEmpty ? "" : " \(job) \(execution)"))
+        case "principal": .text(record.principal)
+        case "display_name": .text(record.displayName)
+        case "method": .text(record.method)
+        case "subject": .text(record.subject)
+        case "job": .text(job)
+        case "execution": .text(execution)
+        case "peer": .text(record.origin)
+        case "code": .number(UInt64(record.code.rawValue))
+        default: .time(record.time)
+        }
+      work += term.work(for: found)
+      return found
     }
+    return verdict == true
   }
 
   private mutating func answer(next: UInt64?) -> QueryStep {

@@ -17,6 +17,8 @@ public struct AuditRecord: Hashable, Sendable {
   var note = ""
   /// The email address or name of an issuer's user. Recorded from machine version 10 on.
   var displayName = ""
+  /// Recorded from machine version 11 on.
+  var details: Boxed<AuditDetails>?
   /// The number of identical calls that this record represents.
   public var count: UInt64 = 1
   /// The timestamp of the entry that wrote the record.
@@ -38,7 +40,7 @@ public struct AuditRecord: Hashable, Sendable {
   }
 
   func write(to record: inout RecordWriter) {
-    let format: UInt8 = !displayName.isEmpty ? 3 : note.isEmpty ? 1 : 2
+    let format: UInt8 = details != nil ? 4 : !displayName.isEmpty ? 3 : note.isEmpty ? 1 : 2
     record.byte(format)
     record.time(time)
     record.text(principal)
@@ -49,12 +51,13 @@ public struct AuditRecord: Hashable, Sendable {
     record.text(reason)
     record.number(count)
     if format >= 2 { record.text(note) }
-    if format == 3 { record.text(displayName) }
+    if format >= 3 { record.text(displayName) }
+    details?.value.write(to: &record)
   }
 
   init?(from record: inout RecordReader) {
     let format = record.byte()
-    guard (1...3).contains(format) else { return nil }
+    guard (1...4).contains(format) else { return nil }
     time = record.time()
     principal = record.text()
     origin = record.text()
@@ -64,7 +67,8 @@ public struct AuditRecord: Hashable, Sendable {
     reason = record.text()
     count = record.number()
     if format >= 2 { note = record.text() }
-    if format == 3 { displayName = record.text() }
+    if format >= 3 { displayName = record.text() }
+    if format == 4 { details = Boxed(AuditDetails(from: &record)) }
     if record.isDamaged { return nil }
   }
 
@@ -74,10 +78,12 @@ public struct AuditRecord: Hashable, Sendable {
   }
 
   func message(_ id: RecordID) -> AuditEvent {
-    AuditEvent(
+    var event = AuditEvent(
       id: id.text, time: time, principal: principal, method: method, subject: subject.withoutNUL,
       code: UInt32(code.rawValue), reason: reason, peer: origin, note: note, count: count,
       displayName: displayName)
+    details?.value.fill(&event)
+    return event
   }
 }
 

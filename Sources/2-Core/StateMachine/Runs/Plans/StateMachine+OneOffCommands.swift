@@ -40,6 +40,7 @@ extension StateMachine {
       principal: command.principal, origin: command.origin, method: "RunCommand",
       subject: request.auditSubject(id))
     audit.note = request.command
+    if version.follows(.auditValues) { audit.details = Boxed(AuditDetails(execution: id)) }
     entry.audit.add(audit)
     return answer(output) {
       var execution = Rendering.live(self, id)

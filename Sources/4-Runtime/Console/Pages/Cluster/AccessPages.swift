@@ -106,7 +106,7 @@ enum AccessPages {
           narrowing("method", event.method, label: DisplayName.method(event.method)),
           .line(
             .excerpt(event.subject), .muted(.excerpt(Passwords.hiding(inText: event.note))),
-            event.count > 1 ? "\(event.count) times" : nil),
+            event.count > 1 ? "\(event.count) times" : nil) + details(event),
           event.code == 0
             ? Badge.html("Succeeded", .done)
             : Badge.html(event.reason.isEmpty ? "Rejected" : event.reason, .warning),
@@ -126,6 +126,18 @@ enum AccessPages {
 
   private static func principal(_ name: String) -> HTML {
     .link(markup: .person(name), Link.audit.with("filter", FilterText.term("principal", name)))
+  }
+
+  private static func details(_ event: AuditEvent) -> HTML {
+    var facts = event.changes.map { change -> (String, HTML?) in
+      let value = change.after.isEmpty ? "(not set)" : change.after
+      return (change.field, .code(change.before.isEmpty ? value : change.summary(maxBytes: .max)))
+    }
+    if !event.execution.isEmpty { facts.insert(("execution", .execution(event.execution)), at: 0) }
+    guard !facts.isEmpty else { return "" }
+    let note: HTML = event.truncated ? "<p>Some values are shortened or missing.</p>" : ""
+    return
+      #"<details id="values-\#(event.id)"><summary>Values</summary>\#(HTML.facts(facts))\#(note)</details>"#
   }
 
   static func scope(_ binding: Binding) -> HTML {

@@ -71,6 +71,7 @@ struct AuditList: WatchableCommand {
           event.method, AuditList.result(event),
           event.note.isEmpty ? event.subject : "\(event.subject) (\(event.note))",
         ])
+        table.addDetails(AuditList.details(event, isWide: isWide))
       }
       return table
     }
@@ -107,6 +108,21 @@ struct AuditList: WatchableCommand {
     }
     if let subject { terms.append(FilterText.term("subject", subject, by: ":")) }
     return terms.joined(separator: " AND ")
+  }
+
+  private static func details(_ event: AuditEvent, isWide: Bool) -> [String] {
+    let lines = event.changes.map { change in
+      let value = change.after.isEmpty ? "(not set)" : change.after
+      return "\(change.field): "
+        + (change.before.isEmpty ? value : change.summary(maxBytes: isWide ? .max : 80))
+    }
+    var shown =
+      isWide || lines.count <= 9
+      ? lines : lines.prefix(8) + ["and \(lines.count - 8) more: use -o wide"]
+    if !event.subject.hasPrefix(event.execution) {
+      shown.insert("execution: \(event.execution)", at: 0)
+    }
+    return shown + (event.truncated ? ["some values are shortened or missing"] : [])
   }
 
   private static func result(_ event: AuditEvent) -> String {

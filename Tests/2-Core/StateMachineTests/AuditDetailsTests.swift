@@ -1,0 +1,64 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+@Suite struct AuditDetailsTests {
+  private var node = SingleNode.withTwoTeams()
+
+  private func events(_ filter: String) -> [AuditEvent] {
+    node.query(.listAudit, ListAuditEventsRequest(filter: filter)).message(
+      ListAuditEventsResponse.self)?.events ?? []
+  }
+
+  @Test mutating func applyHasOneEventForEachJobThatItChanges() {
+    var request = ApplyJobsRequest(jobs: (10..<60).map { Job(name: "j\($0)", command: "old") })
+    (request.owner, request.prune) = ("git", true)
+    node.send(.applyJobs, request)
+    #expect(node.audited.map(\.subject) == request.jobs.map(\.name))
+    request.jobs[40].command = "new"
+    request.jobs.removeLast()
+    node.send(.applyJobs, request)
+    #expect(node.audited.map(\.subject) == ["j50", "j59"])
+    let changes = [
+      FieldChange(field: "version", before: "1", after: "2"),
+      FieldChange(field: "command", before: "old", after: "new"),
+    ]
+    #expect(events("subject:j50").first?.changes == changes)
+    let deleted = events("subject:j59").map { $0.changes.filter { $0.field == "command" } }
+    #expect(
+      deleted == [
+        [FieldChange(field: "command", before: "old")],
+        [FieldChange(field: "command", after: "old")],
+      ])
+    node.send(.applyJobs, request)
+    #expect(node.audited.isEmpty)
+  }
+
+  @Test mutating func deployNamesTheJobsThatItAddsAndRemoves() {
+    node.send(.applyModule, SingleNode.module("ours", job: "renamed"))
+    #expect(Set(node.audited.dropFirst().map(\.subject)) == ["renamed", "ours"])
+  }
+
+  @Test mutating func searchContinuesPastBatchesOfLargeEvents() {
+    var record = AuditRecord(principal: "p", origin: "", method: "Large")
+    record.details = Boxed(
+      AuditDetails(revision: Bytes(repeating: 0, count: AuditDetails.maxRevisionBytes)))
+    for _ in 0..<18 { node.propose(.recordAudit, AuditCommand([record]).encoded()) }
+    #expect(events("method = EnableAccess").count == 1)
+  }
+
+  @Test func attachedValuesAreNoPartOfTheRequest() throws {
+    var (command, batch) = (Command(CommandHeader(.executeJob), body: [1, 2]), CommandBatch())
+    command.attach(auditValues: [3])
+    batch.append(command)
+    batch.append(CommandHeader(.tick), body: [4])
+    batch.stamp(time: .epoch, seed: 0)
+    var reader = try #require(CommandBatchReader(batch.bytes))
+    let items = [reader.next(), reader.next()].compactMap { $0 }
+    #expect(items.map { Bytes($0.body) } == [[1, 2], [4]])
+    #expect(items.map(\.auditValues) == [[3], []])
+    #expect(items.first.map { Command(.executeJob, $0) } == command)
+  }
+}
