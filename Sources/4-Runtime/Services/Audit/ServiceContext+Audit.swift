@@ -11,9 +11,10 @@ extension ServiceContext {
   func submitAudited(_ command: Command, for call: NodeCall?, completion: @escaping NodeCompletion)
   {
     let kind = command.header.kind
-    guard let call, node.access.isOn || kind.has(.changesAccess),
+    guard let call,
       node.machineVersion.follows(.auditValues),
       let type = kind == .enqueue ? EnqueueRequest.self : AuditValues.requestType(of: kind),
+      kind.has(.changesAccess) || node.readMachine({ $0.access.isOn }) == true,
       let request = try? type.init(decoding: call.request),
       let values = values(of: request, command)
     else { return node.submit(command, for: call, completion: completion) }

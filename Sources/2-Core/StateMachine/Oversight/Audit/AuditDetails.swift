@@ -45,6 +45,7 @@ struct AuditDetails: Hashable, Sendable {
       event.truncated = true
       return
     }
+    event.truncated = stored.snapshot.schedules == nil
     let all = stored.previous == nil ? stored.snapshot.writtenValues : stored.changes
     event.changes +=
       versions[1] > 0 ? all : all.map { FieldChange(field: $0.field, before: $0.after) }
@@ -68,8 +69,8 @@ extension JobSnapshot {
   /// The settings that differ from the defaults.
   fileprivate var writtenValues: [FieldChange] {
     var blank = JobSnapshot(definition: JobDefinition())
-    blank.definition.name = definition.name
-    return RevisionRecord(job: .none, number: 1, snapshot: self, previous: blank).changes
+    (blank.definition.name, blank.schedules) = (definition.name, [])
+    return changes(since: blank)
       .filter { !$0.after.isEmpty }.map { FieldChange(field: $0.field, after: $0.after) }
   }
 }

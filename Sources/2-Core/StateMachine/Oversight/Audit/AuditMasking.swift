@@ -35,7 +35,8 @@ extension AuditMasking {
 }
 
 extension StateMachine {
-  /// Returns the masking of the cluster, of the jobs, and of all jobs that their steps run.
+  /// Returns the masking of the cluster, of the jobs, and of all jobs that their steps run. Apply
+  /// stores the schemas, so a change to which ones are found needs a version rule.
   ///
   /// - Parameter execution: a live execution, whose values may come from the flows around it.
   public func auditMasking(ofJobs names: [String] = [], execution: String = "") -> AuditMasking {

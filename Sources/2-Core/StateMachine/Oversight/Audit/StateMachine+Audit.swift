@@ -45,6 +45,8 @@ extension StateMachine {
       case .drainWorker: try (command.request() as DrainWorkerRequest).note
       case .disableJob: try (command.request() as DisableJobRequest).note
       case .rollbackJob: "version=\(try JobRollback(command).restored)"
+      case .applyJobs where version.follows(.auditValues):
+        try (command.request() as ApplyJobsRequest).commit
       case .disableModule: try (command.request() as DisableModuleRequest).note
       case .pauseSchedule: try (command.request() as PauseScheduleRequest).note
       case .pauseQueue: try (command.request() as PauseQueueRequest).note

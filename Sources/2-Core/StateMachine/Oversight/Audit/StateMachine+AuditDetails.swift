@@ -35,7 +35,7 @@ extension StateMachine {
     }
     start.removable = slots.filter { jobs[job: $0].deletion == .none }.map {
       RevisionRecord(
-        job: jobs[job: $0].id, number: jobs[job: $0].number, snapshot: snapshot(ofJob: $0))
+        job: jobs[job: $0].id, number: jobs[job: $0].number, snapshot: fullSnapshot(ofJob: $0))
     }
     return start
   }

@@ -136,8 +136,7 @@ enum AccessPages {
     if !event.execution.isEmpty { facts.insert(("execution", .execution(event.execution)), at: 0) }
     guard !facts.isEmpty else { return "" }
     let note: HTML = event.truncated ? "<p>Some values are shortened or missing.</p>" : ""
-    return
-      #"<details id="values-\#(event.id)"><summary>Values</summary>\#(HTML.facts(facts))\#(note)</details>"#
+    return .fold("Values", HTML.facts(facts) + note)
   }
 
   static func scope(_ binding: Binding) -> HTML {
