@@ -37,8 +37,10 @@ import Units
   }
 
   @Test mutating func deployNamesTheJobsThatItAddsAndRemoves() {
-    node.send(.applyModule, SingleNode.module("ours", job: "renamed"))
-    #expect(Set(node.audited.dropFirst().map(\.subject)) == ["renamed", "ours"])
+    for job in ["renamed", "ours"] {
+      node.send(.applyModule, SingleNode.module("ours", job: job))
+      #expect(Set(node.audited.dropFirst().map(\.subject)) == ["renamed", "ours"])
+    }
   }
 
   @Test mutating func searchContinuesPastBatchesOfLargeEvents() {

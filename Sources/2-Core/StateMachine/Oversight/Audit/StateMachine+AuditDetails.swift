@@ -8,6 +8,8 @@ struct AuditStart {
   fileprivate var position: UInt32
   /// The jobs that the command may delete or suspend.
   fileprivate var removable: [RevisionRecord] = []
+  /// The jobs that the command may bring back into service.
+  fileprivate var suspended: [RecordID] = []
 }
 
 extension StateMachine {
@@ -33,11 +35,14 @@ extension StateMachine {
         if command.kind == .deleteJob, let slot = jobs.slot(nameOrID: item.name) { slots = [slot] }
       }
     }
-    start.removable = slots.filter { jobs[job: $0].deletion == .none }.map {
-      RevisionRecord(
-        job: jobs[job: $0].id, number: jobs[job: $0].number, snapshot: fullSnapshot(ofJob: $0))
-    }
+    start.removable = slots.filter { jobs[job: $0].deletion == .none }.map(currentRevision)
+    start.suspended = slots.filter { jobs[job: $0].deletion != .none }.map { jobs[job: $0].id }
     return start
+  }
+
+  private func currentRevision(of slot: Int32) -> RevisionRecord {
+    RevisionRecord(
+      job: jobs[job: slot].id, number: jobs[job: slot].number, snapshot: fullSnapshot(ofJob: slot))
   }
 
   /// Records a command that has changed something. Each changed job gets an event of its own.
@@ -58,6 +63,11 @@ extension StateMachine {
     var changed =
       completedRevisions.map { auditDetails(of: $0, versions: [$0.number - 1, $0.number]) }
       + removed.map { auditDetails(of: $0, versions: [$0.number, 0]) }
+    for id in start.suspended where !entry.revisions.contains(where: { $0.job == id }) {
+      guard let slot = jobs.slot(of: id), jobs[job: slot].deletion == .none else { continue }
+      changed.append(
+        auditDetails(of: currentRevision(of: slot), versions: [0, jobs[job: slot].number]))
+    }
     if changed.count == 1, changed[0].job == own.job { own = changed.removeLast() }
     // Each change also takes record ids, so only an extreme entry lacks the positions.
     if !changed.isEmpty, !entry.audit.hasRoom(for: changed.count) {
