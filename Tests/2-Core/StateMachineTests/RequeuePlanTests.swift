@@ -213,4 +213,31 @@ import Units
     #expect(
       rounds == (isDeleted || overlap == .allow ? [count] : Array(repeating: 1, count: count)))
   }
+
+  @Test mutating func allowedFailureDoesNotBindARequeueToADeletedWorkspace() throws {
+    node.stepJob("f", ["a optional", "b:a"]) { $0.workspace = true }
+    let id = try run(failing: ["a"])
+    #expect(try requeue(id, from: "b") == ["a:workspaceGone b:requested", "a | b"])
+  }
+
+  @Test(arguments: [(20, true, "b | c"), (20, false, "a | b | c"), (25, true, "a | b | c")])
+  mutating func requeueExtendsOnlyAWorkspaceThatItReaches(hours: Int64, starts: Bool, ran: String)
+    throws
+  {
+    node.stepJob("f", ["a", "b:a", "c always"]) {
+      ($0.workspace, $0.steps[2].undoesNothing) = (true, true)
+    }
+    let first = try run(failing: ["c"])
+    node.tick(after: .hours(hours))
+    let second = node.repeatFlow(first).id ?? .none
+    try node.settleFlows()
+    if !starts {
+      node.cancel(
+        node.flowNodes(second).first { $0.step == "c" }?.execution.flatMap { RecordID(text: $0.id) }
+      )
+    }
+    try node.runToEnd(failing: ["c"])
+    node.tick(after: .hours(10))
+    #expect(try requeue(second, from: "b")[1] == ran)
+  }
 }

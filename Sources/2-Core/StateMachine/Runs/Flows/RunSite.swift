@@ -16,7 +16,7 @@ struct RunSite: Sendable, Hashable {
   var worker = ""
   /// The depth of the flow, by which a requeue tells its site from those of nested flows.
   var depth = 0
-  /// Until when a requeue can rely on the workspace. It is set only in the members of a closed flow.
+  /// Until when a requeue can rely on the workspace. A live flow has the time that it inherited.
   var keptUntil = Instant.epoch
 
   func write(to record: inout RecordWriter) {

@@ -139,7 +139,7 @@ extension StateMachine {
     guard let flow = flows[id] else { return }
     var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
     for index in members.indices where !members[index].isOver { members[index].status = .skipped }
-    closeWorkspace(of: flow, in: &members)
+    closeWorkspace(of: id, in: &members)
     let endedParent = parentExecution(of: id)
     let lacksApproval = members.contains(where: \.isRejected) || hasUnreachedApproval(flow, members)
     hold(HeldLimits(), for: id, &output)

@@ -43,7 +43,6 @@ extension StateMachine {
       (site.workspace, site.salt) = (id, UInt64(clamping: (time - Instant.epoch).microseconds))
       site.host = ""
     }
-    site.keptUntil = .epoch
     flows.update(id, &output) { $0.site = site }
   }
 

@@ -18,14 +18,26 @@ extension StateMachine {
   }
 
   /// Records in the members of a closing flow for how long the worker keeps the flow's workspace.
-  func closeWorkspace(of flow: Flow, in members: inout [FlowMember]) {
-    var site = flow.progress.site
-    guard site.workspace != .none else { return }
-    site.keptUntil = flow.progress.parentState == .completed ? .epoch : time + .hours(24)
-    for index in members.indices {
-      if members[index].workspace == site.workspace { members[index].site = Boxed(site) }
-      closeWorkspace(of: flow, in: &members[index].inner)
+  func closeWorkspace(of id: RecordID, in members: inout [FlowMember]) {
+    guard let progress = flows[id]?.progress, progress.site.workspace != .none else { return }
+    var site = progress.site
+    func hasUsedIt(_ member: FlowMember) -> Bool {
+      !member.isKept
+        && (member.workspace == site.workspace || member.inner.contains(where: hasUsedIt))
     }
+    // A requeue extends the time only if it has reached the worker while the files were still there.
+    if site.workspace == id || site.keptUntil > progress.began && members.contains(where: hasUsedIt)
+    {
+      site.keptUntil = time + .hours(24)
+    }
+    if progress.parentState == .completed { site.keptUntil = .epoch }
+    func record(in members: inout [FlowMember]) {
+      for index in members.indices {
+        if members[index].workspace == site.workspace { members[index].site = Boxed(site) }
+        record(in: &members[index].inner)
+      }
+    }
+    record(in: &members)
   }
 
   /// Returns whether a member of a closed flow used a workspace that a requeue cannot return to.

@@ -59,9 +59,12 @@ struct RequeuePlanner {
 
   /// Returns whether a member's work was in this flow's workspace, and that workspace is gone.
   func hasLostFiles(_ member: FlowMember) -> Bool {
-    guard member.hasCompletedWork else { return false }
+    guard !member.rule.isCleanup else { return false }
+    // A step that was allowed to fail counts, because keeping it binds the new run to its workspace.
+    let hasFiles = member.isDone || member.hasCompletedWork
     // The workspace of a deeper flow matters only to that flow's own steps.
-    return member.site?.value.depth ?? 0 <= options.depth && machine.hasLostWorkspace(member)
+    return hasFiles && member.site?.value.depth ?? 0 <= options.depth
+      && machine.hasLostWorkspace(member)
       || member.inner.contains(where: hasLostFiles)
   }
 
