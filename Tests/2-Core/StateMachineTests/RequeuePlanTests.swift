@@ -240,4 +240,14 @@ import Units
     node.tick(after: .hours(10))
     #expect(try requeue(second, from: "b")[1] == ran)
   }
+
+  @Test mutating func conditionIsEvaluatedAgainIfItsSourceWasUndone() throws {
+    node.stepJob("f", ["a", "no:a", "next:no", "pay:a,next", "ship:pay", "end always"]) {
+      ($0.steps[1].condition, $0.steps[5].undoes) = ("results.a = 1", ["a"])
+    }
+    let id = try node.newExecution("f")
+    #expect(try node.runToEnd(failing: ["ship"], result: "2") == "a | pay | ship | end")
+    #expect(try request(id).failure == nil)
+    #expect(try node.runToEnd() == "a | no | next | ship | end")
+  }
 }

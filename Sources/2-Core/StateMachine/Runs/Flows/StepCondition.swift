@@ -45,6 +45,10 @@ struct StepCondition: Sendable, Hashable {
     return own.isEmpty ? nil : Match(condition: id, terms: Self.scan(result, for: own, from: 1))
   }
 
+  func reads(step name: String) -> Bool {
+    (self[.results] + self[.outputs]).contains { $0.key(at: 0) == name }
+  }
+
   /// Returns the steps whose results this condition tests, but which ended before it was written.
   func unknownResults(in members: [FlowMember]) -> [String] {
     members.filter { member in

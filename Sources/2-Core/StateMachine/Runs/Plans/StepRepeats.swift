@@ -46,9 +46,10 @@ struct StepRepeats {
         for index in lost { restart(index, .workspaceGone) }
       }
       for (index, step) in steps.enumerated() {
+        let condition = planner.definition?.conditions[step.name]
+        reconsider(index, condition)
         follow(index)
-        guard decisions[index].runs, let condition = planner.definition?.conditions[step.name]
-        else { continue }
+        guard decisions[index].runs, let condition else { continue }
         for source in condition.unknownResults(in: earlier).compactMap(self.index(of:)) {
           restart(source, .listNeeded, step.name)
         }
@@ -116,6 +117,19 @@ struct StepRepeats {
       }
       if isNeeded || hasDependent { restart(index, .undone, cleanup.name) }
     }
+  }
+
+  /// Reopens a step that a condition skipped, if what decided that runs again. This does not by itself
+  /// repeat the completed steps after it, which `undoes` promises to keep.
+  private mutating func reconsider(_ index: Int, _ condition: StepCondition?) {
+    guard decisions[index].reason == .stillSkipped, let member = old[index], member.isBypassed
+    else { return }
+    let sources =
+      member.reason == FlowReason.branchSkipped
+      ? fresh[index].needs.filter { old[$0]?.isBypassed == true }
+      : ancestors[index].filter { condition?.reads(step: steps[$0].name) == true }
+    guard let source = sources.last(where: doesWork) else { return }
+    decisions[index] = Decision(reason: .follows, cause: steps[source].name, restarts: true)
   }
 
   /// Applies the consequences of the earlier steps to a step, and provides for its list.
