@@ -211,7 +211,7 @@ import Units
     }
     let count = isDeleted || overlap == .skip ? 3 : 4
     #expect(
-      rounds == (isDeleted || overlap == .allow ? [count] : Array(repeating: 1, count: count)))
+      rounds == (overlap == .allow ? [count] : Array(repeating: 1, count: count)))
   }
 
   @Test mutating func allowedFailureDoesNotBindARequeueToADeletedWorkspace() throws {

@@ -74,11 +74,6 @@ extension StateMachine {
     var removal = ScheduleRemoval(job: id, jobName: jobs[job: job].name, principal: principal)
     removal.left = schedules.removeAll(of: id, onProgress: output.onProgress)[...]
     jobs[job: job].schedules = []
-    var next = executions.first(ofJob: job)
-    while let slot = next {
-      next = executions.next(after: slot)
-      if executions[slot].role == .requeue { releaseRequeue(executions[slot].id, &output) }
-    }
     guard version.follows(.longWorkInSteps), removal.left.count > StateMachine.removedPerEntry
     else {
       for item in removal.left { remove(item, removal, &output) }

@@ -53,6 +53,19 @@ extension StateMachine {
     unblock(slot, from: .overlap, &output)
   }
 
+  /// Returns the execution whose turn it is among those of a schedule, which may have been deleted.
+  func occupant(ofSchedule id: RecordID) -> RecordID? {
+    if let index = schedules.index(of: id) { return occupant(of: index)?.id }
+    return schedules.orphans[id]?.first { parentExecution(of: $0)?.role != .parallelBackfill }
+  }
+
+  mutating func finishOrphan(_ id: RecordID, of schedule: RecordID, _ output: inout ApplyOutput) {
+    guard let position = schedules.orphans[schedule]?.firstIndex(of: id) else { return }
+    schedules.orphans[schedule]?.remove(at: position)
+    if schedules.orphans[schedule]?.isEmpty == true { schedules.orphans[schedule] = nil }
+    if let next = occupant(ofSchedule: schedule) { releaseRequeue(next, &output) }
+  }
+
   func hasRequeue(_ index: Int) -> Bool {
     schedules[index].live.contains { parentExecution(of: $0)?.role == .requeue }
   }

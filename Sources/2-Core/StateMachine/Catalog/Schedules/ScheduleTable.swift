@@ -15,6 +15,9 @@ struct ScheduleTable: Sendable {
   /// The number of schedules whose job is suspended.
   private(set) var suspendedCount = 0
   private(set) var pauseEnds = TimeList<RecordID>()
+  /// The live executions of deleted schedules, so that waiting requeues still take turns. A schedule
+  /// with only one may be missing.
+  var orphans: [RecordID: [RecordID]] = [:]
 
   private struct Name: PartitionKey {
     var job: RecordID
@@ -55,8 +58,15 @@ struct ScheduleTable: Sendable {
     refresh(schedules.count - 1)
   }
 
+  @inline(never)
+  mutating func addOrphan(_ id: RecordID, of schedule: RecordID) {
+    let position = orphans[schedule]?.lowerBound { $0 < id } ?? 0
+    orphans[schedule, default: []].insert(id, at: position)
+  }
+
   mutating func remove(at index: Int) {
     let schedule = schedules.remove(at: index)
+    if schedule.live.count > 1 { orphans[schedule.id] = Array(schedule.live) }
     names[Name(job: schedule.job, name: schedule.name)] = nil
     if schedule.isSuspended { suspendedCount -= 1 }
     pauseEnds.remove(schedule.pausedUntil, schedule.id)
@@ -72,6 +82,7 @@ struct ScheduleTable: Sendable {
     schedules.removeAll(of: job) { schedule in
       if removed.count % 1_024 == 0 { onProgress?() }
       removed.append(ScheduleRemoval.Item(schedule))
+      if schedule.live.count > 1 { orphans[schedule.id] = Array(schedule.live) }
       names[Name(job: job, name: schedule.name)] = nil
       if schedule.isSuspended { suspendedCount -= 1 }
       pauseEnds.remove(schedule.pausedUntil, schedule.id)

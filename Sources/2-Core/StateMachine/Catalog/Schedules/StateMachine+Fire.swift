@@ -352,7 +352,9 @@ extension StateMachine {
   mutating func finishRun(
     _ ended: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
-    guard let index = schedules.index(of: ended.schedule) else { return }
+    guard let index = schedules.index(of: ended.schedule) else {
+      return finishOrphan(ended.id, of: ended.schedule, &output)
+    }
     if let known = schedules[index].live.firstIndex(of: ended.id) {
       schedules[index].live.remove(at: known)
     }

@@ -161,7 +161,6 @@ extension StateMachine {
     output.delete(Keys.key(.schedule, schedule.id))
     deleteSkips(schedule.skips?.stored, of: schedule.id, &output)
     schedules.remove(at: index)
-    for id in schedule.live { releaseRequeue(id, &output) }
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
     }

@@ -8,8 +8,7 @@ extension Rendering {
     let live = machine.executions[slot]
     if live.blocks.contains(.approval) { return waitingForApproval(machine, slot) }
     if live.blocks.contains(.predecessor) { return waitingForPredecessor(machine, slot) }
-    if live.blocks.contains(.overlap), let index = machine.schedules.index(of: live.schedule),
-      let other = machine.occupant(of: index)?.id.text
+    if live.blocks.contains(.overlap), let other = machine.occupant(ofSchedule: live.schedule)?.text
     {
       return Waiting(
         reason: .predecessor,

@@ -47,6 +47,7 @@ extension StateMachine {
       for schedule in schedules.schedules {
         add("schedule", schedule.encoded(), "\(schedule.id) \(schedule.live)")
       }
+      lines += schedules.orphans.values.filter { $0.count > 1 }.map { "orphans \($0)" }.sorted()
       lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
       lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
     case .scheduleRemoval:

@@ -200,6 +200,8 @@ extension StateMachine {
     }
     if execution.schedule != .none, let index = schedules.index(of: execution.schedule) {
       schedules[index].live.append(execution.id)
+    } else if execution.schedule != .none {
+      schedules.addOrphan(execution.id, of: execution.schedule)
     }
     if execution.phase == .running {
       jobs[job: execution.job].running += 1

@@ -96,6 +96,8 @@ extension StateMachine {
     if let index = schedules.index(of: parent.schedule) {
       let position = schedules[index].live.lowerBound { $0 < id }
       schedules[index].live.insert(id, at: position)
+    } else if parent.schedule != .none {
+      schedules.addOrphan(id, of: parent.schedule)
     }
     return true
   }
