@@ -50,6 +50,19 @@ import Units
     #expect(create(name).reason == .nameInvalid)
   }
 
+  @Test(arguments: [false, true])
+  mutating func runPinsItsSecretUntilItEndsOrLosesAccess(isWithdrawn: Bool) throws {
+    create("key")
+    node.stepJob("f", ["a", "end always"]) { $0.steps[1].secrets = [SecretReference(name: "key")] }
+    let id = node.enqueue("f")
+    node.edit("f", "steps") { $0.steps = [FlowStep(name: "a", command: "a")] }
+    try node.settleFlows()
+    #expect(node.send(.deleteSecret, DeleteSecretRequest(secret: "key")).reason == .executionLive)
+    if isWithdrawn { update(Secret(name: "key", noJobs: true)) } else { node.cancel(id) }
+    try node.settleFlows()
+    #expect(node.send(.deleteSecret, DeleteSecretRequest(secret: "key")).failure == nil)
+  }
+
   @Test mutating func onlyTheLiveLeaseGetsValuesAndEachUseIsAudited() throws {
     for name in ["db/a", "b", "other"] { create(name) }
     let request = try start(naming: ["db/a", "b"])

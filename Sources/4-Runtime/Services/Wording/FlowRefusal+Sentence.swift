@@ -61,6 +61,11 @@ extension FlowRefusal {
       """
     case .resultsGone:
       "the results of the steps of execution \(first) are no longer stored: run the whole flow again"
+    case .secretPinned:
+      """
+      secret '\(first)' is still used by run \(names.last ?? ""): wait until that run has ended. To \
+      withdraw a leaked secret now, give it a new value
+      """
     case .stillEnding:
       "the children of execution \(first) are still being cancelled: try again later"
     case .memoryFull:

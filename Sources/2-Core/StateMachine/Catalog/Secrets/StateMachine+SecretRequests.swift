@@ -58,6 +58,10 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try secrets.resources.find(
       request.secret, field: "secret", expecting: request.expectedVersion)
+    let name = secrets.resources[index].name
+    if let run = oldestRun(pinningSecret: name) {
+      throw .flow(FlowRefusal(.secretPinned, names: [name, run.text]))
+    }
     if !request.validateOnly { secrets.resources.remove(at: index, &output) }
     if secrets.resources.all.isEmpty { secrets.setActiveKey(nil, &output) }
     return .success([])

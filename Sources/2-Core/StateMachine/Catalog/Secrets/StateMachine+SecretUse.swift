@@ -12,6 +12,21 @@ extension StateMachine {
     return .secret(SecretRefusal(.foreignModule, name, module: module))
   }
 
+  /// Returns a fixed run that may yet need the secret, for example to clean up.
+  func oldestRun(pinningSecret name: String) -> RecordID? {
+    func isUser(_ pin: VersionPin) -> Bool {
+      guard let job = jobs.slot(of: pin.job), let slot = jobs.version(pin.version, of: job) else {
+        return false
+      }
+      return jobs[version: slot].definition.policy.secrets.contains { $0.name == name }
+        && refusal(ofSecret: name, module: jobs[version: slot].definition.module, isJob: true)
+          == nil
+    }
+    return flows.all.values.filter {
+      $0.source.isWholeRun && $0.source.pins.contains(where: isUser)
+    }.map(\.source.top).min()
+  }
+
   /// Responds with the sealed values, which `Services` decrypts. This is a command rather than a
   /// query so that the audit events are committed first, and so that a deposed leader cannot hand
   /// out secrets.

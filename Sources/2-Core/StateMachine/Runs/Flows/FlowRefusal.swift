@@ -41,6 +41,8 @@ public struct FlowRefusal: Hashable, Sendable {
     /// `names` holds the execution that was to be requeued.
     case planChanged = 41
     case resultsGone = 42
+    /// `names` holds a secret that was to be deleted, and a run that pins it.
+    case secretPinned = 43
   }
 
   public let rule: Rule
@@ -77,7 +79,7 @@ public struct FlowRefusal: Hashable, Sendable {
     case .cannotUndo: (.invalidArgument, .fieldInvalid)
     case .planChanged: (.failedPrecondition, .versionMismatch)
     case .childRequeued, .resultsGone: (.failedPrecondition, .fieldInvalid)
-    case .stillEnding: (.failedPrecondition, .executionLive)
+    case .stillEnding, .secretPinned: (.failedPrecondition, .executionLive)
     case .memoryFull: (.resourceExhausted, .quotaExceeded)
     }
   }
