@@ -210,8 +210,11 @@ import Units
     #expect(node.finished(id)?.state == .cancelled && node.machine.jobs.slot(named: "f") == nil)
   }
 
-  @Test mutating func cleanupStepWithoutItsHostRaisesAnAlert() throws {
-    node.stepJob("f", ["a", "end always"]) { $0.notify = NotifyPolicy(to: [SingleNode.ops]) }
+  @Test(arguments: [NotifyPolicy.Kind.didNotStart, .failed])
+  mutating func cleanupStepWithoutItsHostRaisesAnAlert(kind: NotifyPolicy.Kind) throws {
+    node.stepJob("f", ["a", "end always"]) {
+      $0.notify = NotifyPolicy(to: [SingleNode.ops], on: [kind])
+    }
     _ = node.enqueue("f")
     node.complete(try start("a"))
     node.disconnect(worker)
@@ -219,6 +222,8 @@ import Units
     let health = node.rolloutJob.health
     #expect(health?.detail == "CLEANUP" && health?.step == "end" && health?.host == "h")
     #expect(node.alerts == ["late"])
+    node.idle(for: .minutes(5))
+    #expect(node.listedNotices().contains { $0.health?.detail == "CLEANUP" })
   }
 
   @Test mutating func hostThatIsLostDuringAStepIsReportedAsAFailure() throws {

@@ -50,7 +50,10 @@ extension StateMachine {
     var alert = IncidentAlert(
       notice: notice(about: problem, of: job),
       incident: incident(of: problem, among: begun, of: job),
-      recipients: recipients(of: job, policy) { $0.includes(problem.kind) })
+      recipients: recipients(of: job, policy) {
+        // A cleanup step that cannot start leaves things as broken as one that has failed.
+        $0.includes(problem.kind) || problem.detail == JobProblem.cleanup && $0.includes(.failed)
+      })
     alert.recipients += substitutes(for: alert.recipients, ofJob: jobs[job: job].id)
     alert.isSilenced =
       silenceEnd(job: jobs[job: job].id, host: alert.incident.host ?? problem.host) != nil
