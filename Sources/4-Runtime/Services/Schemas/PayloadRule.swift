@@ -54,10 +54,11 @@ struct PayloadRule: Sendable {
     -> Failure?
   {
     guard !steps.isEmpty else { return try schema.refusal(of: payload, &budget) }
-    var (parts, isShared) = ([payload], false)
+    var (parts, isShared, declared) = ([payload], false, payload.inherited)
     for (step, flow) in zip(steps, flows) {
       if let parameters = flow?.parameterSchema?.parameters {
         isShared = true
+        declared += parameters.names
         for (index, part) in parts.enumerated() {
           parts[index].bytes = parameters.addingDefaults(
             to: part.bytes, contentType: part.contentType)
@@ -71,7 +72,8 @@ struct PayloadRule: Sendable {
         step.items(in: whole.bytes).enumerated().map { index, item in
           Payload(
             bytes: item, contentType: "", path: whole.path,
-            pointer: "\(whole.pointer)\(step.forEach.dropFirst("/payload".count))/\(index)")
+            pointer: "\(whole.pointer)\(step.forEach.dropFirst("/payload".count))/\(index)",
+            inherited: declared)
         }
       }
     }
@@ -127,13 +129,14 @@ extension ServiceContext {
     }
     var pairs: [(PayloadRule, Payload)] = []
     for flow in defined {
-      let hasParameters = !flow.job.steps.isEmpty && flow.job.parameters != nil
+      let declared = flow.job.steps.isEmpty ? [] : flow.job.parameters?.names ?? []
       for (index, step) in flow.job.steps.prefix(StateMachine.maxSteps).enumerated()
       where !step.payload.isEmpty {
         var inheriting = step
         inheriting.payload = []
         var payload = Payload(bytes: step.payload, contentType: "", path: flow.path(ofStep: index))
-        if !step.runsJob, hasParameters, let own = given[flow.job.name]?.schema {
+        payload.inherited = declared
+        if !step.runsJob, !declared.isEmpty, let own = given[flow.job.name]?.schema {
           payload.isOverride = true
           pairs.append((PayloadRule(schema: own), payload))
         }

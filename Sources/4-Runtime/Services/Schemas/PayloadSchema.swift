@@ -14,6 +14,8 @@ struct Payload: Sendable {
   var pointer = ""
   /// Whether this is the payload of a command step, which overrides some of its run's parameters.
   var isOverride = false
+  /// The parameters that an enclosing flow supplies if they are missing. The worker validates them.
+  var inherited: [String] = []
 
   var field: String { "\(path)payload\(pointer.prefix(bytes: 240))" }
 }
@@ -105,7 +107,7 @@ final class PayloadSchema: Sendable {
           payload.field, .jsonSyntax, error.description.withoutNUL.prefix(bytes: 200))
       }
     }
-    let mismatches: [Mismatch]
+    var mismatches: [Mismatch]
     if let parameterSchema {
       guard let members = value.objectMembers else {
         return .field(
@@ -122,6 +124,10 @@ final class PayloadSchema: Sendable {
         payload.isOverride
         ? try parameterSchema.mismatches(ofSome: members, budget: &budget)
         : try parameterSchema.mismatches(of: members, isShared: isShared, budget: &budget)
+      for name in payload.inherited
+      where members.value(named: name) == nil && parameterSchema.parameters.names.contains(name) {
+        mismatches.removeAll { $0.pointer == "/" + name }
+      }
     } else {
       mismatches = try schema.mismatches(of: value, maximum: 10, budget: &budget)
     }
