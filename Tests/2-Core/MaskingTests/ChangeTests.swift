@@ -13,6 +13,8 @@ import Units
     job.environment = [Label("API_TOKEN", password), Label("URL", "https://ann:\(password)@db")]
     job.config = document
     job.steps = [FlowStep(name: "s", payload: document, command: job.command)]
+    job.steps[0].environment = [Label("API_TOKEN", password)]
+    job.steps[0].launcherOptions = [Label("password", password)]
     return job
   }
 
@@ -21,7 +23,8 @@ import Units
       .map { Masker().mask($0) }
     #expect(
       changes.map(\.field) == [
-        "command", "steps.s.command", "steps.s.payload", "input", "environment.API_TOKEN",
+        "command", "steps.s.environment.API_TOKEN", "steps.s.launcher_options.password",
+        "steps.s.command", "steps.s.payload", "input", "environment.API_TOKEN",
         "environment.URL", "config",
       ])
     for change in changes {

@@ -74,6 +74,10 @@ import Units
       (other, { $0 = own }), (other, { $0.steps[0].on = "host = h" }),
       (own, { $0.steps[0].command = "y" }), (own, { $0.steps[0].forEach = "/payload" }),
       (own, { $0.target = Target(mode: .all) }),
+      (own, { $0.steps[0].secrets = secret }), (own, { $0.steps[0].user = "root" }),
+      (own, { $0.steps[0].launcher = "ssh" }),
+      (own, { $0.steps[0].environment = [Label("A", "b")] }),
+      (own, { $0.steps[0].condition = "backfill = true" }), (own, { $0.workspace = true }),
       (own, { $0.placement = Placement(required: "host = h") }),
     ]
     for (index, (old, change)) in guarded.enumerated() {
