@@ -199,6 +199,22 @@ import Units
     #expect(
       3 * (failure?.message.utf8.count ?? 0) + (failure?.statusDetails.count ?? 0) * 4 / 3 < 7_500)
   }
+
+  @Test(arguments: [("env", "{}", true), ("other", "{}", false), ("env", #"{"env":1}"#, false)])
+  func stepMayOmitAParameterThatItsFlowDeclares(name: String, own: String, isValid: Bool) {
+    func declaring(_ name: String) -> PayloadSchema {
+      let text =
+        #"{"required":["\#(name)"],"properties":{"\#(name)":{"type":"string","x-variable":true}}}"#
+      return PayloadSchema(job: name, source: Bytes(text.utf8))
+    }
+    let direct = PayloadRule(schema: declaring("env"), steps: [FlowStep(name: "s")], flows: [nil])
+    let payload = Payload(bytes: Bytes(own.utf8), contentType: "", inherited: [name])
+    #expect((PayloadRule.finalRefusal(of: [(direct, payload)]) == nil) == isValid)
+    var fanOut = direct
+    (fanOut.steps[0].forEach, fanOut.flows) = ("/payload/list", [declaring(name)])
+    let run = Payload(bytes: Bytes(#"{"env":"prod","list":[\#(own)]}"#.utf8), contentType: "")
+    #expect((PayloadRule.finalRefusal(of: [(fanOut, run)]) == nil) == isValid)
+  }
 }
 
 extension ServiceCluster {
@@ -218,21 +234,5 @@ extension ServiceCluster {
     #expect(
       answer.code == .invalidArgument && answer.text.contains(words), "\(answer.text)",
       sourceLocation: at)
-  }
-
-  @Test(arguments: [("env", "{}", true), ("other", "{}", false), ("env", #"{"env":1}"#, false)])
-  func stepMayOmitAParameterThatItsFlowDeclares(name: String, own: String, isValid: Bool) {
-    func declaring(_ name: String) -> PayloadSchema {
-      let text =
-        #"{"required":["\#(name)"],"properties":{"\#(name)":{"type":"string","x-variable":true}}}"#
-      return PayloadSchema(job: name, source: Bytes(text.utf8))
-    }
-    let direct = PayloadRule(schema: declaring("env"), steps: [FlowStep(name: "s")], flows: [nil])
-    let payload = Payload(bytes: Bytes(own.utf8), contentType: "", inherited: [name])
-    #expect((PayloadRule.finalRefusal(of: [(direct, payload)]) == nil) == isValid)
-    var fanOut = direct
-    (fanOut.steps[0].forEach, fanOut.flows) = ("/payload/list", [declaring(name)])
-    let run = Payload(bytes: Bytes(#"{"env":"prod","list":[\#(own)]}"#.utf8), contentType: "")
-    #expect((PayloadRule.finalRefusal(of: [(fanOut, run)]) == nil) == isValid)
   }
 }
