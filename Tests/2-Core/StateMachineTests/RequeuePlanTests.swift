@@ -250,4 +250,12 @@ import Units
     #expect(try request(id).failure == nil)
     #expect(try node.runToEnd() == "a | no | next | ship | end")
   }
+
+  @Test mutating func keptStepStaysKeptIfAnUndoneStepFailsInTheRequeue() throws {
+    create(Self.locked, undoes: ["lock"])
+    let first = try run(failing: ["ship"])
+    let second = node.repeatFlow(first).id
+    #expect(try node.runToEnd(failing: ["lock"]) == "lock | unlock")
+    #expect(try requeue(second ?? .none)[1] == "lock | ship | unlock")
+  }
 }

@@ -11,6 +11,8 @@ struct StepRepeats {
     var restarts = false
     /// Whether all the steps that depend on this one have to run too.
     var invalidates = false
+    /// Whether the step continues work that an earlier requeue planned without the steps after it.
+    var restores = false
 
     var runs: Bool { reason != .kept && reason != .stillSkipped }
   }
@@ -30,7 +32,11 @@ struct StepRepeats {
     old = members.map { member in earlier.first { $0.name == member.name } }
     ancestors = members.indices.map(members.ancestors)
     (decisions, resumed) = (members.map { _ in Decision() }, members.map { _ in .init() })
-    for index in steps.indices { decideAlone(index, planner, from: from) }
+    let kept = earlier.indices.filter { earlier[$0].isKept && !earlier[$0].rule.isCleanup }
+    let beforeKept = Set(kept.flatMap(earlier.ancestors).map { earlier[$0].name })
+    for index in steps.indices {
+      decideAlone(index, planner, from: from, precedesKept: beforeKept.contains(steps[index].name))
+    }
     let cleanups = earlier.indices.filter {
       earlier[$0].rule.isCleanup && earlier[$0].execution != .none
     }
@@ -59,7 +65,7 @@ struct StepRepeats {
 
   /// Applies the rules that concern only the step itself.
   private mutating func decideAlone(
-    _ index: Int, _ planner: RequeuePlanner, from: ArraySlice<String>
+    _ index: Int, _ planner: RequeuePlanner, from: ArraySlice<String>, precedesKept: Bool
   ) {
     let isRequested = from.first == steps[index].name
     if isRequested {
@@ -76,7 +82,13 @@ struct StepRepeats {
     guard decisions[index].runs, !decisions[index].restarts else { return }
     resumed[index] = planner.below(fresh[index]).resume(
       member.inner, from: isRequested ? from.dropFirst() : [])
-    if resumed[index].doesWork, !steps[index].isCleanup { decisions[index].invalidates = true }
+    guard resumed[index].doesWork, !steps[index].isCleanup else { return }
+    let isUndoable = steps.contains { $0.undoes.contains(member.name) }
+    if precedesKept, !isRequested, isUndoable || !member.hasCompletedWork {
+      decisions[index].restores = true
+    } else {
+      decisions[index].invalidates = true
+    }
   }
 
   /// Returns whether the step was skipped because it was not needed, rather than because the run ended.
@@ -135,8 +147,10 @@ struct StepRepeats {
   /// Applies the consequences of the earlier steps to a step, and provides for its list.
   private mutating func follow(_ index: Int) {
     let isSkipped = decisions[index].reason == .stillSkipped
+    // The policy `ignore` lets a step run although a step before it has failed.
+    let hasRun = old[index].map { $0.isDone && !$0.isKept } == true
     let cause = ancestors[index].last {
-      decisions[$0].invalidates
+      decisions[$0].invalidates || decisions[$0].restores && hasRun
         || steps[index].isCleanup && (doesWork($0) || isSkipped && decisions[$0].runs)
     }
     if let cause { restart(index, .follows, steps[cause].name) }
@@ -161,7 +175,9 @@ struct StepRepeats {
   }
 
   private func doesWork(_ index: Int) -> Bool {
-    !steps[index].isCleanup && (decisions[index].restarts || decisions[index].invalidates)
+    let decision = decisions[index]
+    return !steps[index].isCleanup
+      && (decision.restarts || decision.invalidates || decision.restores)
   }
 
   private func index(of name: String) -> Int? { steps.firstIndex { $0.name == name } }
