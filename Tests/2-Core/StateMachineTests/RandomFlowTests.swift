@@ -81,6 +81,8 @@ import Units
       if step % 60 == 30 { try node.continueReloaded() }
     }
     for round in 0..<400 where node.machine.executions.count > 0 {
+      // The handlers that were left running have timed out by now, but commands have no time limit.
+      for grant in grants where round == 10 { node.complete(grant) }
       // A step that names its host waits for that host indefinitely, as any placed job does.
       if round == 200 { node.worker(on: "h1") }
       // A cleanup step waits for the host of its work until that host is forgotten.
