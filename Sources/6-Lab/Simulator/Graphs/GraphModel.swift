@@ -115,8 +115,9 @@ struct GraphModel {
     }
     let onlyCleanupFailed =
       old.hasFailedCleanup && old.steps.allSatisfy { $0.step.isCleanup || $0.end == .completed }
-    let mayLackFiles =
-      old.job?.workspace == true && (old.end == .completed || !forgottenHosts.isEmpty)
+    let isRemoved = old.end == .completed || old.keepsLostFiles
+    new.keepsLostFiles = isRemoved && !listed.contains { $0.isWork }
+    let mayLackFiles = old.job?.workspace == true && (isRemoved || !forgottenHosts.isEmpty)
     for (part, next) in zip(old.steps, new.steps) {
       let isRequested = (old.before(part) + [part]).contains { $0.step.name == from }
       let cleanups = old.steps.filter { $0.isCreated && old.undone(by: $0).contains(part) }

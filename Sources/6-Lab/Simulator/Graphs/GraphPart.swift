@@ -21,6 +21,8 @@ final class GraphPart {
   var isCancelled = false
   var mayMove = false
   var hasMoved = false
+  /// Whether a requeued flow keeps steps whose workspace was removed when a run completed.
+  var keepsLostFiles = false
 
   /// - Parameter kept: the names, in the new run, of the parts of `old` that a requeue does not run.
   init(
