@@ -11,6 +11,8 @@ struct StepRepeats {
     var restarts = false
     /// Whether all the steps that depend on this one have to run too.
     var invalidates = false
+    /// Whether the step continues work that an earlier requeue planned without the steps after it.
+    var restores = false
 
     var runs: Bool { reason != .kept && reason != .stillSkipped }
   }
@@ -30,7 +32,11 @@ struct StepRepeats {
     old = members.map { member in earlier.first { $0.name == member.name } }
     ancestors = members.indices.map(members.ancestors)
     (decisions, resumed) = (members.map { _ in Decision() }, members.map { _ in .init() })
-    for index in steps.indices { decideAlone(index, planner, from: from) }
+    let kept = earlier.indices.filter { earlier[$0].isKept && !earlier[$0].rule.isCleanup }
+    let beforeKept = Set(kept.flatMap(earlier.ancestors).map { earlier[$0].name })
+    for index in steps.indices {
+      decideAlone(index, planner, from: from, precedesKept: beforeKept.contains(steps[index].name))
+    }
     let cleanups = earlier.indices.filter {
       earlier[$0].rule.isCleanup && earlier[$0].execution != .none
     }
@@ -46,9 +52,10 @@ struct StepRepeats {
         for index in lost { restart(index, .workspaceGone) }
       }
       for (index, step) in steps.enumerated() {
+        let condition = planner.definition?.conditions[step.name]
+        reconsider(index, condition)
         follow(index)
-        guard decisions[index].runs, let condition = planner.definition?.conditions[step.name]
-        else { continue }
+        guard decisions[index].runs, let condition else { continue }
         for source in condition.unknownResults(in: earlier).compactMap(self.index(of:)) {
           restart(source, .listNeeded, step.name)
         }
@@ -58,7 +65,7 @@ struct StepRepeats {
 
   /// Applies the rules that concern only the step itself.
   private mutating func decideAlone(
-    _ index: Int, _ planner: RequeuePlanner, from: ArraySlice<String>
+    _ index: Int, _ planner: RequeuePlanner, from: ArraySlice<String>, precedesKept: Bool
   ) {
     let isRequested = from.first == steps[index].name
     if isRequested {
@@ -75,7 +82,13 @@ struct StepRepeats {
     guard decisions[index].runs, !decisions[index].restarts else { return }
     resumed[index] = planner.below(fresh[index]).resume(
       member.inner, from: isRequested ? from.dropFirst() : [])
-    if resumed[index].doesWork, !steps[index].isCleanup { decisions[index].invalidates = true }
+    guard resumed[index].doesWork, !steps[index].isCleanup else { return }
+    let isUndoable = steps.contains { $0.undoes.contains(member.name) }
+    if precedesKept, !isRequested, isUndoable || !member.hasCompletedWork {
+      decisions[index].restores = true
+    } else {
+      decisions[index].invalidates = true
+    }
   }
 
   /// Returns whether the step was skipped because it was not needed, rather than because the run ended.
@@ -118,11 +131,26 @@ struct StepRepeats {
     }
   }
 
+  /// Reopens a step that a condition skipped, if what decided that runs again. This does not by itself
+  /// repeat the completed steps after it, which `undoes` promises to keep.
+  private mutating func reconsider(_ index: Int, _ condition: StepCondition?) {
+    guard decisions[index].reason == .stillSkipped, let member = old[index], member.isBypassed
+    else { return }
+    let sources =
+      member.reason == FlowReason.branchSkipped
+      ? fresh[index].needs.filter { old[$0]?.isBypassed == true }
+      : ancestors[index].filter { condition?.reads(step: steps[$0].name) == true }
+    guard let source = sources.last(where: doesWork) else { return }
+    decisions[index] = Decision(reason: .follows, cause: steps[source].name, restarts: true)
+  }
+
   /// Applies the consequences of the earlier steps to a step, and provides for its list.
   private mutating func follow(_ index: Int) {
     let isSkipped = decisions[index].reason == .stillSkipped
+    // The policy `ignore` lets a step run although a step before it has failed.
+    let hasRun = old[index].map { $0.isDone && !$0.isKept } == true
     let cause = ancestors[index].last {
-      decisions[$0].invalidates
+      decisions[$0].invalidates || decisions[$0].restores && hasRun
         || steps[index].isCleanup && (doesWork($0) || isSkipped && decisions[$0].runs)
     }
     if let cause { restart(index, .follows, steps[cause].name) }
@@ -147,7 +175,9 @@ struct StepRepeats {
   }
 
   private func doesWork(_ index: Int) -> Bool {
-    !steps[index].isCleanup && (decisions[index].restarts || decisions[index].invalidates)
+    let decision = decisions[index]
+    return !steps[index].isCleanup
+      && (decision.restarts || decision.invalidates || decision.restores)
   }
 
   private func index(of name: String) -> Int? { steps.firstIndex { $0.name == name } }
