@@ -30,8 +30,7 @@ public struct Secret: WireMessage {
   /// Output only. Human-readable warnings about the secret or the request.
   public var warnings: [String] = []
   /// If true, the secret is kept from operators. Only admins may change its `modules` and their jobs. The
-  /// value goes only to workers whose role is limited to those modules, and only for runs without a
-  /// payload. This requires `modules`.
+  /// value goes only to workers whose role is limited to those modules. This requires `modules`.
   public var adminOnly: Bool = false
   /// Output only. When the secret was created.
   public var createTime: Instant?

@@ -2302,7 +2302,7 @@ extension Comments {
     carillon.v1.ScheduleService.UpdateCalendar Updates a calendar. The change applies immediately to the schedules that use it.
     carillon.v1.ScheduleService.UpdateSchedule Updates a schedule. A schedule cannot be renamed or moved to another job.
     carillon.v1.Secret A named, encrypted value for jobs, hooks or notifications. This message never contains the value in a response.
-    carillon.v1.Secret.admin_only If true, the secret is kept from operators. Only admins may change its `modules` and their jobs. The value goes only to workers whose role is limited to those modules, and only for runs without a payload. This requires `modules`.
+    carillon.v1.Secret.admin_only If true, the secret is kept from operators. Only admins may change its `modules` and their jobs. The value goes only to workers whose role is limited to those modules. This requires `modules`.
     carillon.v1.Secret.create_time Output only. When the secret was created.
     carillon.v1.Secret.creator Output only. The principal that created the secret.
     carillon.v1.Secret.description A description of the secret.
