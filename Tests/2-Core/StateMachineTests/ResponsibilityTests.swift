@@ -39,6 +39,33 @@ import Units
     #expect(node.createConsumer(by: "oli") { $0.job = "outer" }.reason == .permissionDenied)
   }
 
+  @Test mutating func repeatedKeyDoesNotHideAnUndeclaredValue() {
+    node.flowJob("outer", ["deploy": []]) { $0.payloadSchema = Bytes(#"{"type":"object"}"#.utf8) }
+    let request = ExecuteJobRequest(job: "outer", payload: Bytes(#"{"target":1,"target":1}"#.utf8))
+    for name in ["desk", "oli"] {
+      #expect(node.send(.executeJob, request, principal: name).reason == .permissionDenied)
+    }
+  }
+
+  @Test(arguments: [false, true])
+  mutating func valuesOfASyncerReachOnlyItsSet(operatesFlow: Bool) throws {
+    let who = operatesFlow ? "oli" : "git"
+    node.grant(who, .syncer, Binding(owner: "git"))
+    let jobs = [
+      Job(name: "own", handler: "run"), Job(name: "outer", steps: [FlowStep(name: "own")]),
+    ]
+    let schedule = Schedule(name: "s", job: "outer", timing: .cron("@daily"), payload: Self.value)
+    let request = ApplyJobsRequest(
+      jobs: jobs, owner: "git", withSchedules: true, schedules: [schedule])
+    #expect(node.send(.applyJobs, request, principal: who).isSuccess)
+    let id = try #require(node.machine.allSchedules.last).id
+    for (step, runs) in [("own", "own"), ("deploy", "")] {
+      node.edit("outer", "steps") { $0.steps = [FlowStep(name: step)] }
+      node.fire(id)
+      #expect(try node.runToEnd() == runs)
+    }
+  }
+
   @Test mutating func stepThatIsAddedLaterGetsNoUndeclaredValues() throws {
     node.flowJob("outer", ["our-step": []])
     let id = try schedule("outer", by: "oli")

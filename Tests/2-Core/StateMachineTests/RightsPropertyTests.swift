@@ -25,11 +25,11 @@ import Units
 private struct Person {
   var name: String
   var role: Access.Role
-  /// The prefix of the jobs that the role covers.
+  /// The prefix of the jobs that the role covers. A syncer is limited by its set instead.
   var team = ""
 
   func operates(_ job: String) -> Bool {
-    [.operator, .admin].contains(role) && job.hasPrefix(team)
+    [.operator, .admin, .syncer].contains(role) && job.hasPrefix(team)
   }
   func runs(_ job: String) -> Bool { operates(job) || role == .runner && job.hasPrefix(team) }
 }
@@ -43,7 +43,7 @@ private struct Cause {
 }
 
 private struct World {
-  static let flows = ["a-flow", "a-form", "b-flow"]
+  static let flows = ["a-flow", "a-form", "b-flow", "a-module"]
   static let leaves = ["a-deploy", "b-deploy", "a-pay", "b-pay", "a-relay"]
   /// These jobs declare the value `declared`. No job declares `smuggled`.
   static let forms = ["a-form", "a-deploy", "b-pay"]
@@ -66,6 +66,8 @@ private struct World {
     people += [
       Person(name: "team", role: .operator, team: "a-"),
       Person(name: "desk", role: .runner, team: "a-"),
+      Person(name: "git", role: .syncer, team: "a-"),
+      Person(name: "chief", role: .approver, team: "a-"),
     ]
     for name in ["one", "two"] {
       let role = pick([Access.Role.admin, .operator, .runner, .publisher, .viewer, .worker])
@@ -74,13 +76,19 @@ private struct World {
     }
     for person in people {
       let names = person.team.isEmpty ? [] : [person.team + "*", "shared*", "vm.*"]
-      #expect(node.grant(person.name, person.role, Binding(names: names)).isSuccess)
+      let binding = person.role == .syncer ? Binding(owner: "git") : Binding(names: names)
+      #expect(node.grant(person.name, person.role, binding).isSuccess)
     }
     for name in Self.leaves + ["last-pay"] + Self.flows {
-      #expect(
-        node.send(.createJob, CreateJobRequest(job: Self.job(name, step: "b-deploy"))).isSuccess)
+      let set = ApplyJobsRequest(
+        jobs: [Self.job(name, step: "b-deploy")], owner: name.hasPrefix("a-") ? "git" : "")
+      let outcome =
+        name == "a-module"
+        ? node.send(.applyModule, Self.module(step: "b-deploy")) : node.send(.applyJobs, set)
+      #expect(outcome.isSuccess)
       permittedSteps.insert("\(name)/b-deploy")
     }
+    #expect(node.grant("team", .operator, Binding(name: "deploys", modules: ["d"])).isSuccess)
     let route = #"{"name":"r","event":"vm.changed"}"#
     #expect(node.listen(#""approval":{"notSelf":true}"#, routes: route).isSuccess)
     _ = node.session(capacity: 100)
@@ -92,6 +100,12 @@ private struct World {
     if forms.contains(name) { job.payloadSchema = schema }
     if name.hasSuffix("pay") { job.approval = Approval(notSelf: true) }
     return job
+  }
+
+  private static func module(step: String) -> ApplyModuleRequest {
+    let flow = #"{"name":"a-module","steps":[{"name":"\#(step)"}]}"#
+    let manifest = #"{"name":"d","capabilities":{"jobs":{"handlers":[\#(flow)]}}}"#
+    return ApplyModuleRequest(manifest: Bytes(manifest.utf8), enable: true)
   }
 
   private mutating func pick<Item>(_ items: [Item]) -> Item {
@@ -115,6 +129,9 @@ private struct World {
   private mutating func call(_ kind: CommandKind, _ body: Bytes, _ person: Person) -> Bool {
     let outcome = node.apply([Command(CommandHeader(kind, principal: person.name), body: body)])[0]
     if outcome.reason == .permissionDenied { seen.insert("refused") }
+    if person.role == .approver || person.role == .syncer && kind != .applyJobs {
+      #expect(!outcome.isSuccess, "seed \(seed): \(person) called \(kind)")
+    }
     return outcome.isSuccess
   }
 
@@ -123,6 +140,10 @@ private struct World {
     let job = pick(Self.flows + Self.flows + Self.leaves)
     let payload = Bytes(pick(["", #"{"declared":1}"#, #"{"smuggled":1}"#]).utf8)
     var request = EnqueueRequest(job: job, payload: payload)
+    if person.role == .syncer, random.below(2) == 0 {
+      editFlow(payload, as: person)
+      return nil
+    }
     switch random.below(20) {
     case 0, 1: call(.executeJob, ExecuteJobRequest(job: job, payload: payload).encoded(), person)
     case 2: call(.enqueue, request.encoded(), person)
@@ -144,7 +165,7 @@ private struct World {
       return Cause(job: cause.job, responsible: person, others: cause.others + [cause.responsible])
     case 6: call(.callHook, CallHookRequest(module: "m", route: "r").encoded(), person)
     case 7...9:
-      editFlow(as: person)
+      editFlow(payload, as: person)
       return nil
     case 10...15: return useSchedule(of: job, payload, as: person)
     default: return try useConsumer(of: job, payload, as: person)
@@ -152,10 +173,18 @@ private struct World {
     return Cause(job: job, responsible: person)
   }
 
-  private mutating func editFlow(as person: Person) {
+  private mutating func editFlow(_ payload: Bytes, as person: Person) {
     let flow = Self.job(pick(Self.flows), step: pick(Self.leaves + ["b-late", "b-late"]))
     var isSaved = false
-    switch random.below(4) {
+    switch random.below(6) {
+    case 0...4 where flow.name == "a-module":
+      isSaved = call(.applyModule, Self.module(step: flow.steps[0].name).encoded(), person)
+    case 3, 4:
+      let schedule = Schedule(name: "s", job: flow.name, timing: .cron("@daily"), payload: payload)
+      let request = ApplyJobsRequest(
+        jobs: [flow], owner: person.role == .syncer ? "git" : "", withSchedules: true,
+        schedules: [schedule])
+      isSaved = call(.applyJobs, request.encoded(), person)
     case 0:
       isSaved = call(
         .updateJob, UpdateJobRequest(job: flow, updateMask: ["steps"]).encoded(), person)
@@ -166,6 +195,7 @@ private struct World {
     default:
       if !node.job("b-late").isSuccess { node.send(.deleteJob, DeleteJobRequest(job: "b-late")) }
     }
+    #expect(!isSaved || person.operates(flow.name), "seed \(seed): \(person) changed \(flow.name)")
     for step in node.shownJob(flow.name)?.steps ?? [] where isSaved && person.operates(step.name) {
       permittedSteps.insert("\(flow.name)/\(step.name)")
     }
@@ -224,21 +254,21 @@ private struct World {
       return nil
     }
     cause.others = [person]
-    switch (random.below(4), node.eventRecords(named: "shared.go").last?.offset) {
+    switch (random.below(5), node.eventRecords(named: "shared.go").last?.offset) {
     case (0, let offset?):
       call(
         .seekConsumer, SeekConsumerRequest(consumer: "shared", to: .offset(offset)).encoded(),
         person)
-    case (1, let offset?):
+    case (let choice, let offset?) where choice <= 2:
       var request = ReplayEventsRequest(firstOffset: offset, lastOffset: offset, into: .job(job))
-      request.filter = new.filter
+      if choice == 1 { request.filter = new.filter } else { request.into = .consumer("shared") }
       let count = Query(
         .operationCount, StartOperationCommand(try OperationSpec(replay: request)).encoded())
       guard case .success(let body) = node.query(count), call(.startReplay, body, person) else {
         return nil
       }
       for id in node.machine.operations.running { try node.proceed(id) }
-      return Cause(job: job, responsible: person)
+      if choice == 1 { return Cause(job: job, responsible: person) }
     default:
       let request = PublishEventsRequest(events: [EventDraft(name: "shared.go", payload: payload)])
       call(.publishEvents, request.encoded(), person)
@@ -279,7 +309,10 @@ private struct World {
           seen.insert(
             node.storedExecution(id).creator == person.name ? "barred" : "barred indirectly")
         }
-        try #require(node.approve(id, by: "ann") == nil, "seed \(seed)")
+        let isCovered = node.storedExecution(id).job.hasPrefix("a-")
+        let isApproved = node.approve(id, by: "chief") == nil
+        try #require(isApproved == isCovered, "seed \(seed)")
+        if !isApproved { try #require(node.approve(id, by: "ann") == nil, "seed \(seed)") }
       }
       for grant in grants {
         try judge(grant, cause)

@@ -64,11 +64,12 @@ extension StateMachine {
   /// A person who has since lost the role for the flow is not checked, so that a lock-out stops nothing.
   private func jobsDenied(to person: String, starting slot: Int32, _ payload: Bytes?) -> [String] {
     let (rights, definition) = (access.rights(of: person), jobs[version: slot].definition)
-    guard !rights.hasEverywhere(.operator), rights.has(.operator, over: definition.target) else {
-      return []
+    func controls(_ job: AccessTarget) -> Bool {
+      rights.has(.operator, over: job) || syncs(rights, job: job.name)
     }
+    guard !rights.hasEverywhere(.operator), controls(definition.target) else { return [] }
     return jobsCaused(byStarting: definition, with: payload).filter {
-      !rights.has(.operator, over: target(ofJob: $0))
+      !controls(target(ofJob: $0))
     }
   }
 }
@@ -84,7 +85,10 @@ extension JobDefinition {
       guard case .array(let others)? = parts[0][keyword] else { continue }
       parts += others.prefix(64).map { $0.resolvingReference(in: root) }
     }
-    guard let given = JobParameters.members(of: payload) else {
+    let json = try? JSON(parsing: payload)
+    guard let given = json?.objectMembers else {
+      // Validation accepts objects that this parser rejects, such as those with a repeated key.
+      if json == nil, parts[0]["additionalProperties"] == nil { return "" }
       return parts.contains { $0["type"] != nil || $0["enum"] != nil } ? nil : ""
     }
     // Such a schema states which other names it accepts.
