@@ -114,6 +114,18 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  @Test(arguments: ["s", "default"]) func onlyTheDefaultScheduleMovesTheUpdateTime(name: String)
+    throws
+  {
+    var node = SingleNode.withCommandJob()
+    let before = try #require(node.shownJob("a"))
+    node.tick(after: .seconds(1))
+    node.send(.createSchedule, CreateScheduleRequest(schedule: daily(name)))
+    let after = try #require(node.shownJob("a"))
+    #expect(after.version == before.version + 1)
+    #expect((after.updateTime == before.updateTime) == (name == "s"))
+  }
+
   @Test func versionOfAnEarlierReleaseWarnsAndItsRollbackCanBeUndone() {
     var node = SingleNode.withCommandJob(version: 10)
     node.send(.createSchedule, CreateScheduleRequest(schedule: daily("default", "1")))

@@ -165,7 +165,9 @@ extension StateMachine {
     jobs[job: slot].current = new
     updateFrozen(job: slot)
     jobs[job: slot].number += 1
-    jobs[job: slot].updated = time
+    // The watchdog and boot jobs count from this time, so an unrelated schedule must not move it.
+    let isSameJob = jobs[job: slot].definedAt != nil && previous.schedule == timing(ofJob: slot)
+    if !isSameJob || !self.version.follows(.jobUnits) { jobs[job: slot].updated = time }
     updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)
     noteRevision(of: slot, after: previous, &output)
     if jobs[version: old].live == 0 {
