@@ -36,6 +36,25 @@ import Units
     #expect(node.audited.isEmpty)
   }
 
+  @Test mutating func eventStoresOnlyTheSchedulesThatChanged() {
+    let large = Bytes(repeating: UInt8(ascii: "1"), count: 10_000)
+    for (name, payload) in [("large", large), ("small", [])] {
+      let schedule = Schedule(name: name, job: "ours", timing: .cron("@daily"), payload: payload)
+      #expect(node.send(.createSchedule, CreateScheduleRequest(schedule: schedule)).isSuccess)
+    }
+    #expect(node.records(.audit).count { $0.value.count > large.count } == 1)
+    #expect(
+      events("job = ours").first?.changes.map(\.field) == ["version", "schedules.small.cron"])
+  }
+
+  @Test mutating func oneOffCommandIsStoredAsTheLeaderMaskedIt() {
+    var command = Command(.runCommand, RunCommandRequest(command: "db password=hunter2"), by: "ann")
+    command.attach(auditValues: AuditEvent(note: "db password=***").encoded())
+    #expect(node.apply([command])[0].isSuccess)
+    #expect(node.audited.map(\.note) == [""])
+    #expect(events("method = RunCommand").map(\.note) == ["db password=***"])
+  }
+
   @Test mutating func deployNamesTheJobsThatItAddsAndRemoves() {
     for job in ["renamed", "ours"] {
       node.send(.applyModule, SingleNode.module("ours", job: job))

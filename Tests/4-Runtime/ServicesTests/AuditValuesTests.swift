@@ -24,6 +24,11 @@ import Units
     #expect(recorded(AuditValues(payload: Bytes(payload.utf8))) == [expected])
   }
 
+  @Test func oneOffCommandIsAttachedOnlyIfItNeedsMasking() {
+    let events = ["date", "db password=hunter2"].map(AuditMasker(AuditMasking()).event(ofCommand:))
+    #expect(events.map { $0.encoded() } == [[], AuditEvent(note: "db password=***").encoded()])
+  }
+
   @Test func updateRecordsItsMaskedFieldsAndNoWebhookAddress() {
     var channel = NoticeChannel(name: "chat")
     (channel.url, channel.description, channel.allJobs) = (

@@ -42,6 +42,15 @@ struct AuditMasker {
     return limited(event)
   }
 
+  /// Returns the event to attach to a one-off command. It is empty if there is nothing to mask.
+  func event(ofCommand text: String) -> AuditEvent {
+    let masked = masker.mask(text)
+    guard masked != text else { return AuditEvent() }
+    return AuditEvent(
+      note: masked.prefix(bytes: Self.maxEventBytes),
+      truncated: masked.utf8.count > Self.maxEventBytes)
+  }
+
   /// Returns a stored event as clients see it.
   func shown(_ stored: AuditEvent) -> AuditEvent {
     var event = stored

@@ -14,7 +14,8 @@ extension ServiceContext {
     guard let call,
       node.machineVersion.follows(.auditValues),
       let type = kind == .enqueue ? EnqueueRequest.self : AuditValues.requestType(of: kind),
-      kind.has(.changesAccess) || node.readMachine({ $0.access.isOn }) == true,
+      kind.has(.changesAccess) || kind == .runCommand
+        || node.readMachine({ $0.access.isOn }) == true,
       let request = try? type.init(decoding: call.request),
       let values = values(of: request, command)
     else { return node.submit(command, for: call, completion: completion) }
@@ -89,6 +90,9 @@ extension ServiceContext {
       masking.schemas.append(schema.source)
     }
     let work: @Sendable () -> Bytes = { [masking] in
+      if let run = request as? RunCommandRequest {
+        return AuditMasker(masking).event(ofCommand: run.command).encoded()
+      }
       var values = values
       values.payload = parameters?.addingDefaults(to: values.payload) ?? values.payload
       values.add(request: request)

@@ -32,6 +32,7 @@ struct AuditDetails: Hashable, Sendable {
   func fill(_ event: inout AuditEvent) {
     let given = (try? AuditEvent(decoding: values)) ?? AuditEvent()
     (event.changes, event.truncated) = (given.changes, given.truncated)
+    if !given.note.isEmpty { event.note = given.note }
     event.execution = Rendering.text(execution)
     if !event.subject.hasPrefix(job) {
       event.changes.insert(FieldChange(field: "job", after: job), at: 0)

@@ -12,6 +12,18 @@ struct AuditStart {
   fileprivate var suspended: [RecordID] = []
 }
 
+extension RevisionRecord {
+  /// Audit events are kept for months, so they must not grow with the number of a job's schedules.
+  fileprivate var withoutUnchangedSchedules: RevisionRecord {
+    guard let old = previous?.schedules, let new = snapshot.schedules else { return self }
+    let same = Set(old.map { $0.encoded() }).intersection(new.map { $0.encoded() })
+    var result = self
+    result.previous?.schedules = old.filter { !same.contains($0.encoded()) }
+    result.snapshot.schedules = new.filter { !same.contains($0.encoded()) }
+    return result
+  }
+}
+
 extension StateMachine {
   /// Returns nil if the command's event has no details, so that equal events can be merged.
   @inline(never)
@@ -89,7 +101,7 @@ extension StateMachine {
     var details = AuditDetails(job: revision.snapshot.definition.name, versions: versions)
     let steps = revision.snapshot.definition.steps + (revision.previous?.definition.steps ?? [])
     let schemas = auditMasking(ofJobs: steps.filter(\.runsJob).map(\.jobName)).schemas
-    let bytes = revision.encoded()
+    let bytes = revision.withoutUnchangedSchedules.encoded()
     if schemas.reduce(bytes.count, { $0 + $1.count }) <= AuditDetails.maxRevisionBytes {
       (details.revision, details.schemas) = (bytes, schemas)
     }

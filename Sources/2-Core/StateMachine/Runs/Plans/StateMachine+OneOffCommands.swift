@@ -39,8 +39,12 @@ extension StateMachine {
     var audit = AuditRecord(
       principal: command.principal, origin: command.origin, method: "RunCommand",
       subject: request.auditSubject(id))
-    audit.note = request.command
-    if version.follows(.auditValues) { audit.details = Boxed(AuditDetails(execution: id)) }
+    // If the command contains a password, the leader has attached a masked copy.
+    let values = command.item.auditValues
+    if values.isEmpty { audit.note = request.command }
+    if version.follows(.auditValues) {
+      audit.details = Boxed(AuditDetails(execution: id, values: values))
+    }
     entry.audit.add(audit)
     return answer(output) {
       var execution = Rendering.live(self, id)
