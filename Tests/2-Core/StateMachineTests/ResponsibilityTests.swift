@@ -132,6 +132,19 @@ import Units
     #expect(reasons == [.permissionDenied, nil])
   }
 
+  @Test mutating func onlyThoseWhoSeeRunsLearnTheAddressesOfOthers() {
+    node.grant("wanda", .worker)
+    let (user, address) = ("user:company/u1", "pat@example.org")
+    var (access, output) = (node.machine.access, ApplyOutput())
+    access.identities.insert(
+      IdentityRecord(
+        id: RecordID(1), name: user, displayName: address, groups: [], signInTime: .epoch), &output)
+    let shown = ["oli", "desk", user, "wanda", "nobody"].flatMap {
+      access.shownNames(of: [user], to: $0)
+    }
+    #expect(shown == [address, address, address, user, user])
+  }
+
   @Test mutating func clearingNotSelfKeepsTheApprovalRule() {
     node.singleTryJobs("pay") { $0.approval = Approval(notSelf: true) }
     for name in ["pay", "deploy"] { node.edit(name, "approval.not_self") { _ in } }

@@ -26,7 +26,8 @@ extension AccessService {
       guard principals.count <= 1_000 else {
         throw Refusal.tooMany("principals", count: principals.count, maximum: 1_000).clientFailure
       }
-      let names = DisplayNames(names: node.access.shownNames(of: principals))
+      let caller = call.requester.principal.name
+      let names = DisplayNames(names: node.access.shownNames(of: principals, to: caller))
       call.respond(names.encoded(), at: node.appliedPosition)
     }
   }

@@ -40,6 +40,12 @@ extension AccessTable {
     }
   }
 
+  /// A caller who can read no records that name people learns only its own address.
+  public func shownNames(of principals: [String], to caller: String) -> [String] {
+    let seesPeople = rights(of: caller).has(.viewer) || rights(of: caller).isRunner
+    return zip(principals, shownNames(of: principals)).map { seesPeople || $0 == caller ? $1 : $0 }
+  }
+
   public func shownName(of principal: String) -> String { shownNames(of: [principal])[0] }
 
   public func person(_ principal: String) -> Person {
