@@ -165,6 +165,8 @@ jobs:
             self.apply(*flags, "--dry-run")
             self.apply(*flags, "--check", status=1)
             self.assertIn(", 1 ", self.apply(*flags))
+        self.ctl("schedule", "create", "extra", "--job", "drift1", "--cron", "@yearly")
+        self.assertIn("the next sync", self.ctl("schedule", "delete", "drift1/extra", "--yes"))
         # A waiting execution does not prevent pruning.
         self.api.ok("POST", "/jobs/drift2/execute", {})
         self.write("a.yaml", jobs("drift1"))
@@ -177,7 +179,7 @@ jobs:
         self.assertIn("- enabled: false", self.apply("--check", status=1))
         self.assertIn("job revert updated: enabled", self.apply())
         self.ctl("job", "disable", "revert")
-        self.assertIn("job revert is disabled, although", self.apply("--check"))
+        self.assertIn("job revert is disabled, although", self.apply("--check", status=1))
 
     def test_pruning_beyond_the_limit_changes_nothing(self):
         flags = ["--owner", "limit", "--prune", "--yes", "--max-prune"]

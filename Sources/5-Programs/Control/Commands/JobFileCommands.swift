@@ -195,12 +195,20 @@ struct JobApply: ClusterCommand {
         fields
         """)
     }
+    let disabled = (isWhole ? whole.plans : plans).flatMap(\.disabledAgainstFile)
+    Terminal.warn(
+      disabled.map {
+        "\($0) is disabled, although its file does not say so: enable it, or set 'enabled' in the file"
+      })
     if isDryRun {
       show(changes, on: cluster)
-      guard check, changes.contains(where: { $0.action != .unchanged }) else { return }
+      let hasChanges = changes.contains { $0.action != .unchanged }
+      guard check, hasChanges || !disabled.isEmpty else { return }
       throw Problem(
         "the cluster differs from the files",
-        hint: "run the command without --check to apply the files", status: .failed)
+        hint: hasChanges
+          ? "run the command without --check to apply the files"
+          : "an apply does not enable what was disabled by hand", status: .failed)
     }
     let deleted = changes.filter { $0.action == .deleted }.map { "\($0.kind) \($0.name)" }
     if !deleted.isEmpty {

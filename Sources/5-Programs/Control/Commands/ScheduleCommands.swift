@@ -465,8 +465,29 @@ struct ScheduleDelete: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     try confirmation.ask("delete schedule \(schedule)")
+    var owned: Job?
+    do {
+      owned = try await ownedJob(on: cluster)
+    } catch let problem as Problem where problem.status == .missing {
+      // The deletion itself reports what is missing.
+    }
     let _: Empty = try await cluster.write(
       Methods.ScheduleService.deleteSchedule, DeleteScheduleRequest(schedule: schedule))
     Terminal.print("schedule \(schedule) deleted")
+    guard let owned else { return }
+    Terminal.warn([
+      """
+      job '\(owned.name)' is defined in the files of owner '\(owned.owner)': if they contain this \
+      schedule, the next sync or apply creates it again
+      """
+    ])
+  }
+
+  /// Returns the schedule's job if it has an owner. The response to a deletion cannot hold a warning.
+  private func ownedJob(on cluster: Cluster) async throws -> Job? {
+    let stored: Schedule = try await cluster.read(
+      Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
+    let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: stored.job))
+    return job.owner.isEmpty ? nil : job
   }
 }

@@ -57,10 +57,6 @@ struct JobSetApplier {
       plans[index].add(Set(item.changedFields), owner: template.owner)
     }
     pruned = items.values.compactMap(\.before).sorted { $0.name < $1.name }
-    Terminal.warn(
-      plans.flatMap(\.disabledAgainstFile).map {
-        "\($0) is disabled, although its file does not say so: enable it, or set 'enabled' in the file"
-      })
     if changedBatches.count > 1 {
       Terminal.warn([
         """
