@@ -60,7 +60,7 @@ enum ScheduleEditor {
   }
 
   /// An unknown job has no warning here, because submitting the form reports it.
-  private static func overwriteWarning(forJob name: String, _ visit: RequestContext) async -> HTML {
+  static func overwriteWarning(forJob name: String, _ visit: RequestContext) async -> HTML {
     guard !name.isEmpty, visit.purpose != .submit else { return "" }
     let job: Job? = try? await visit.readIfServed(
       Methods.JobService.getJob, GetJobRequest(job: name))

@@ -141,10 +141,11 @@ enum ScheduleForms {
   static func delete(_ visit: RequestContext) async throws -> Form {
     let schedule = try await visit.schedule()
     var form = form("Delete", [], visit)
+    let warning = await ScheduleEditor.overwriteWarning(forJob: schedule.job, visit)
     form.about =
       """
       The schedule (\(schedule.when)) is deleted permanently. The job and its executions are \
-      kept.
+      kept. \(warning)
       """
     (form.destroys, form.version) = (true, schedule.version)
     form.command = CLICommand("schedule delete", schedule.path)
