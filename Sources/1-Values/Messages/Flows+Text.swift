@@ -67,6 +67,7 @@ extension FlowNode {
     switch execution?.endReason {
     case "CONDITION_NOT_MET": "its condition was not met"
     case "BRANCH_SKIPPED": "the steps that it needs were skipped"
+    case "NOTHING_TO_UNDO": "the steps that it undoes never started"
     default: nil
     }
   }

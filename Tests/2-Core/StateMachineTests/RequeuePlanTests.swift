@@ -96,6 +96,25 @@ import Units
     #expect(try requeue(id, from: row.from) == [row.listed, row.ran])
   }
 
+  @Test(arguments: ["always", "failure"])
+  mutating func cleanupUndoesOnlyWorkThatHasStarted(when: String) throws {
+    create(["check", "up:check", "down \(when)"], undoes: ["up"])
+    let id = try node.newExecution("f")
+    #expect(try node.runToEnd(failing: ["check"]) == "check")
+    #expect(node.flowNodes(id).last?.execution?.endReason == "NOTHING_TO_UNDO")
+    #expect(try request(id).failure == nil)
+    #expect(try node.runToEnd(failing: ["up"]) == "check | up | down")
+  }
+
+  @Test mutating func cleanupWithNothingToUndoLetsLaterStepsRun() throws {
+    node.stepJob("f", ["lock", "work", "unlock always", "report:unlock"]) {
+      ($0.steps[0].condition, $0.steps[2].undoes) = ("payload.env = prod", ["lock"])
+    }
+    let id = try node.newExecution("f")
+    #expect(try node.runToEnd() == "work | report")
+    #expect(node.flowTop(id).state == .completed)
+  }
+
   @Test mutating func cancelledOptionalStepGetsItsSetupAgain() throws {
     create(["setup", "test:setup optional", "teardown always"])
     let id = try node.newExecution("f")

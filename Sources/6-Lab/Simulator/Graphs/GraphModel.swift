@@ -19,6 +19,10 @@ struct GraphModel {
     require(!part.isCreated, part, "runs twice")
     let isLate = flow.planned.contains { $0.isCreated && flow.before($0).contains(part) }
     require(!isLate && !before.contains { $0.isActive }, part, "runs out of order")
+    let hasWork = before.contains {
+      part.step.undoes.contains($0.step.name) && ($0.isCreated || $0.planned != $0.steps)
+    }
+    require(part.step.undoes.isEmpty || hasWork, part, "undoes work that never began")
     if part.step.when == .failure {
       require(before.contains { $0.hasFailed }, part, "runs although nothing has failed")
     } else if !part.step.isCleanup {
@@ -102,7 +106,10 @@ struct GraphModel {
         case .failure: before.contains { $0.isFailure && $0.end != .cancelled }
         default: state == .completed && !before.contains { $0.step.when == .failure }
         }
-      require(!isNeeded, skipped, "has never run")
+      let undoes = skipped.step.undoes
+      let hasWork =
+        undoes.isEmpty || before.contains { undoes.contains($0.step.name) && $0.hasStarted }
+      require(!isNeeded || !hasWork, skipped, "has never run")
     }
   }
 

@@ -81,6 +81,8 @@ enum FlowReason {
   static let conditionNotMet = "CONDITION_NOT_MET"
   /// Conditions have skipped all the steps that a step needs, or the step that has its list.
   static let branchSkipped = "BRANCH_SKIPPED"
+  /// None of the steps in a cleanup step's `undoes` has started.
+  static let nothingToUndo = "NOTHING_TO_UNDO"
   /// A run was cancelled, but one of its cleanup steps did not complete.
   static let cleanupFailed = "CLEANUP_FAILED"
   static let moduleDeleted = "MODULE_DELETED"

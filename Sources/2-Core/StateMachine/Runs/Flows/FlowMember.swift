@@ -101,10 +101,11 @@ struct FlowMember: Sendable, Hashable {
 
   var workspace: RecordID { site?.value.workspace ?? .none }
   var isOver: Bool { status == .ended || status == .skipped }
-  /// Whether a condition has skipped the step, which is neither a failure nor an obstacle to a join.
+  /// Whether the step was skipped as unnecessary, which is neither a failure nor an obstacle to a join.
   var isBypassed: Bool {
     status == .skipped
-      && (reason == FlowReason.conditionNotMet || reason == FlowReason.branchSkipped)
+      && (reason == FlowReason.conditionNotMet || reason == FlowReason.branchSkipped
+        || reason == FlowReason.nothingToUndo)
   }
   var hasCompleted: Bool { status == .ended && state == .completed }
   var hasFailed: Bool { status == .ended && state != .completed }

@@ -34,7 +34,12 @@ extension StateMachine {
   private func bypassReason(ofStep index: Int, of id: RecordID) -> String? {
     guard flows[id]?.source.kind == .steps, let members = flows[id]?.members else { return nil }
     let step = members[index]
-    let skipped = step.needs.filter { members[$0].isBypassed }.map { members[$0].name }
+    if step.rule.isCleanup, hasNothingToUndo(step.name, among: members, of: id) {
+      return FlowReason.nothingToUndo
+    }
+    // A cleanup step with nothing to undo does not end a branch.
+    let skipped = step.needs.map { members[$0] }
+      .filter { $0.isBypassed && $0.reason != FlowReason.nothingToUndo }.map(\.name)
     if !skipped.isEmpty {
       if skipped.count == step.needs.count, !step.rule.isCleanup { return FlowReason.branchSkipped }
       if case .result(let list, _) = FlowStep(forEach: step.rule.forEach).listSource,
@@ -54,6 +59,20 @@ extension StateMachine {
       payload: payload, parameters: Bytes(values.encoded.utf8),
       isBackfill: source.cause.backfill != .none, members: members)
     return holds ? nil : FlowReason.conditionNotMet
+  }
+
+  /// Returns whether a cleanup step lists only steps that never started. It would then undo other work,
+  /// such as the previous migration or the lock of another run.
+  private func hasNothingToUndo(_ name: String, among members: [FlowMember], of id: RecordID)
+    -> Bool
+  {
+    guard flows[id]?.source.isWholeRun == true, let version = parentExecution(of: id)?.version,
+      let step = jobs[version: version].definition.steps.first(where: { $0.name == name }),
+      !step.undoes.isEmpty
+    else { return false }
+    return !members.contains {
+      step.undoes.contains($0.name) && ($0.hasStarted || $0.isKept || $0.hasCompletedWork)
+    }
   }
 
   // MARK: Outputs
