@@ -1,9 +1,23 @@
 package import Messages
 
+extension RequeuePlan {
+  /// Returns why a part runs or is kept, as `clusterctl` and the console show it.
+  package func explanation(of part: Part) -> String {
+    guard part.reason == .undone || part.reason == .possiblyUndone else { return part.explanation }
+    let cleanup = (part.path.split(separator: "/").dropLast() + [part.cause[...]]).joined(
+      separator: "/")
+    guard parts.contains(where: { $0.path == cleanup && $0.reason == .unfinished }) else {
+      return part.explanation
+    }
+    return
+      "'\(part.cause)' failed and may not have undone it; to clean up first, start from that step"
+  }
+}
+
 extension RequeuePlan.Part {
-  /// Why the part runs or is kept, as `clusterctl` and the console show it.
-  package var explanation: String {
+  fileprivate var explanation: String {
     switch reason {
+    case .kept where !cause.isEmpty, .stillSkipped where !cause.isEmpty: "only '\(cause)' runs"
     case .kept: "its result is reused"
     case .stillSkipped: "it was not needed, and stays skipped"
     case .unfinished: "it did not complete"

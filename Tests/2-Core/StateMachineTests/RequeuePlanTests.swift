@@ -115,6 +115,25 @@ import Units
     #expect(node.flowTop(id).state == .completed)
   }
 
+  @Test(arguments: ["always", "failure"], ["up", "check"])
+  mutating func failedCleanupOfFailedWorkCanRunAlone(when: String, failing: String) throws {
+    node.stepJob("f", ["up", "check:up", "down \(when)"]) {
+      ($0.workspace, $0.steps[2].undoes) = (true, ["up"])
+    }
+    let first = try run(failing: [failing, "down"])
+    let response = try request(first, from: "down").message(RequeueExecutionsResponse.self)
+    #expect(response?.items.first?.plan?.parts.map(\.runs) == [false, false, true])
+    let grant = try #require(try node.startParts().first).grant
+    let lease = try node.flowLease(grant)
+    #expect(lease.runOutcome == .failed)
+    #expect(lease.launch?.sharedWorkspace?.id.hasPrefix(first.text) == true)
+    node.complete(grant)
+    #expect(try node.runToEnd() == "")
+    let second = try #require(RecordID(text: lease.run))
+    #expect(node.flowTop(second).state == .failed)
+    #expect(try requeue(second)[1] == (when == "always" ? "up | check | down" : "up | check"))
+  }
+
   @Test mutating func cancelledOptionalStepGetsItsSetupAgain() throws {
     create(["setup", "test:setup optional", "teardown always"])
     let id = try node.newExecution("f")

@@ -125,6 +125,12 @@ struct GraphModel {
     let isRemoved = old.end == .completed || old.keepsLostFiles
     new.keepsLostFiles = isRemoved && !listed.contains { $0.isWork }
     let mayLackFiles = old.job?.workspace == true && (isRemoved || !forgottenHosts.isEmpty)
+    if let cleanup = old.steps.first(where: { $0.step.name == from }), cleanup.step.isCleanup,
+      cleanup.hasFailed, old.job?.childPolicy != .ignore,
+      old.steps.contains(where: { !$0.step.isCleanup && $0.isFailure })
+    {
+      return require(listed == [cleanup], cleanup, "does not run alone after failed work")
+    }
     for (part, next) in zip(old.steps, new.steps) {
       let isRequested = (old.before(part) + [part]).contains { $0.step.name == from }
       let cleanups = old.steps.filter { $0.isCreated && old.undone(by: $0).contains(part) }

@@ -31,7 +31,7 @@ extension StateMachine {
     while let member = members.popLast() {
       guard !member.rule.isCleanup else { continue }
       members += member.inner
-      if let old = member.site?.value, old.depth == site.depth, member.isDone,
+      if let old = member.site?.value, old.depth == site.depth, member.isDone || member.isKept,
         member.execution > newest
       {
         (site, newest) = (old, member.execution)

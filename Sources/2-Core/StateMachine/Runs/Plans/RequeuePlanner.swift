@@ -36,6 +36,8 @@ struct RequeuePlanner {
     (self.machine, self.job, self.definition, self.options) = (machine, job, definition, merged)
   }
 
+  var ignoresFailures: Bool { options.policy == .ignore }
+
   /// Returns the planner for the flow that a member will open.
   func below(_ member: FlowMember) -> RequeuePlanner {
     var inner = FlowOptions()

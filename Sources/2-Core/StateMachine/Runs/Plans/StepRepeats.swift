@@ -32,6 +32,13 @@ struct StepRepeats {
     old = members.map { member in earlier.first { $0.name == member.name } }
     ancestors = members.indices.map(members.ancestors)
     (decisions, resumed) = (members.map { _ in Decision() }, members.map { _ in .init() })
+    if let cleanup = cleanupToRunAlone(planner, from: from) {
+      decisions = old.map {
+        Decision(reason: $0?.status == .ended ? .kept : .stillSkipped, cause: defined[cleanup].name)
+      }
+      decisions[cleanup] = Decision(reason: .requested, restarts: true)
+      return
+    }
     let kept = earlier.indices.filter { earlier[$0].isKept && !earlier[$0].rule.isCleanup }
     let beforeKept = Set(kept.flatMap(earlier.ancestors).map { earlier[$0].name })
     for index in steps.indices {
@@ -61,6 +68,19 @@ struct StepRepeats {
         }
       }
     }
+  }
+
+  /// Returns the requested step if it failed to clean up after failed work. Running that work again
+  /// would discard the outputs and files that the cleanup needs, so the new run keeps the failure.
+  private func cleanupToRunAlone(_ planner: RequeuePlanner, from: ArraySlice<String>) -> Int? {
+    guard from.count == 1, let step = from.first.flatMap(index(of:)), steps[step].isCleanup,
+      old[step]?.hasFailed == true, listSource(of: step) == nil || keepsList(step),
+      // Otherwise the new run would complete without its unfinished steps.
+      !planner.ignoresFailures,
+      steps.indices.contains(where: { !steps[$0].isCleanup && old[$0]?.isFailure == true }),
+      steps.indices.allSatisfy({ old[$0]?.isDefined(as: fresh[$0]) == true })
+    else { return nil }
+    return step
   }
 
   /// Applies the rules that concern only the step itself.
@@ -203,7 +223,7 @@ struct StepRepeats {
       } else if decision.runs {
         member = member.reopened(resumed[index].members)
       } else if decision.reason == .kept {
-        member = member.repeated
+        member.isKept = true
       }
       member.needs = fresh[index].needs
       plan.add(member, part, inner: decision.restarts ? .init() : resumed[index])

@@ -19,7 +19,7 @@ extension RequestContext {
       var table = Table("plan-\(item.execution)", ["Part", "Action", .init("Reason", .wide)])
       for (index, part) in plan.parts.enumerated() {
         let action: HTML = part.runs ? "<b>\(part.action)</b>" : .text(part.action)
-        table.add(String(index), [.text(part.path), action, .text(part.explanation)])
+        table.add(String(index), [.text(part.path), action, .text(plan.explanation(of: part))])
       }
       let rest: HTML =
         plan.omittedParts > 0 ? "<p>And \(Int(plan.omittedParts).grouped) more.</p>" : ""

@@ -291,7 +291,7 @@ extension RequeueExecutionsResponse {
     items.flatMap { item -> [String] in
       guard let plan = item.plan, !plan.parts.isEmpty else { return [] }
       var table = Table([.init("PART"), .init("ACTION"), .init("REASON")])
-      for part in plan.parts { table.add([part.path, part.action, part.explanation]) }
+      for part in plan.parts { table.add([part.path, part.action, plan.explanation(of: part)]) }
       let rest = plan.omittedParts > 0 ? ["and \(plan.omittedParts) more"] : []
       return ["", "plan for \(item.execution) (fingerprint \(plan.fingerprint))"] + table.lines
         + rest
