@@ -101,6 +101,23 @@ import Units
     #expect(try node.runToEnd() == (isEdited ? "join | b | c" : "c"))
   }
 
+  @Test(
+    arguments: [
+      ("false", "= false", true), ("true", "!= true", false), ("True", "= true", true),
+      ("08", "> 7", true), ("00", "= 0", true), (".5", "> 0.1", true), ("-.5", "< 0", true),
+      ("+3", "= 3", true), ("08", #"= "8""#, false), ("Prod", "= prod", false),
+      ("5x", "> 1", false),
+    ] as [(String, String, Bool)])
+  mutating func textIsComparedAsTheTypeOfTheLiteral(text: String, test: String, runs: Bool) throws {
+    node.stepJob("f", ["a", "b:a", "c:a"]) {
+      $0.payloadSchema = Self.schema
+      ($0.steps[1].condition, $0.steps[2].condition) = ("params.env \(test)", "outputs.a.x \(test)")
+    }
+    _ = node.enqueue("f") { $0.payload = Bytes(#"{"env":"\#(text)"}"#.utf8) }
+    try step(writing: "x=\(text)")
+    #expect(try node.runToEnd() == (runs ? "b c" : ""))
+  }
+
   @Test mutating func outputsReachEveryLaterStep() throws {
     node.singleTryJobs("other")
     node.stepJob("f", ["a", "b:a", "other:b job", "c:other", "end always"])

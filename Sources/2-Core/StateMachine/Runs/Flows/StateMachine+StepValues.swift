@@ -54,9 +54,8 @@ extension StateMachine {
     else { return nil }
     let payload = source.payload
     let declared = condition[.params].isEmpty ? nil : parameters(ofVersion: version)
-    let values = JSON.object(declared?.values(in: payload) ?? [])
     let holds = condition.holds(
-      payload: payload, parameters: Bytes(values.encoded.utf8),
+      payload: payload, parameters: declared?.values(in: payload) ?? [],
       isBackfill: source.cause.backfill != .none, members: members)
     return holds ? nil : FlowReason.conditionNotMet
   }

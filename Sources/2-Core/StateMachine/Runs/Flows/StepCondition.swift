@@ -57,20 +57,24 @@ struct StepCondition: Sendable, Hashable {
     }.map(\.name)
   }
 
-  /// - Parameter parameters: the values of the run's parameters, as a JSON object.
-  func holds(payload: Bytes, parameters: Bytes, isBackfill: Bool, members: [FlowMember]) -> Bool {
-    var bits = Self.scan(payload, for: self[.payload]) | Self.scan(parameters, for: self[.params])
+  func holds(payload: Bytes, parameters: [JSON.Member], isBackfill: Bool, members: [FlowMember])
+    -> Bool
+  {
+    var bits = Self.scan(payload, for: self[.payload])
+    for term in self[.params] {
+      guard let value = parameters.first(where: { $0.key == term.key(at: 0) })?.value else {
+        continue
+      }
+      var json = Bytes(value.encoded.utf8)
+      if case .string(let text) = value { json = term.operand(text) }
+      bits |= Self.scan(json, for: [term], from: 1)
+    }
     for match in members.flatMap(\.matches) where match.condition == id { bits |= match.terms }
     for term in self[.outputs] {
       let (step, name) = (term.key(at: 0), term.key(at: 1))
       let outputs = members.first { $0.name == step }?.outputs ?? []
       guard let text = outputs.first(where: { $0.key == name })?.value else { continue }
-      // An output is text, but it counts as a number or a flag if it is compared with one.
-      var tokens = JSONTokens(Bytes(text.utf8))
-      var isText = term.op == .has || tokens.scalar() == nil || !tokens.consumeEnd()
-      if case .string = term.value { isText = true }
-      let json = isText ? JSON.string(text).encoded : text
-      bits |= Self.scan(Bytes(json.utf8), for: [term], from: 2)
+      bits |= Self.scan(term.operand(text), for: [term], from: 2)
     }
     return filter.verdict {
       $0.payloadBit == 0 ? .flag(isBackfill) : .decided(bits & $0.payloadBit != 0)
@@ -92,6 +96,26 @@ struct StepCondition: Sendable, Hashable {
 }
 
 extension PayloadTerm {
+  /// Returns the text of a variable as JSON. It counts as a number or a boolean if the term compares it
+  /// with one, also in the forms that common tools print, such as `08`, `.5` and `True`.
+  fileprivate func operand(_ text: String) -> Bytes {
+    let quoted = Bytes(JSON.string(text).encoded.utf8)
+    if case .string = value { return quoted }
+    let (zero, minus) = (UInt8(ascii: "0"), UInt8(ascii: "-"))
+    let digits = zero...UInt8(ascii: "9")
+    let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
+    var rest = text.utf8.map { capitals.contains($0) ? $0 | 0x20 : $0 }.drop { $0 <= 0x20 }
+    var json: Bytes = rest.first == minus ? [minus] : []
+    if rest.first == minus || rest.first == UInt8(ascii: "+") { rest.removeFirst() }
+    while rest.first == zero, let next = rest.dropFirst().first, digits.contains(next) {
+      rest.removeFirst()
+    }
+    if rest.first == UInt8(ascii: ".") { json.append(zero) }
+    json += rest
+    var tokens = JSONTokens(json)
+    return op == .has || tokens.scalar() == nil || !tokens.consumeEnd() ? quoted : json
+  }
+
   /// Returns the key at an index of the path, or an empty string if there is no ASCII key.
   func key(at index: Int) -> String {
     guard case .key(let key) = path.dropFirst(index).first, key.allSatisfy({ $0 > 0 && $0 < 128 })
