@@ -333,11 +333,12 @@ struct SupervisorLoop {
       return report(.refused(attempt: attempt.start.attempt, message: refusal))
     }
     reportTails(of: attempt)
-    var outputs = Bytes()
+    var outputs: Bytes? = []
     if attempt.start.collectsOutputs {
       // The handler may have replaced the file with a link to one that only the worker can read.
       let path = HandlerStart.outputFile(in: attempt.start.scratchDirectory)
       outputs = Kernel.contents(ofOwnFile: path, owner: attempt.start.user?.id)
+      if outputs == [], let file = Kernel.status(path), file.st_size > 0 { outputs = nil }
     }
     let end = attempt.end
     let memoryKills = groups.memoryKills(attempt.start.attempt)

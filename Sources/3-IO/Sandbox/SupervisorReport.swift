@@ -89,7 +89,8 @@ public enum SupervisorReport: Hashable, Sendable {
       end.kept.write(to: &writer)
       writer.flag(end.idleMemory != nil)
       if let memory = end.idleMemory { writer.integer(memory.rawValue) }
-      writer.bytes(end.outputs)
+      writer.flag(end.outputs != nil)
+      if let outputs = end.outputs { writer.bytes(outputs) }
     }
     return writer.finished
   }
@@ -128,7 +129,7 @@ public enum SupervisorReport: Hashable, Sendable {
           droppedEvents: try reader.integer(UInt64.self),
           survivorsKilled: try reader.integer(UInt32.self), kept: try ProcessList(&reader),
           idleMemory: try reader.flag() ? ByteCount(reader.integer(UInt64.self)) : nil,
-          outputs: try reader.bytes()))
+          outputs: try reader.flag() ? reader.bytes() : nil))
     case 6: self = .warning(attempt: try reader.integer(UInt64.self), message: try reader.text())
     case 7:
       self = .skipped(
@@ -177,8 +178,8 @@ public struct HandlerExit: Hashable, Sendable {
   public var kept: ProcessList
   /// The memory of the process, if it now waits for a `HandlerCall`. Its exit gets another report.
   public var idleMemory: ByteCount?
-  /// The first 8 KiB of the output file (`HandlerStart.collectsOutputs`).
-  public var outputs: Bytes
+  /// The first 8 KiB of the output file (`HandlerStart.collectsOutputs`), or nil if it is unreadable.
+  public var outputs: Bytes?
 
   /// Whether the kernel killed the handler for exceeding the file size limit.
   public var exceededFileSize: Bool { signal == SIGXFSZ }
@@ -188,7 +189,7 @@ public struct HandlerExit: Hashable, Sendable {
     cpu: TimeSpan = .zero,
     wall: TimeSpan = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
     droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0,
-    kept: ProcessList = ProcessList(), idleMemory: ByteCount? = nil, outputs: Bytes = []
+    kept: ProcessList = ProcessList(), idleMemory: ByteCount? = nil, outputs: Bytes? = []
   ) {
     self.attempt = attempt
     self.reason = reason

@@ -64,8 +64,12 @@ struct HandlerReport: Sendable {
   /// Reads a step's output file. The valid lines count even if others fail the attempt, because a
   /// cleanup step may need them.
   /// - Parameter isCut: whether the handler was killed, so that its last line may be incomplete.
-  mutating func addOutputs(_ file: Bytes, isCut: Bool) {
+  mutating func addOutputs(_ file: Bytes?, isCut: Bool) {
     let (limit, name) = (FlowStep.maxOutputs, "$" + FlowStep.outputVariable)
+    guard let file else {
+      return refuse(
+        "\(name) is not a readable file of the step's user: append to it, and do not replace it")
+    }
     let isTooLarge = file.count > limit.bytes
     if isTooLarge { refuse("\(name) exceeds \(limit.bytes) bytes: pass large values in files") }
     let lines = file.prefix(limit.bytes).split(separator: 0x0A, omittingEmptySubsequences: false)

@@ -43,7 +43,8 @@ import Units
       let leak = try await cluster.failure(try await start("echo b=x$KEY >>$f"))
       #expect(leak.error.contains("must not contain a secret"))
       #expect(leak.report?.outputs == [Label("a", "1")])
-      let link = try await cluster.completion(try await start("mv $f $f.2 && ln -s $f.2 $f"))
+      let link = try await cluster.failure(try await start("mv $f $f.2 && ln -s $f.2 $f"))
+      #expect(link.error.contains("not a readable file"))
       #expect(link.report?.outputs == [])
     }
   }
