@@ -118,6 +118,17 @@ import Units
     #expect(try node.runToEnd() == (runs ? "b c" : ""))
   }
 
+  @Test mutating func cleanupSeesTheOutputsOfAllFailedAttempts() throws {
+    node.stepJob("f", ["a", "b always"]) {
+      ($0.steps[0].retries, $0.steps[0].retryDelay) = (1, .seconds(5))
+    }
+    _ = node.enqueue("f")
+    try step(writing: "vm=7 x=1", fails: true)
+    node.tick(after: .seconds(7))
+    try step(writing: "x=2", fails: true)
+    #expect(try step() == "vm=7 x=2")
+  }
+
   @Test mutating func outputsReachEveryLaterStep() throws {
     node.singleTryJobs("other")
     node.stepJob("f", ["a", "b:a", "other:b job", "c:other", "end always"])

@@ -105,7 +105,9 @@ extension StateMachine {
     report.result = try failureResult(of: message)
     let emitted = try failureEvents(of: message, lease, session)
     let written = message.report?.outputs ?? []
-    let outputs = written.isEmpty ? nil : try outputs(written, of: lease, "fail.report.outputs")
+    let outputs =
+      written.isEmpty
+      ? nil : try outputs(written, of: lease, "fail.report.outputs", hasFailed: true)
     if case .hold(let asked) = message.next,
       let slot = self.lease(lease.execution, lease.token, session)
     {

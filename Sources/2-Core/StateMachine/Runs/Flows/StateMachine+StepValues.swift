@@ -83,12 +83,16 @@ extension StateMachine {
   }
 
   /// Validates the outputs in a worker's report. Returns nil if the lease is not that of a step.
+  /// - Parameter hasFailed: whether the attempt failed. Cleanup may then need what earlier ones wrote.
   @inline(never)
-  func outputs(_ values: [Label], of id: LeaseID, _ field: String) throws(Refusal) -> StepOutputs? {
+  func outputs(_ values: [Label], of id: LeaseID, _ field: String, hasFailed: Bool = false)
+    throws(Refusal) -> StepOutputs?
+  {
     guard version.follows(.wholeRuns), let slot = lease(id.execution, id.token, .none),
       let options = executions[slot].options.flow, let index = options.memberIndex,
       let source = flows[options.parent]?.source, source.kind == .steps
     else { return nil }
+    // The earlier outputs already count towards the size of the flow.
     let (size, limit) = (FlowSize(bytes: values.textBytes), FlowStep.maxOutputs)
     guard values.count <= limit.count else {
       throw .tooMany(field, count: values.count, maximum: limit.count)
@@ -101,7 +105,10 @@ extension StateMachine {
     }
     guard (size + (flows[source.top]?.progress.size ?? FlowSize())).fits, flows.hasRoom(for: size)
     else { throw .flow(FlowRefusal(.outputsTooLarge, field, limit: FlowSize.max.bytes)) }
-    return StepOutputs(flow: options.parent, index: index, values: values)
+    let earlier = hasFailed ? flows[options.parent]?.members[index].outputs ?? [] : []
+    let all = earlier.filter { old in !values.contains { $0.key == old.key } } + values
+    let fits = all.count <= limit.count && all.textBytes <= limit.bytes
+    return StepOutputs(flow: options.parent, index: index, values: fits ? all : values)
   }
 
   mutating func store(_ outputs: StepOutputs, _ output: inout ApplyOutput) {
