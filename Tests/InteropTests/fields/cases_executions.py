@@ -56,7 +56,7 @@ method(
 STATES = "PENDING RUNNING COMPLETED FAILED TIMEOUT CANCELLED DELAYED BLOCKED EXPIRED"
 method(
     "ListExecutions",
-    lambda w: w.failed and w.completed and w.waiting and {"job": w.job},
+    lambda w: w.failed and w.completed and w.waiting and w.unrelated and {"job": w.job},
     pages("ListExecutions", job=lambda w: w.job)
     | values("state", Acts(), STATES)
     | {

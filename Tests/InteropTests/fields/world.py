@@ -68,6 +68,11 @@ class World:
     def waiting(self):
         return self.enqueue()
 
+    @cached_property
+    def unrelated(self):
+        """A waiting execution of the other job."""
+        return self.enqueue(job=self.other_job)
+
     def hello(self):
         return {"name": self.name, "queues": [self.name], "capacity": 9, "any_handler": True}
 
