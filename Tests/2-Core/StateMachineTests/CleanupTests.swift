@@ -249,4 +249,13 @@ import Units
     node.fail(work, .cancelled)
     #expect(try node.runToEnd() == "end")
   }
+
+  @Test mutating func cleanupStepFailsWhenItsApprovalExpires() throws {
+    node.singleTryJobs("end") { $0.approval = Approval(expiresAfter: .seconds(2)) }
+    let id = beginRun(["a", "end job always"])
+    node.complete(try start("a"))
+    node.tick(after: .seconds(3))
+    try node.settleFlows()
+    #expect(node.flowTop(id).failedPart?.endReason == "APPROVAL_EXPIRED")
+  }
 }

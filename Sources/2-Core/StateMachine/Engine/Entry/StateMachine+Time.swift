@@ -129,9 +129,11 @@ extension StateMachine {
       let execution = executions[item.slot]
       if execution.phase == .waiting, version.follows(.startDeadlineEndsAtStart),
         hasBegunFlow(execution.id) && hasBegunWork(execution.id)
-          || isCleanupPart(execution.options.flow)
+          || flows[execution.id]?.progress.stop != nil
+          || isCleanupPart(execution.options.flow) && execution.approvalEnd != item.when
       {
-        // A parent has started in time if one of its children has, and a cleanup step never expires.
+        // A parent has started in time if one of its children has. A cleanup step expires only if its
+        // approval does.
         changeWaiting(item.slot, &output) { $0.startBy = .epoch }
       } else if execution.phase == .waiting {
         finish(item.slot, .expired, &output)
