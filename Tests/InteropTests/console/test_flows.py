@@ -231,5 +231,6 @@ class Flows(ConsoleTest):
         self.press("View parent", "Run failed parts again…")
         self.sees("its result is reused", within=self.row("patch/hv1"))
         self.sees("it did not complete", within=self.row("patch/hv2"))
+        self.look("requeue-plan")
         self.press("Run again")
         self.sees("hv1", "hv3", within=self.main.locator(".hosts p", has_text="Reused"))
