@@ -141,7 +141,7 @@ struct StepEditor {
     case .needs: return make("Depends on", .text, "Step names, separated by commas")
     case .when:
       return make(
-        "Condition",
+        "When to run",
         .choice([
           ("", "If those steps succeed"), (FlowStep.When.failure.word, "Only after a failure"),
           (FlowStep.When.always.word, "Always"),
