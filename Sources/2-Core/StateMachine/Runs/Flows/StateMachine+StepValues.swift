@@ -34,7 +34,12 @@ extension StateMachine {
   private func bypassReason(ofStep index: Int, of id: RecordID) -> String? {
     guard flows[id]?.source.kind == .steps, let members = flows[id]?.members else { return nil }
     let step = members[index]
-    let skipped = step.needs.filter { members[$0].isBypassed }.map { members[$0].name }
+    if step.rule.isCleanup, hasNothingToUndo(step.name, among: members, of: id) {
+      return FlowReason.nothingToUndo
+    }
+    // A cleanup step with nothing to undo does not end a branch.
+    let skipped = step.needs.map { members[$0] }
+      .filter { $0.isBypassed && $0.reason != FlowReason.nothingToUndo }.map(\.name)
     if !skipped.isEmpty {
       if skipped.count == step.needs.count, !step.rule.isCleanup { return FlowReason.branchSkipped }
       if case .result(let list, _) = FlowStep(forEach: step.rule.forEach).listSource,
@@ -49,11 +54,24 @@ extension StateMachine {
     else { return nil }
     let payload = source.payload
     let declared = condition[.params].isEmpty ? nil : parameters(ofVersion: version)
-    let values = JSON.object(declared?.values(in: payload) ?? [])
     let holds = condition.holds(
-      payload: payload, parameters: Bytes(values.encoded.utf8),
+      payload: payload, parameters: declared?.values(in: payload) ?? [],
       isBackfill: source.cause.backfill != .none, members: members)
     return holds ? nil : FlowReason.conditionNotMet
+  }
+
+  /// Returns whether a cleanup step lists only steps that never started. It would then undo other work,
+  /// such as the previous migration or the lock of another run.
+  private func hasNothingToUndo(_ name: String, among members: [FlowMember], of id: RecordID)
+    -> Bool
+  {
+    guard flows[id]?.source.isWholeRun == true, let version = parentExecution(of: id)?.version,
+      let step = jobs[version: version].definition.steps.first(where: { $0.name == name }),
+      !step.undoes.isEmpty
+    else { return false }
+    return !members.contains {
+      step.undoes.contains($0.name) && ($0.hasStarted || $0.isKept || $0.hasCompletedWork)
+    }
   }
 
   // MARK: Outputs
@@ -65,12 +83,16 @@ extension StateMachine {
   }
 
   /// Validates the outputs in a worker's report. Returns nil if the lease is not that of a step.
+  /// - Parameter hasFailed: whether the attempt failed. Cleanup may then need what earlier ones wrote.
   @inline(never)
-  func outputs(_ values: [Label], of id: LeaseID, _ field: String) throws(Refusal) -> StepOutputs? {
+  func outputs(_ values: [Label], of id: LeaseID, _ field: String, hasFailed: Bool = false)
+    throws(Refusal) -> StepOutputs?
+  {
     guard version.follows(.wholeRuns), let slot = lease(id.execution, id.token, .none),
       let options = executions[slot].options.flow, let index = options.memberIndex,
       let source = flows[options.parent]?.source, source.kind == .steps
     else { return nil }
+    // The earlier outputs already count towards the size of the flow.
     let (size, limit) = (FlowSize(bytes: values.textBytes), FlowStep.maxOutputs)
     guard values.count <= limit.count else {
       throw .tooMany(field, count: values.count, maximum: limit.count)
@@ -83,7 +105,10 @@ extension StateMachine {
     }
     guard (size + (flows[source.top]?.progress.size ?? FlowSize())).fits, flows.hasRoom(for: size)
     else { throw .flow(FlowRefusal(.outputsTooLarge, field, limit: FlowSize.max.bytes)) }
-    return StepOutputs(flow: options.parent, index: index, values: values)
+    let earlier = hasFailed ? flows[options.parent]?.members[index].outputs ?? [] : []
+    let all = earlier.filter { old in !values.contains { $0.key == old.key } } + values
+    let fits = all.count <= limit.count && all.textBytes <= limit.bytes
+    return StepOutputs(flow: options.parent, index: index, values: fits ? all : values)
   }
 
   mutating func store(_ outputs: StepOutputs, _ output: inout ApplyOutput) {
