@@ -119,6 +119,7 @@ import Units
     var node = SingleNode.withCommandJob()
     let schema = #"{"properties": {"env": {"x-variable": true, "default": "dev"\#(mark)}}}"#
     node.revise("a", "payload_schema") { $0.payloadSchema = Bytes(schema.utf8) }
+    node.worker(on: "db2") { $0.capabilities?.features.append("parameters") }
     try node.runCommands()
     // A payload of this size has a record of its own.
     let payload = #"{"env": "prod", "other": "\#(String(repeating: "x", count: 5_000))"}"#
