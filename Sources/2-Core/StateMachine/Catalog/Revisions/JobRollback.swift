@@ -16,9 +16,11 @@ struct JobRollback {
   var restored: UInt64 { update.job?.version ?? 0 }
 
   /// Disabling a job is an operator's decision about the present, and the import record describes the
-  /// latest import. The update changes neither.
-  private static let mask = FieldTable.job.fields.filter(\.isTopLevel).map(\.path).filter {
-    $0 != "enabled" && $0 != "import_record"
+  /// latest import. The update changes neither. It would be rejected if it named a field of a later
+  /// machine version.
+  private static func mask(at version: UInt32) -> [String] {
+    FieldTable.job.fields.filter { $0.isTopLevel && version >= $0.since }.map(\.path)
+      .filter { $0 != "enabled" && $0 != "import_record" }
   }
 
   init(to revision: RevisionRecord, _ request: RollbackJobRequest, at version: UInt32) {
@@ -28,7 +30,7 @@ struct JobRollback {
     var job = snapshot.source(at: version)
     (job.id, job.version) = (revision.job.text, revision.number)
     var update = UpdateJobRequest()
-    (update.job, update.updateMask) = (job, JobRollback.mask)
+    (update.job, update.updateMask) = (job, JobRollback.mask(at: version))
     (update.expectedVersion, update.validateOnly) = (request.expectedVersion, request.validateOnly)
     self.update = update
   }
