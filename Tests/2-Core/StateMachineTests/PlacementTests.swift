@@ -17,7 +17,11 @@ import Units
     var node = SingleNode()
     node.worker(on: "machine", ["city": "K\u{F6}ln", "cores": "16", "host": "db1", "rack": "b4"])
     let job = node.job("a") { $0.placement = Placement(required: text) }.message(Job.self)
-    #expect(job?.warnings.isEmpty == matches)
+    if text == "host = db2 OR host = db1" {
+      #expect(job?.warnings.map { $0.hasPrefix("no host is named 'db2',") } == [true])
+    } else {
+      #expect(job?.warnings.isEmpty == matches)
+    }
     _ = node.enqueue("a")
     #expect(node.placeAll() == (matches ? ["a@db1"] : []))
   }
