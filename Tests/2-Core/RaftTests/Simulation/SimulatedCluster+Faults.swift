@@ -140,6 +140,17 @@ extension SimulatedCluster {
     for index in nodes.indices where nodes[index].raft == nil { start(index) }
   }
 
+  /// Restarts a voter under a settled leader, so that this leader must replace the entries that the
+  /// voter loses. During the faults, a new leader usually takes over and discards the match indexes.
+  func restartFollower() {
+    guard let leader = nodes.compactMap(\.raft).first(where: { $0.role == .leader }),
+      let voter = leader.configuration.configuration.voters.first(where: { $0.id != leader.id }),
+      let index = index(of: voter.id)
+    else { return }
+    crash(index)
+    start(index)
+  }
+
   /// After the faults there must be one leader, every read answered, and every member up to date.
   func checkProgress() {
     let leaders = nodes.compactMap(\.raft).filter { $0.role == .leader }

@@ -92,6 +92,10 @@ final class SimulatedCluster {
     advance(until: now + faults.duration)
     heal()
     advance(until: now + .milliseconds(2_500))
+    if faults.lostLogEnds > 0 {
+      restartFollower()
+      advance(until: now + .milliseconds(1_000))
+    }
     let terms = nodes.compactMap(\.raft?.term).max()
     let isBlocked = blockMessagesToFollower()
     advance(until: now + .milliseconds(1_000))
