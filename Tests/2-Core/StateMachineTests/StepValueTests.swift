@@ -52,7 +52,9 @@ import Units
     ("results.a.rows > 9 AND results.a.tags:x", true), ("results.b.rows:*", false),
     ("payload.rows = 10 OR results.a.n = 2", false),
     ("outputs.a.n > 9 AND outputs.a.ok = true", true),
-    (#"outputs.a.n = "10" AND outputs.a.name:web"#, true), ("outputs.a.none != 1", false),
+    (#"outputs.a.n = "10" AND outputs.a.name:web"#, true),
+    ("outputs.a.none:* AND outputs.a.none != 1", false),
+    ("outputs.a.none = 1 OR outputs.a.n = 10", true),
     ("NOT outputs.b.n:*", true), ("backfill = true", false),
   ])
   mutating func aConditionSeesParametersAndIndirectResults(condition: String, runs: Bool) throws {
@@ -64,6 +66,19 @@ import Units
     #expect(try node.runToEnd() == (runs ? "b | c" : "b"))
     #expect(node.flowTop(id).state == .completed)
     #expect((node.flowNodes(id).last?.execution?.endReason == "CONDITION_NOT_MET") == !runs)
+  }
+
+  @Test(arguments: ["outputs.a.row > 0", "NOT outputs.a.row = 0"], [false, true])
+  mutating func aMisspeltOutputFailsTheRun(condition: String, sourceFails: Bool) throws {
+    node.stepJob("f", ["a", "b:a"]) {
+      ($0.steps[0].allowFailure, $0.steps[1].condition) = (true, condition)
+    }
+    let id = node.enqueue("f")
+    try step(writing: "rows=5", fails: sourceFails)
+    _ = try node.runToEnd()
+    // A step that failed is not expected to have written its outputs.
+    #expect(node.flowTop(id).state == (sourceFails ? .completed : .failed))
+    #expect((node.flowNodes(id).last?.execution?.endReason == "OUTPUT_MISSING") == !sourceFails)
   }
 
   @Test(arguments: [

@@ -83,6 +83,8 @@ enum FlowReason {
   static let branchSkipped = "BRANCH_SKIPPED"
   /// None of the steps in a cleanup step's `undoes` has started.
   static let nothingToUndo = "NOTHING_TO_UNDO"
+  /// The step's condition compares an output that a completed step did not write.
+  static let outputMissing = "OUTPUT_MISSING"
   /// A run was cancelled, but one of its cleanup steps did not complete.
   static let cleanupFailed = "CLEANUP_FAILED"
   static let moduleDeleted = "MODULE_DELETED"

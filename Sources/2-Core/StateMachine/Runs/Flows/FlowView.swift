@@ -36,6 +36,9 @@ extension Rendering {
       whoever defined the step or chose its values may not run job '\(part.job)': grant that person \
       the operator role for the job, or change the flow
       """
+    case FlowReason.outputMissing:
+      "its condition compares an output that was not written; correct the name, or test an optional "
+        + "output with 'outputs.STEP.NAME:*'"
     case FlowReason.notAList: "the value that it fans out over is not a JSON list"
     case FlowReason.listTooLong:
       """

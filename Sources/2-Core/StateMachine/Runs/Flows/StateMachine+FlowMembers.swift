@@ -24,13 +24,15 @@ extension StateMachine {
     guard let source = flows[id]?.source, let member = flows[id]?.members[index],
       let parent = parentExecution(of: id)
     else { return nil }
-    let lacksList = !member.rule.forEach.isEmpty && !member.hasList
-    guard !lacksList, case (var new, let queue)? = plan(member, index, source, parent) else {
-      let reason = member.reason.isEmpty ? FlowReason.notAList : member.reason
+    var obstacle: String?
+    if conditionHolds(of: member, in: id) == nil {
+      obstacle = FlowReason.outputMissing
+    } else if !member.rule.forEach.isEmpty, !member.hasList {
+      obstacle = member.reason.isEmpty ? FlowReason.notAList : member.reason
+    }
+    guard obstacle == nil, case (var new, let queue)? = plan(member, index, source, parent) else {
       flows.update(member: index, of: id, &output) {
-        ($0.status, $0.state, $0.reason) = (
-          .ended, .failed, lacksList ? reason : FlowReason.jobUnavailable
-        )
+        ($0.status, $0.state, $0.reason) = (.ended, .failed, obstacle ?? FlowReason.jobUnavailable)
       }
       return 0
     }

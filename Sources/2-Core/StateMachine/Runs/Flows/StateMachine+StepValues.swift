@@ -48,16 +48,20 @@ extension StateMachine {
         return FlowReason.branchSkipped
       }
     }
+    return conditionHolds(of: step, in: id) == false ? FlowReason.conditionNotMet : nil
+  }
+
+  /// Returns true for a step without a condition, and nil if its condition lacks an output.
+  func conditionHolds(of step: FlowMember, in id: RecordID) -> Bool? {
     guard step.rule.condition != 0, let source = flows[id]?.source,
       let version = parentExecution(of: id)?.version,
       let condition = jobs[version: version].definition.policy.flow?.value.conditions[step.name]
-    else { return nil }
+    else { return true }
     let payload = source.payload
     let declared = condition[.params].isEmpty ? nil : parameters(ofVersion: version)
-    let holds = condition.holds(
+    return condition.holds(
       payload: payload, parameters: declared?.values(in: payload) ?? [],
-      isBackfill: source.cause.backfill != .none, members: members)
-    return holds ? nil : FlowReason.conditionNotMet
+      isBackfill: source.cause.backfill != .none, members: flows[id]?.members ?? [])
   }
 
   /// Returns whether a cleanup step lists only steps that never started. It would then undo other work,

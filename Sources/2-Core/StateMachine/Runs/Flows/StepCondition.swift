@@ -57,8 +57,10 @@ struct StepCondition: Sendable, Hashable {
     }.map(\.name)
   }
 
+  /// Returns nil if the answer depends on an output that a completed step did not write. Otherwise, a
+  /// misspelt name would skip the step in every run, and nobody would be told.
   func holds(payload: Bytes, parameters: [JSON.Member], isBackfill: Bool, members: [FlowMember])
-    -> Bool
+    -> Bool?
   {
     var bits = Self.scan(payload, for: self[.payload])
     for term in self[.params] {
@@ -70,15 +72,22 @@ struct StepCondition: Sendable, Hashable {
       bits |= Self.scan(json, for: [term], from: 1)
     }
     for match in members.flatMap(\.matches) where match.condition == id { bits |= match.terms }
+    var missing: UInt64 = 0
     for term in self[.outputs] {
       let (step, name) = (term.key(at: 0), term.key(at: 1))
-      let outputs = members.first { $0.name == step }?.outputs ?? []
-      guard let text = outputs.first(where: { $0.key == name })?.value else { continue }
+      guard let source = members.first(where: { $0.name == step }) else { continue }
+      guard let text = source.outputs.first(where: { $0.key == name })?.value else {
+        if source.isDone, !source.hasFailed, !source.isBypassed, term.value != nil {
+          missing |= term.bit
+        }
+        continue
+      }
       bits |= Self.scan(term.operand(text), for: [term], from: 2)
     }
     return filter.verdict {
-      $0.payloadBit == 0 ? .flag(isBackfill) : .decided(bits & $0.payloadBit != 0)
-    } == true
+      if $0.payloadBit == 0 { return .flag(isBackfill) }
+      return missing & $0.payloadBit != 0 ? .unknown : .decided(bits & $0.payloadBit != 0)
+    }
   }
 
   /// Returns the bits of the terms that are true for the document at `depth` in their paths.
