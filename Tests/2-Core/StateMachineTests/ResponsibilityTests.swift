@@ -24,6 +24,16 @@ import Units
     return try #require(outcome.message(Schedule.self).flatMap { RecordID(text: $0.id) })
   }
 
+  /// `oli` uses a job of the queue `ours` in `outer`. A job in another queue then takes that job's name.
+  private mutating func createFlowAndReplace(step: String) {
+    #expect(node.grant("oli", .operator, Binding(name: "second", queues: ["ours"])).isSuccess)
+    node.singleTryJobs(step) { $0.queue = "ours" }
+    let flow = Job(name: "outer", steps: [FlowStep(name: step)])
+    #expect(node.send(.createJob, CreateJobRequest(job: flow), principal: "oli").isSuccess)
+    #expect(node.send(.deleteJob, DeleteJobRequest(job: step)).isSuccess)
+    node.singleTryJobs(step)
+  }
+
   @Test(arguments: [
     ("", false), (#"{"properties":{"other":{}}}"#, false), (#"{"properties":{"target":{}}}"#, true),
     (#"{"allOf":[{"properties":{"target":{}}}]}"#, true), (#"{"additionalProperties":true}"#, true),
@@ -80,9 +90,7 @@ import Units
   }
 
   @Test mutating func stepDoesNotRunAForeignJobThatTakesItsName() throws {
-    let flow = Job(name: "outer", steps: [FlowStep(name: "late")])
-    #expect(node.send(.createJob, CreateJobRequest(job: flow), principal: "oli").isSuccess)
-    node.singleTryJobs("late")
+    createFlowAndReplace(step: "late")
     let id = node.enqueue("outer")
     #expect(try node.runToEnd() == "")
     #expect(node.flowTop(id).endReason == "STEP_NOT_PERMITTED")
@@ -107,9 +115,7 @@ import Units
   }
 
   @Test mutating func lockingOutAnAuthorRaisesAnAlertAndStopsNothing() throws {
-    let flow = Job(name: "outer", steps: [FlowStep(name: "our-late")])
-    node.send(.createJob, CreateJobRequest(job: flow), principal: "oli")
-    node.singleTryJobs("our-late")
+    createFlowAndReplace(step: "our-late")
     let id = try schedule("outer", by: "oli")
     #expect(node.send(.setLockOut, SetLockOutRequest(principal: "oli", locked: true)).isSuccess)
     node.fire(id)
