@@ -114,6 +114,26 @@ import Units
     #expect(reasons == [.approvalRequired, .approvalRequired, nil])
   }
 
+  @Test(arguments: ["pay", "flow"], [false, true])
+  mutating func authorOfAValueInADefinitionCannotApproveAScheduledRun(job: String, isCalled: Bool)
+    throws
+  {
+    node.singleTryJobs("pay") { $0.approval = Approval(notSelf: true) }
+    node.flowJob("flow", ["pay": []])
+    let id = try schedule(job, by: "ann")
+    var new = Job(name: job, steps: [FlowStep(name: "pay")])
+    new.steps[0].payload = Self.value
+    new.payloadSchema = Bytes(#"{"properties":{"n":{"default":9,"x-variable":true}}}"#.utf8)
+    let edit = UpdateJobRequest(job: new, updateMask: [job == "pay" ? "payload_schema" : "steps"])
+    #expect(node.send(.updateJob, edit, principal: "bob").isSuccess)
+    node.edit(job, "description") { $0.description = "changed by a colleague" }
+    try node.continueReloaded()
+    if isCalled { _ = node.enqueue(job) } else { node.fire(id) }
+    try node.settleFlows()
+    let run = try #require(node.executionIDs(where: "approval = WAITING")?.first)
+    #expect(node.approve(run, by: "bob") == (isCalled ? nil : .approvalRequired))
+  }
+
   @Test mutating func lockingOutAnAuthorRaisesAnAlertAndStopsNothing() throws {
     createFlowAndReplace(step: "our-late")
     let id = try schedule("outer", by: "oli")

@@ -19,6 +19,8 @@ struct JobState: Sendable {
   var creator = ""
   /// Nil unless a person with a narrowed role defined steps that run other jobs.
   var stepAuthor: Boxed<StepAuthor>?
+  /// Who set each default and each step's payload in the newest definition, in that order.
+  var valueAuthors: Boxed<[String]>?
   /// The module that the job belongs to, if any. The waiting executions of such a job use its
   /// newest definition.
   var module = RecordID.none
@@ -165,7 +167,8 @@ struct JobState: Sendable {
   /// Encodes the job with its newest definition, whose version number is the job's.
   func encoded(_ definition: borrowing JobDefinition) -> Bytes {
     var record = RecordWriter(capacity: 256)
-    record.byte(isDisabledByFile ? 2 : 1)
+    record.byte((isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2))
+    if let valueAuthors { record.texts(valueAuthors.value) }
     record.number(number)
     record.time(created)
     record.time(updated)
@@ -201,9 +204,10 @@ struct JobState: Sendable {
   ) -> (job: JobState, definition: JobDefinition)? {
     var record = RecordReader(bytes)
     let format = record.byte()
-    guard format == 1 || format == 2 else { return nil }
+    guard (1...4).contains(format) else { return nil }
     var job = JobState()
-    job.isDisabledByFile = format == 2
+    job.isDisabledByFile = format == 2 || format == 4
+    if format > 2 { job.valueAuthors = Boxed(record.texts()) }
     job.id = id
     job.number = record.number()
     job.created = record.time()

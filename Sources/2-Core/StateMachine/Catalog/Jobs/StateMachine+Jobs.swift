@@ -79,6 +79,7 @@ extension StateMachine {
     job.updated = time
     job.creator = principal
     job.stepAuthor = stepAuthor(of: definition, replacing: nil, by: principal)
+    job.valueAuthors = valueAuthors(of: definition, replacing: nil, by: principal)
     job.module = module
     job.owner = owner
     job.hasRevisions = version.follows(.jobRevisions)
@@ -117,6 +118,7 @@ extension StateMachine {
     if event != "job.enabled", event != "job.disabled" {
       jobs[job: slot].stepAuthor = stepAuthor(of: definition, replacing: slot, by: principal)
     }
+    jobs[job: slot].valueAuthors = valueAuthors(of: definition, replacing: slot, by: principal)
     if let owner { jobs[job: slot].owner = owner }
     addVersion(slot, definition, after: previous, &output)
     if let event { announceJob(event, slot, principal, &output) }

@@ -21,6 +21,7 @@ extension StateMachine {
       if new.origin == .schedule { names.append(authors.times) }
       names.append(authors.payload)
     }
+    names += valueAuthors(of: new)
     new.options.requesters = new.options.requesters.addingRequesters(
       names + new.otherRequesters + [new.principal])
   }
