@@ -99,7 +99,7 @@ class SingleSignOn(ConsoleTest):
         self.main.get_by_label(re.compile(r"^\s*service", re.IGNORECASE)).select_option(label="db")
         self.press("Run")
         self.sees("restarted db")
-        audit = self.ctl("audit --who desk@example.org -o wide")
+        audit = self.ctl("audit --who Desk@example.org -o wide")
         self.assertRegex(
             audit, r"desk@example.org \(user:company/00u7\).*ExecuteJob +done +restart"
         )

@@ -52,7 +52,7 @@ struct AuditList: WatchableCommand {
   func run(on cluster: Cluster) async throws {
     try Problem.check(rows: limit)
     let now = TimeText.now()
-    let filter = try filter(now: now)
+    let filter = try filter(now: now, principals: await principals(on: cluster))
     let events = try await Listing<AuditEvent>(limit: limit) { size, token in
       let page: ListAuditEventsResponse = try await cluster.read(
         Methods.AccessService.listAuditEvents,
@@ -78,7 +78,15 @@ struct AuditList: WatchableCommand {
     events.reportTruncation("-n")
   }
 
-  private func filter(now: Instant) throws(Problem) -> String {
+  /// Returns the people who have the address in `--who`, whose earlier events may show another address.
+  private func principals(on cluster: Cluster) async -> [String] {
+    guard let who, who.contains("@"), !who.contains(":") else { return [] }
+    // A cluster before release 0.5.0 cannot list people.
+    let people = (try? await cluster.people(matching: who)) ?? []
+    return people.prefix(10).map(\.principal)
+  }
+
+  private func filter(now: Instant, principals: [String]) throws(Problem) -> String {
     var terms = refused ? ["code != 0"] : []
     for case (let text?, let comparison) in [(since, ">="), (until, "<=")] {
       guard let time = DurationText.moment(text, now: now) else {
@@ -102,9 +110,10 @@ struct AuditList: WatchableCommand {
       terms.append(FilterText.term("method", method))
     }
     if let who {
-      terms.append(
-        FilterText.term(who.contains("@") && !who.contains(":") ? "display_name" : "principal", who)
-      )
+      let field = who.contains("@") && !who.contains(":") ? "display_name" : "principal"
+      let any = [FilterText.term(field, who)] + principals.map { FilterText.term("principal", $0) }
+      // OR binds more tightly than AND.
+      terms.append(any.joined(separator: " OR "))
     }
     if let subject { terms.append(FilterText.term("subject", subject, by: ":")) }
     return terms.joined(separator: " AND ")

@@ -16,13 +16,7 @@ struct AccessPeople: ListCommand {
   @Argument(help: "List only the people with this email address or principal.") var who: String?
 
   func run(on cluster: Cluster) async throws {
-    let people = try await Listing<Person> { size, token in
-      let page: ListPeopleResponse = try await cluster.read(
-        Methods.AccessService.listPeople, ListPeopleRequest(pageSize: size, pageToken: token))
-      return (page.people, page.nextPageToken)
-    }.items.filter {
-      who == nil || $0.principal == who || $0.displayName.lowercased() == who?.lowercased()
-    }
+    let people = try await cluster.people(matching: who)
     Printer(format: cluster.output).list(listing.limited(people), names: \.principal) { people, _ in
       var table = Table(["PERSON", "PRINCIPAL", "SIGNED IN", "GROUPS", "ROLES"].map { .init($0) })
       for one in people {
@@ -97,6 +91,17 @@ struct AccessCreateToken: ClusterCommand {
 }
 
 extension Cluster {
+  /// - Parameter who: An email address or a principal, or nil for everybody.
+  func people(matching who: String?) async throws -> [Person] {
+    try await Listing<Person> { size, token in
+      let page: ListPeopleResponse = try await self.read(
+        Methods.AccessService.listPeople, ListPeopleRequest(pageSize: size, pageToken: token))
+      return (page.people, page.nextPageToken)
+    }.items.filter {
+      who == nil || $0.principal == who || $0.displayName.lowercased() == who?.lowercased()
+    }
+  }
+
   fileprivate func setLockOut(of who: String, _ locked: Bool) async throws {
     let person: Person = try await write(
       Methods.AccessService.setLockOut, SetLockOutRequest(principal: who, locked: locked))
