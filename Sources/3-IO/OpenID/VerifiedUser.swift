@@ -34,6 +34,13 @@ package struct VerifiedUser: Sendable {
     }
   }
 
+  /// Returns whether `groups` is the provider's answer. A missing claim proves nothing, because
+  /// the groups may be in the userinfo response.
+  /// - Parameter isFresh: whether the token is from the code flow, which also reads the userinfo.
+  package func statesGroups(isFresh: Bool) -> Bool {
+    !groups.isEmpty || claims[groupsClaim] != nil || isFresh && userInfoProblem == nil
+  }
+
   /// The failure for a user without a binding. It shows what the provider sent, and what to grant.
   package var missingBinding: Failure {
     let who = displayName.isEmpty ? "'\(principal)'" : "'\(displayName)' ('\(principal)')"

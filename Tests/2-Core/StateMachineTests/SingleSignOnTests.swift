@@ -104,6 +104,18 @@ extension SingleNode {
     }
   }
 
+  @Test func rejectedSignInTakesTheGroupsFromEarlierTokens() throws {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "ops")
+    node.personalToken("p")
+    let issuer = node.machine.access.trustedIssuers[0]
+    let body = ExchangeTokenCommand(
+      issuer: issuer.id, issuerVersion: issuer.version, displayName: "", groups: [], secretHash: [])
+    node.apply([Command(CommandHeader(.exchangeToken, principal: user), body: body.encoded())])
+    #expect(node.expiry("a") == nil && node.expiry("p") != nil && node.roles.isEmpty)
+    try node.expectSameAfterRestart()
+  }
+
   @Test func signInNeverGainsTheGroupsOfALaterOne() {
     var node = SingleNode.withIssuer()
     for number in 0..<40 { node.enter("\(number)", "ops") }

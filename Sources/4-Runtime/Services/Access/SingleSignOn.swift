@@ -111,7 +111,7 @@ struct SingleSignOn {
     else {
       let names = [users[0].principal, users[0].displayName].filter { !$0.isEmpty }
       node.auditRejectedSignIn(call, of: names.joined(separator: " "))
-      return call.fail(users[0].missingBinding, at: node.appliedPosition)
+      return reject(users, isFresh: !request.code.isEmpty, header, call)
     }
     var header = header
     header.principal = user.principal
@@ -127,6 +127,33 @@ struct SingleSignOn {
       return call.fail(error.clientFailure, at: node.appliedPosition)
     }
     context.submit(Command(header, body: command.encoded()), call)
+  }
+
+  /// Rejects a user without a role. Tokens from an earlier sign-in must not keep the groups that the
+  /// provider has just shown to be gone.
+  /// - Parameter isFresh: whether the leader has fetched the token and the userinfo itself.
+  private func reject(
+    _ users: [VerifiedUser], isFresh: Bool, _ header: CommandHeader, _ call: NodeCall
+  ) {
+    let (access, failure) = (node.access, users[0].missingBinding)
+    let demoted = users.first { user in
+      let known = access.person(user.principal)
+      // An ID token's time is in whole seconds.
+      let isNewer = user.issued + .seconds(1) > known.signInTime ?? .epoch
+      return !known.groups.isEmpty && user.statesGroups(isFresh: isFresh) && (isFresh || isNewer)
+        && (try? access.checkAdmission(of: user.principal, issued: .distantFuture)) != nil
+    }
+    guard let demoted, node.machineVersion.follows(.people) else {
+      return call.fail(failure, at: node.appliedPosition)
+    }
+    var header = header
+    (header.principal, header.idempotency) = (demoted.principal, nil)
+    let command = ExchangeTokenCommand(
+      issuer: demoted.issuer.id, issuerVersion: demoted.issuer.version,
+      displayName: demoted.displayName, groups: [], secretHash: [])
+    node.submit(Command(header, body: command.encoded()), for: call) {
+      call.fail(failure, at: $0.position)
+    }
   }
 
   private func find(_ name: String, in issuers: [Issuer]) throws(Failure) -> Issuer {

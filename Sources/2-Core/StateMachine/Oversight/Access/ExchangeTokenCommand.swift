@@ -9,6 +9,7 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
   var displayName: String
   /// The principals of the user's groups.
   var groups: [String]
+  /// Empty if the user was rejected for having no role. The command then removes the stored groups.
   var secretHash: Bytes
   /// When the ID token was issued. Nil if the leader has just fetched it, and before machine version 11.
   public var issued: Instant?

@@ -19,6 +19,10 @@ extension StateMachine {
     else { throw .signIn(.issuerChanged) }
     let (user, groups) = (command.principal, access.bound(among: request.groups))
     try access.checkAdmission(of: user, issued: request.issued ?? .distantFuture)
+    if request.secretHash.isEmpty, version.follows(.people) {
+      try withdrawGroups(of: user, &output)
+      return .success([])
+    }
     guard !groups.isEmpty || !access.bindings(of: user).isEmpty else {
       throw .signIn(.issuerChanged)
     }
@@ -56,6 +60,19 @@ extension StateMachine {
       ),
       &output)
     return answer(output) { token.message.encoded() }
+  }
+
+  /// Ends a user's sign-ins, and takes the groups away from the user's personal tokens.
+  private mutating func withdrawGroups(of user: String, _ output: inout ApplyOutput) throws(Refusal)
+  {
+    var change = AccessChange(access)
+    for token in access.tokens where token.principal == user && token.signIn != nil {
+      change.remove(token)
+    }
+    try commit(change, &output)
+    guard let index = access.identities.index(named: user) else { return }
+    forgetGroups(at: index, &output)
+    advanceAccessRevision(&output)
   }
 
   mutating func forgetIdentity(of principal: String, _ output: inout ApplyOutput) {
