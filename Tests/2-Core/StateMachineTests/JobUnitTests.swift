@@ -155,6 +155,26 @@ import Units
     #expect(node.shownJob("a") == nil && node.shownJob("spared") != nil)
   }
 
+  @Test(arguments: ["v1", "v2"]) func applyRestoresAPrunedJobWithLiveRuns(command: String) throws {
+    var (node, request) = (SingleNode.withCommandJob(), file([daily("s")], command: command))
+    node.send(.applyJobs, file([daily("s")]))
+    let before = try #require(node.shownJob("a"))
+    _ = try node.newExecution("a")
+    node.send(.applyJobs, ApplyJobsRequest(prune: true, owner: "git", withSchedules: true))
+    for (owner, isDryRun) in [("other", false), ("git", true), ("git", false)] {
+      #expect(node.shownJob("a")?.hasWarning(.jobDeleted) == true)
+      (request.owner, request.validateOnly) = (owner, isDryRun)
+      let response = node.send(.applyJobs, request).message(ApplyJobsResponse.self)
+      #expect(response?.items.map(\.change) == (owner == "git" ? [.created] : nil))
+    }
+    try node.expectSameAfterRestart()
+    #expect(try node.drainCommands() == ["v1"])
+    let after = try #require(node.shownJob("a"))
+    #expect(
+      after.id == before.id && after.version == before.version + 1 && after.command == command)
+    #expect(node.machine.allSchedules.map(\.name) == ["s"])
+  }
+
   @Test func ownQueueOfAScheduleNeedsTheRightToUseIt() {
     var node = SingleNode.withCommandJob()
     node.send(

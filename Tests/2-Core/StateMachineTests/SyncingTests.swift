@@ -43,6 +43,13 @@ import Units
       history.message(ListJobVersionsResponse.self)?.versions.map(\.commit) == ["", "4f2a", ""])
   }
 
+  @Test mutating func restoringAJobNeedsTheRightToPruneIt() {
+    _ = node.enqueue("b")
+    #expect(apply([a]) { $0.prune = true }.isSuccess)
+    #expect(apply([b], by: "ops").reason == .permissionDenied)
+    #expect(apply([b]).isSuccess)
+  }
+
   @Test mutating func syncerReachesNothingOutsideItsSet() {
     node.send(.disableModule, DisableModuleRequest(module: "theirs"))
     for name in ["manual", "ours", "theirs"] {

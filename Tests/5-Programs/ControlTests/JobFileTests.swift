@@ -80,6 +80,13 @@ import Units
     #expect(jobs[0].schedules.map(\.schedule) == jobs[1].schedules.map(\.schedule))
   }
 
+  @Test(arguments: [0, 1]) func pruningWarnsAboutConsumersAndWaitingRuns(waiting: Int) {
+    let job = Job(name: "a", counts: [Count(name: "WAITING", count: UInt64(waiting))])
+    let consumers = [Consumer(name: "feed", job: "a"), Consumer(name: "other", job: "b")]
+    let warnings = JobApply.warnings(aboutPruning: job, consumers: consumers)
+    #expect(warnings.count == 1 + waiting && warnings[0].contains("consumer update feed"))
+  }
+
   @Test(arguments: ["{}", #"{"notSelf": false}"#])
   func approvalWithOnlyDefaultsRequiresAnOperator(rule: String) throws {
     let jobs = try read(Bytes(#"{"name": "a", "command": "x", "approval": \#(rule)}"#.utf8))

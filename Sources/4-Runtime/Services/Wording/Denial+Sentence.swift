@@ -73,7 +73,8 @@ extension Denial {
     case "RunCommand": "running a one-off command"
     case "DeleteModule": "deleting a module"
     case "ApplyJobs" where role != .admin: "applying jobs"
-    case "ApplyJobs" where name.isEmpty: "pruning jobs without a syncer role for their owner"
+    case "ApplyJobs" where name.isEmpty:
+      "restoring or pruning jobs without a syncer role for their owner"
     case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin,
       "RollbackJob" where role == .admin, "ApplyModule" where role == .admin:
       "removing or weakening the approval rule of job '\(name.prefix(80))'"

@@ -163,7 +163,9 @@ struct JobApply: ClusterCommand {
         hint: "split the jobs among several owners", status: .data)
     }
     let names = wanted.map(\.job.name)
-    let stored = try await StoredJobs.read(prune ? nil : names, on: cluster)
+    var stored = try await StoredJobs.read(prune ? nil : names, on: cluster)
+    // The cluster restores a deleted job of this owner, which is listed only for its live executions.
+    stored.jobs = stored.jobs.filter { owner.isEmpty || $1.owner != owner || !$1.isDeleted }
     let plans = try wanted.map { try JobPlan($0, in: stored) }
     let surplus = stored.surplus(of: owner, besides: Set(names))
     let template = ApplyJobsRequest(prune: prune, owner: owner, commit: commit, compareOnly: check)
@@ -200,6 +202,16 @@ struct JobApply: ClusterCommand {
       disabled.map {
         "\($0) is disabled, although its file does not say so: enable it, or set 'enabled' in the file"
       })
+    if !pruned.isEmpty {
+      // The consumers are needed only for a warning, so a failure to list them must not stop the apply.
+      let consumers = try? await Listing<Consumer>(limit: .max) { size, token in
+        let page: ListConsumersResponse = try await cluster.read(
+          Methods.ConsumerService.listConsumers,
+          ListConsumersRequest(pageSize: size, pageToken: token))
+        return (page.consumers, page.nextPageToken)
+      }.items
+      Terminal.warn(pruned.flatMap { Self.warnings(aboutPruning: $0, consumers: consumers ?? []) })
+    }
     if isDryRun {
       show(changes, on: cluster)
       let hasChanges = changes.contains { $0.action != .unchanged }
@@ -230,6 +242,24 @@ struct JobApply: ClusterCommand {
       throw error
     }
     show(changes, on: cluster)
+  }
+
+  /// Describes the work that depends on a job, which its file does not show.
+  static func warnings(aboutPruning job: Job, consumers: [Consumer]) -> [String] {
+    var warnings = consumers.filter { $0.job == job.name }.map {
+      """
+      consumer \($0.name) stops when job \(job.name) is deleted: give it a job with \
+      'clusterctl consumer update \($0.name) --job JOB'
+      """
+    }
+    if job.counts.contains(where: { $0.name == "WAITING" && $0.count > 0 }) {
+      warnings.append(
+        """
+        job \(job.name) has waiting executions, which may still run after it is deleted: \
+        review them with 'clusterctl execution list --job \(job.name)'
+        """)
+    }
+    return warnings
   }
 
   private func checkPruning(_ names: [String], kept: Int) throws {

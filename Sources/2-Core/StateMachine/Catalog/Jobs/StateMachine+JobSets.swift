@@ -34,7 +34,8 @@ extension StateMachine {
         throw .givenTwice("\(path).name", name: job.name)
       }
       let normalized = JobValidation.normalized(namingModule(job), at: version)
-      plans.append(try plan(normalized, with: wanted[job.name], path))
+      let restores = restoredJob(named: job.name, by: request) != nil
+      plans.append(try plan(normalized, with: wanted[job.name], restores: restores, path))
     }
     let pruned = prunedJobs(request)
     for slot in pruned where jobs[job: slot].live > 0 && !isWhole {
@@ -112,6 +113,18 @@ extension StateMachine {
     }
   }
 
+  /// Returns a deleted job of the request's owner that is kept for its live executions. The request
+  /// restores it, because reverting a deletion would otherwise block the whole set until they end.
+  func restoredJob(named name: String, by request: ApplyJobsRequest) -> Int32? {
+    guard version.follows(.jobUnits), request.withSchedules, !request.owner.isEmpty,
+      let slot = jobs.slot(named: name), jobs[job: slot].deletion == .orphaning
+    else { return nil }
+    let job = jobs[job: slot]
+    // A removal that is still in progress would also delete the new schedules.
+    let isSettled = !removals.contains { $0.job == job.id }
+    return job.owner == request.owner && !job.isDeclared(by: job.module) && isSettled ? slot : nil
+  }
+
   /// The planned change of one job in a set.
   private struct JobPlan {
     var message: Job
@@ -122,10 +135,11 @@ extension StateMachine {
     var scheduleSet: ScheduleSetPlan?
   }
 
-  private func plan(_ job: Job, with wanted: [WantedSchedule]?, _ path: String) throws(Refusal)
+  private func plan(_ job: Job, with wanted: [WantedSchedule]?, restores: Bool, _ path: String)
+    throws(Refusal)
     -> JobPlan
   {
-    var result = try plan(job, path)
+    var result = try plan(job, restores: restores, path)
     guard let wanted else { return result }
     guard job.schedule.isEmpty else {
       throw .exclusive("\(path).schedule", other: "with_schedules")
@@ -143,7 +157,7 @@ extension StateMachine {
     return result
   }
 
-  private func plan(_ job: Job, _ path: String) throws(Refusal) -> JobPlan {
+  private func plan(_ job: Job, restores: Bool, _ path: String) throws(Refusal) -> JobPlan {
     var definition = try JobValidation.definition(job, path, at: version)
     let schedule = try ScheduleValidation.ofJob(job, path)
     try resolveModule(of: &definition, "\(path).module")
@@ -152,7 +166,9 @@ extension StateMachine {
       if let refusal = refuse(new: definition) { throw refusal }
       return JobPlan(message: job, definition: definition, schedule: schedule, slot: nil)
     }
-    if !jobs[job: slot].isEditable, let refusal = refuse(new: definition) { throw refusal }
+    if !jobs[job: slot].isEditable, !restores, let refusal = refuse(new: definition) {
+      throw refusal
+    }
     let old = jobs[version: jobs[job: slot].current].definition
     if !version.follows(.attachedJobs) { definition.bundle = old.bundle }
     var message = job
@@ -203,10 +219,22 @@ extension StateMachine {
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
     let moves = Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
+    let restores = jobs[job: slot].deletion == .orphaning
+    if restores {
+      (item.change, item.changedFields) = (.created, plan.scheduleSet?.changedFields ?? [])
+    }
     if !request.validateOnly {
+      if restores { resumeJob(slot, &output) }
       recordEnabledChange(
         slot, to: plan.definition, byFile: plan.scheduleSet != nil, principal: principal)
-      update(slot, to: plan.definition, owner: owner, principal: principal, &output)
+      let event = restores ? nil : "job.updated"
+      update(slot, to: plan.definition, owner: owner, principal: principal, event: event, &output)
+      if restores {
+        // The job has lost its schedules, so it needs a new version even with the same definition.
+        let id = jobs[job: slot].id
+        scheduleChanged(of: id, ending: versionEndedBySchedule(of: id), &output)
+        announceJob("job.created", slot, principal, &output)
+      }
       attachToModule(slot, &output)
       if let set = plan.scheduleSet {
         setSchedules(set, ofJob: slot, principal: principal, &output)

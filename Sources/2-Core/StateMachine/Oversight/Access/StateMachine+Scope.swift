@@ -215,7 +215,8 @@ extension StateMachine {
       let request = try read(SetLockOutRequest.self)
       return .cluster("\(request.principal) locked=\(request.locked)")
     case .exchangeToken:
-      let groups = try command.decode(ExchangeTokenCommand.init).groups
+      let request = try command.decode(ExchangeTokenCommand.init)
+      let groups = request.secretHash.isEmpty ? ["groups=none"] : request.groups
       return CommandScope([], subject: ([command.principal] + groups).joined(separator: ", "))
     case .createIssuer:
       let issuer = try read(CreateIssuerRequest.self).issuer ?? Issuer()
@@ -287,8 +288,10 @@ extension StateMachine {
   }
 
   private func applying(_ request: ApplyJobsRequest) -> [Item] {
-    request.jobs.prefix(StateMachine.maxJobs).flatMap { defining($0) }
-      + prunedJobs(request).map { slot in
+    let defined = request.jobs.prefix(StateMachine.maxJobs)
+    let restored = defined.compactMap { restoredJob(named: $0.name, by: request) }
+    return defined.flatMap { defining($0) }
+      + (prunedJobs(request) + restored).map { slot in
         // The refusal must not name a job that the caller may not see.
         let target = jobs.directory.target(of: jobs[job: slot].id)
         return Item(kind: .job, name: "", target: target, isLookedUp: false, role: .admin)
