@@ -30,7 +30,7 @@ import Units
     func ids(_ kind: Keys.Kind) -> [RecordID] {
       node.store.keys.filter { $0[0] == kind.rawValue }.compactMap(Keys.id).sorted()
     }
-    var (grants, tops) = ([Grant](), [RecordID]())
+    var (grants, rejected, tops) = ([Grant](), [Grant](), [RecordID]())
     // It is never loaded again, so it shows what a restart changes.
     var twin = node
     for step in 0..<300 {
@@ -73,7 +73,11 @@ import Units
         if action < 12 {
           node.fail(grant)
         } else {
-          node.complete(grant, result: "[1,2]") { $0.enqueues = action == 12 ? [request] : [] }
+          let outcome = node.complete(grant, result: "[1,2]") {
+            $0.enqueues = action == 12 ? [request] : []
+          }
+          // A report with a rejected enqueue leaves its attempt running.
+          if !outcome.isSuccess { rejected.append(grant) }
         }
       }
       try #require(node.machine.flowViolations == [], "step \(step)")
@@ -82,7 +86,7 @@ import Units
     }
     for round in 0..<400 where node.machine.executions.count > 0 {
       // The handlers that were left running have timed out by now, but commands have no time limit.
-      for grant in grants where round == 10 { node.complete(grant) }
+      for grant in grants + rejected where round == 10 { node.complete(grant) }
       // A step that names its host waits for that host indefinitely, as any placed job does.
       if round == 200 { node.worker(on: "h1") }
       // A cleanup step waits for the host of its work until that host is forgotten.
