@@ -55,6 +55,7 @@ struct AccessUnlock: ClusterCommand {
 
       Examples:
         clusterctl access unlock alice@example.org
+        clusterctl access unlock user:company/00u7
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -70,6 +71,7 @@ struct AccessCreateToken: ClusterCommand {
       A token for a user of single sign-on acts as that person, with the groups of their latest sign-in.
 
       Examples:
+        clusterctl access create-token user:company/00u7
         clusterctl access create-token user:company/00u7 --days 30
       """)
 
