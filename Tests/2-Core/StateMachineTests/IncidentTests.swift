@@ -218,6 +218,41 @@ import Units
     #expect(inbox.received.last?.notices.map(\.job) == ["loud", "quiet"])
   }
 
+  @Test(arguments: [false, true])
+  func newsOfOneJobDoesNotPostponeTheReminderOfAnother(endsSilence: Bool) throws {
+    var inbox = Inbox()
+    inbox.strand("old", on: "db1")
+    inbox.wait(.hours(3))
+    inbox.strand("new", on: "db1")
+    if endsSilence {
+      let silence = Silence(job: "new", untilTime: inbox.node.clock + .minutes(30))
+      inbox.node.send(.createSilence, CreateSilenceRequest(silence: silence))
+    }
+    try inbox.node.continueReloaded()
+    inbox.wait(.hours(23))
+    #expect(inbox.received.map { $0.notices.map(\.job).sorted() } == [["old"], ["new", "old"]])
+    #expect(inbox.received.flatMap(\.notices).filter(\.reminder).map(\.job) == ["old"])
+  }
+
+  @Test func recoveryBelongsToTheIncidentThatHeldItBack() {
+    var inbox = Inbox()
+    for name in ["both", "other"] { inbox.strand(name, on: "db1") }
+    #expect(inbox.wait(.minutes(16)) == [.didNotStart])
+    let session = inbox.node.session("db1")
+    let grants = inbox.node.dispatch([session], credits: 2)
+    for grant in grants where grant.jobName == "both" { inbox.node.fail(grant) }
+    inbox.node.tick(after: .seconds(5))
+    for retry in inbox.node.dispatch([session], credits: 1) { inbox.node.fail(retry) }
+    inbox.wait()
+    #expect(inbox.last?.incident?.id == "job/both")
+    _ = inbox.node.enqueue("both")
+    for grant in inbox.node.dispatch([session], credits: 1) { inbox.node.complete(grant) }
+    #expect(inbox.wait() == [])
+    for grant in grants where grant.jobName == "other" { inbox.node.complete(grant) }
+    #expect(inbox.wait() == [.recovered])
+    #expect(inbox.received.last?.notices.map(\.incident?.id) == ["hosts/db1", "hosts/db1"])
+  }
+
   @Test func jobsOfAFlappingHostRecoverInOneMessage() throws {
     var inbox = Inbox()
     for round in 0..<2 {

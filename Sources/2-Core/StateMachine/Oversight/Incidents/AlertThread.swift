@@ -36,6 +36,8 @@ struct AlertThread: Hashable, Sendable {
   private static let updateDelay = TimeSpan.hours(1)
   /// How long a recovery waits at least for those of the incident's other jobs.
   private static let recoveryDelay = TimeSpan.minutes(15)
+  /// A problem that was announced more recently than this is not repeated beside the news of other jobs.
+  private static let repeatDelay = TimeSpan.hours(2)
   /// These limits keep an error that is never the same from crowding out other causes.
   private static let maxErrorsPerCode = 8
   private static let maxCauses = 16
@@ -59,6 +61,12 @@ struct AlertThread: Hashable, Sendable {
     if messages == 0 || isCollecting { return .epoch }
     if messages > 1 { return lastMessage + AlertThread.day }
     return isShared ? lastMessage + AlertThread.updateDelay : .epoch
+  }
+
+  /// Returns whether the message that is being collected must repeat a problem last announced at `sent`.
+  /// Every message postpones the reminders by a day, so it has to take their place.
+  func mustRepeat(sent: Instant, at time: Instant) -> Bool {
+    isShared && isCollecting && sent <= lastMessage && sent + AlertThread.repeatDelay <= time
   }
 
   /// Returns when the recovery from a problem that ended at `end` may be sent.

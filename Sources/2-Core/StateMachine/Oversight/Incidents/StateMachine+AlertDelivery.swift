@@ -219,9 +219,10 @@ extension StateMachine {
       guard audience.sendsReminders, !isAcknowledged(delivery) else { return .distantFuture }
       // Only the job's most urgent problem is repeated.
       let sent = source.deliveries.filter { $0.thread == delivery.thread }.map(\.sent).max() ?? time
+      if let interval = audience.remindEvery { return sent + interval }
+      if thread.mustRepeat(sent: sent, at: time) { return time }
       // Counting from the last message makes the reminders of all jobs due together.
-      return audience.remindEvery.map { sent + $0 } ?? max(sent, thread.lastMessage)
-        + AlertThread.day
+      return max(sent, thread.lastMessage) + AlertThread.day
     }
   }
 
@@ -242,10 +243,21 @@ extension StateMachine {
     details.afterSilence = delivery.need == .afterSilence && delivery.phase == .open
     notice.incident = details
     noticeState.outboxes.add(notice, for: delivery.recipient, at: time, &output)
-    guard noticeState.incidents.threads[delivery.thread]?.isCollecting == false else { return }
-    noticeState.incidents.update(thread: delivery.thread, &output) { $0.isCollecting = true }
-    // Otherwise the frequent reminders of one job would postpone the news of the others forever.
-    checkSoon(sources: noticeState.incidents.heldByThread[delivery.thread], &output)
+    beginMessage(in: delivery.thread, &output)
+  }
+
+  /// Lets a thread's other jobs add their news and reminders to a new message. Otherwise frequent
+  /// messages about one job would postpone those of the others forever. O(jobs of the thread).
+  private mutating func beginMessage(in key: UInt64, _ output: inout ApplyOutput) {
+    guard var thread = noticeState.incidents.threads[key], !thread.isCollecting else { return }
+    thread.isCollecting = true
+    noticeState.incidents.set(thread, key: key, &output)
+    let repeated = noticeState.incidents.unresolvedByThread[key].filter { id in
+      noticeState.incidents.sources[id]?.deliveries.contains {
+        $0.thread == key && $0.phase == .open && thread.mustRepeat(sent: $0.sent, at: time)
+      } == true
+    }
+    checkSoon(sources: noticeState.incidents.heldByThread[key].union(repeated), &output)
   }
 
   // MARK: Recoveries
@@ -260,20 +272,30 @@ extension StateMachine {
       $1.recipient == recipient && $1.phase != .closed
     }
     guard let notice = source.recovery, own.allSatisfy({ $1.phase == .recovering }),
-      let latest = own.map(\.element).max(by: { $0.sent < $1.sent })
+      let latest = own.map(\.element).max(by: { recoveryRank($0) < recoveryRank($1) })
     else { return .distantFuture }
-    let due = own.compactMap { _, delivery in
-      noticeState.incidents.threads[delivery.thread]?.recoveryTime(
-        after: delivery.ended,
-        isLast: noticeState.incidents.unresolvedByThread[delivery.thread].isEmpty)
-    }.max()
-    if let due, due > time { return due }
+    if let due = own.compactMap({ recoveryTime(of: $1) }).max(), due > time { return due }
     if audience.ofRecovery.contains(recipient) { queue(notice, for: latest, &output) }
     for (index, delivery) in own {
       source.deliveries[index].phase = .closed
       noticeState.incidents.update(thread: delivery.thread, &output) { $0.hasSentRecovery = true }
     }
     return .distantFuture
+  }
+
+  private func recoveryTime(of delivery: AlertDelivery) -> Instant? {
+    noticeState.incidents.threads[delivery.thread]?.recoveryTime(
+      after: delivery.ended,
+      isLast: noticeState.incidents.unresolvedByThread[delivery.thread].isEmpty)
+  }
+
+  /// A job that was in several incidents recovers in the one with the highest rank: one that is sending
+  /// a message anyway, or else the one that held the recovery longest. The end of the others may already
+  /// have been announced.
+  private func recoveryRank(_ delivery: AlertDelivery) -> (release: Instant, sent: Instant) {
+    let thread = noticeState.incidents.threads[delivery.thread] ?? AlertThread()
+    let release = max(recoveryTime(of: delivery) ?? .epoch, thread.resolved)
+    return (thread.isCollecting ? .distantFuture : release, delivery.sent)
   }
 
   /// Sends the held recoveries of a job that is being removed, and resolves its alerts in pagers,
