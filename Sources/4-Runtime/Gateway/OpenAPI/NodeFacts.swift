@@ -7,7 +7,7 @@ enum NodeFacts {
   /// Maps each message to the fields that every request must set, in addition to those in the path.
   private static let required: [String: [String]] = [
     "CheckAccessRequest": ["method"], "SignInRequest": ["secret_hash"],
-    "ExchangeTokenRequest": ["secret_hash"],
+    "ExchangeTokenRequest": ["secret_hash"], "SetLockOutRequest": ["principal"],
     "CreateTokenRequest": ["token"], "Token": ["principal"],
     "RotateTokenRequest": ["secret_hash"], "SetLogLevelRequest": ["level"],
     "AddMemberRequest": ["address"], "ReplaceMemberRequest": ["address"],
