@@ -80,12 +80,14 @@ extension StateMachine {
   @inline(never)
   private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
-    // The call copies the state machine (decision 0014), so jobs without parameters skip it.
+    // Each of these calls copies the state machine (decision 0014), so plain jobs skip them.
     let requested = new.version ?? jobs[job: new.job].current
     if case .some = jobs[version: requested].parameters { addDefaults(to: &new) }
     let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
-    if tracksAllRequesters { collectRequesters(of: &new) }
-    if hasOptions || hasFlow(job: jobSlot) || new.version != nil { enterFlows(&new, id, &output) }
+    if access.isOn, tracksAllRequesters { collectRequesters(of: &new) }
+    let isFlow =
+      if case .some = jobs[version: requested].definition.policy.flow { true } else { false }
+    if hasOptions || isFlow || new.version != nil { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id
     let current = new.version ?? jobs[job: new.job].current
     var live = LiveExecution()
