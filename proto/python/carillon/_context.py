@@ -82,7 +82,10 @@ class Context(Generic[Payload, Config]):
         self.job = lease.job
         #: The ID of the parent execution if this is a step, a per-host run or a child; otherwise None.
         self.parent = lease.parent or None
+        #: In a flow, the ID of the top-level execution; otherwise None.
         self.run = lease.run or None
+        #: Always None, because only the workers of `clusterd` run jobs that have a workspace.
+        self.workspace: str | None = None
         self.step = lease.step or None
         #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
         self.host = lease.host or host
