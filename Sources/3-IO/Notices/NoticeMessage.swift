@@ -49,7 +49,7 @@ public struct NoticeContent: Hashable, Sendable {
   public var reason = JobHealth.Reason.unspecified
   /// Whether the failure has paused one of the job's schedules.
   public var hasPausedSchedule = false
-  /// What happened instead, such as `deleted`, if a recovery is sent only to resolve a pager's alert.
+  /// The reason, such as `deleted`, if a recovery is sent only to resolve a pager's alert.
   public var resolution: String?
   public var incident: NoticeIncident?
   public var execution = ""

@@ -1,6 +1,6 @@
 import Messages
 
-/// What the model knows about a run or one of its steps. A requeued run shares the parts that it keeps
+/// The model's record of a run or one of its steps. A requeued run shares the parts that it keeps
 /// with the earlier run.
 final class GraphPart {
   let name: String

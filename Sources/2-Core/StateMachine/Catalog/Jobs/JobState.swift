@@ -19,7 +19,7 @@ struct JobState: Sendable {
   var creator = ""
   /// Nil unless a person with a narrowed role defined steps that run other jobs.
   var stepAuthor: Boxed<StepAuthor>?
-  /// Who set each default and each step's payload in the newest definition, in that order.
+  /// The authors of the newest definition's defaults, followed by those of its steps' payloads.
   var valueAuthors: Boxed<[String]>?
   /// The module that the job belongs to, if any. The waiting executions of such a job use its
   /// newest definition.

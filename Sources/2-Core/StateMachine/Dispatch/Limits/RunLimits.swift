@@ -8,7 +8,7 @@ struct HeldLimits: Sendable, Hashable {
   var pools: [PoolClaim] = []
 }
 
-/// What a part receives from the runs above it.
+/// The share of a part in the limits of its enclosing runs.
 struct RunShare: Sendable, Hashable {
   /// The nearest enclosing run that took pool units.
   var lender = RecordID.none

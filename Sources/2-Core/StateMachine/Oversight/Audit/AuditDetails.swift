@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What an audited command changed or started. Apply only copies bytes into it, so the stored record
+/// The effects of an audited command. Apply only copies bytes into it, so the stored record
 /// depends on no wording and on no masking rule.
 struct AuditDetails: Hashable, Sendable {
   /// The maximum size of a job's two definitions and their schemas.

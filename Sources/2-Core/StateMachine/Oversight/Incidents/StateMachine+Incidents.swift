@@ -173,7 +173,7 @@ extension StateMachine {
   mutating func check(_ finding: ClusterFinding, isWorse: Bool = false, _ output: inout ApplyOutput)
   {
     let (id, operators) = (IncidentID(finding.key), noticeState.recipients(of: finding))
-    // News of a broken channel could pass through that channel only once it is no longer true.
+    // An alert about a broken channel skips that channel, where it would arrive after the repair.
     let reachable = operators.filter {
       finding.check != "notices" || noticeState.route(to: $0) != finding.subject || !isRetrying($0)
     }

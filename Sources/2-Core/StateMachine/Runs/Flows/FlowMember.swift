@@ -83,7 +83,7 @@ struct FlowMember: Sendable, Hashable {
   var site: Boxed<RunSite>?
   /// The values that the step has written to `$CARILLON_OUTPUT`.
   var outputs: [Label] = []
-  /// What the conditions of later steps have found in the step's result.
+  /// The terms in the conditions of later steps that are true for this step's result.
   var matches: [StepCondition.Match] = []
   /// Whether the ended member, or a part of it, had an attempt.
   var hasStarted = false
