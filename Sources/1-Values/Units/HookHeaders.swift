@@ -8,12 +8,20 @@ public struct HookHeaders: Hashable, Sendable {
   public static let standardID = "webhook-id"
   public static let standardTimestamp = "webhook-timestamp"
   public static let standardSignature = "webhook-signature"
+  public static let svixID = "svix-id"
+  public static let svixSignature = "svix-signature"
+  public static let stripeSignature = "stripe-signature"
+  public static let slackSignature = "x-slack-signature"
+  /// The headers that authenticate a sender, other than those with a plain HMAC.
+  public static let proofs = [
+    gitLabToken, standardSignature, svixSignature, stripeSignature, slackSignature,
+  ]
   /// The headers that every route keeps.
   public static let alwaysKept = [gitHubEvent, "x-gitlab-event"]
   /// The headers that are never forwarded.
   public static let credentials = ["authorization", "proxy-authorization", "cookie"]
   /// In base64, this takes half of the size that a node allows for a call's metadata.
-  private static let maxBytes = 6 << 10
+  public static let maxBytes = 6 << 10
 
   /// The values by the lower-case names of their headers.
   private var values: [String: String] = [:]
