@@ -421,6 +421,7 @@ add(
   [
     // SwiftPM recompiles a target only for its direct dependencies, so the re-exported ones are listed.
     program("library-example", ["Carillon", "Messages", "Units"], folder: "LibraryExample"),
+    program("scripted-worker", ["Carillon", "Messages", "Units"], folder: "ScriptedWorker"),
     program(
       "flips",
       [
@@ -530,7 +531,9 @@ for target in package.targets where ["clusterd", "SandboxHost"].contains(target.
 
 /// What a test target runs without importing it.
 let startedBy = [
-  "ProcessTests": ["clusterd", "clusterctl", "failover", "library-example", "CSlowDisk"]
+  "ProcessTests": [
+    "clusterd", "clusterctl", "failover", "library-example", "scripted-worker", "CSlowDisk",
+  ]
 ]
 
 /// Removes the targets and products that `roots` do not need.
