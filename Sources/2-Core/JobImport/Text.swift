@@ -88,7 +88,5 @@ extension String {
   /// The text, truncated and quoted for use in a message.
   var cited: String { "'\(String(unicodeScalars.prefix(60)))'" }
 
-  var shellWord: String {
-    isAlphanumeric(or: "_-./:,=@%+") ? self : "'" + parts("'").joined(separator: "'\\''") + "'"
-  }
+  var shellWord: String { shellWord(allowing: "_-./:,=@%+") }
 }

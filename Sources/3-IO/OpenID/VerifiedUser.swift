@@ -45,12 +45,11 @@ package struct VerifiedUser: Sendable {
   package var missingBinding: Failure {
     let who = displayName.isEmpty ? "'\(principal)'" : "'\(displayName)' ('\(principal)')"
     // An admin will paste the command into a shell, and the user may have chosen the name.
-    let holder = (groups.count == 1 ? groups[0] : principal).unicodeScalars
-      .map { $0 == "'" ? #"'\''"# : String($0) }.joined()
+    let holder = (groups.count == 1 ? groups[0] : principal).shellQuoted
     return Failure(
       .permissionDenied, .permissionDenied,
       "\(who) has no role in this cluster, because no binding names this user\(groupsClause)",
-      hint: "ask an admin to grant a role, for example: clusterctl access grant '\(holder)' viewer")
+      hint: "ask an admin to grant a role, for example: clusterctl access grant \(holder) viewer")
   }
 
   private var groupsClause: String {

@@ -15,4 +15,12 @@ import Units
     }
     #expect(Bytes(StringFieldTests.text.prefix(bytes: maximum).utf8) == expected)
   }
+
+  @Test(arguments: [
+    ("aZ-09", "aZ-09"), ("", "''"), ("a b", "'a b'"), ("`", "'`'"), ("é", "'é'"),
+    ("it's", #"'it'\''s'"#), ("'\u{301}", "''\\''\u{301}'"),
+  ])
+  func shellWordIsQuotedUnlessItIsPlain(text: String, word: String) {
+    #expect(text.shellWord(allowing: "-") == word)
+  }
 }

@@ -68,7 +68,7 @@ extension NoticeContent {
   private static func shellWord(_ name: String, or placeholder: String) -> String {
     let isQuotable = name.utf8.allSatisfy { $0.isAlphanumeric(or: "-_./:@=,+ !\"()*") }
     guard isQuotable, (1...maxNameBytes).contains(name.utf8.count) else { return placeholder }
-    return name.utf8.allSatisfy { $0.isAlphanumeric(or: "-_./:@") } ? name : "'\(name)'"
+    return name.shellWord(allowing: "-_./:@")
   }
 }
 

@@ -103,12 +103,5 @@ struct CLICommand: Sendable {
     return command
   }
 
-  static func quoted(_ word: String) -> String {
-    func isPlain(_ byte: UInt8) -> Bool {
-      (byte | 0x20) &- 97 < 26 || byte &- 48 < 10 || "-_./:=@+,".utf8.contains(byte)
-    }
-    if !word.isEmpty, word.utf8.allSatisfy(isPlain) { return word }
-    let inner = word.utf8.flatMap { $0 == UInt8(ascii: "'") ? Bytes(#"'\''"#.utf8) : [$0] }
-    return "'\(String(decoding: inner, as: UTF8.self))'"
-  }
+  static func quoted(_ word: String) -> String { word.shellWord(allowing: "-_./:=@+,") }
 }

@@ -30,7 +30,7 @@ struct CommandLoad: Sendable {
   func start(_ client: LabClient) async throws {
     for name in CommandLoad.jobs {
       var job = Job(name: name, queue: CommandLoad.queue)
-      job.command = "cat /proc/uptime >>'\(file(name).replacing("'", with: "'\\''"))'"
+      job.command = "cat /proc/uptime >>\(file(name).shellQuoted)"
       if name == CommandLoad.long {
         job.command = "while \(job.command); do sleep 1; done"
         job.retry = RetryPolicy(retries: 0, onLost: .fail)

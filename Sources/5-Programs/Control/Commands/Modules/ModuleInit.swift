@@ -53,7 +53,7 @@ struct ModuleInit: AsyncParsableCommand {
       throw Problem(error.description, status: .disk)
     }
     let isPlain = directory.allSatisfy { $0.isLetter || $0.isNumber || "./_-".contains($0) }
-    let folder = isPlain ? directory : "'\(directory.replacing("'", with: "'\\''"))'"
+    let folder = isPlain ? directory : directory.shellQuoted
     Terminal.print(
       """
       module \(template.name): \(template.files.map(\.path).joined(separator: ", "))

@@ -43,10 +43,6 @@ package struct JoinLine {
   }
 
   package static func quoted(_ word: String) -> String {
-    let isPlain = word.allSatisfy {
-      $0.isASCII && ($0.isLetter || $0.isNumber || "_-./:,=@".contains($0))
-    }
-    if isPlain, !word.isEmpty, !word.hasPrefix("=") { return word }
-    return "'" + word.unicodeScalars.map { $0 == "'" ? "'\\''" : String($0) }.joined() + "'"
+    word.hasPrefix("=") ? word.shellQuoted : word.shellWord(allowing: "_-./:,=@")
   }
 }
