@@ -258,4 +258,21 @@ import Units
     try node.settleFlows()
     #expect(node.flowTop(id).failedPart?.endReason == "APPROVAL_EXPIRED")
   }
+
+  @Test(arguments: ["end job always", "end:a job"], [false, true])
+  mutating func disabledAndDeletedJobRunsOnlyAsCleanup(step: String, isWaiting: Bool) throws {
+    node.singleTryJobs("end")
+    let id = beginRun(["a", step])
+    let work = try start("a")
+    node.send(.disableJob, DisableJobRequest(job: "end"))
+    if isWaiting { node.complete(work) }
+    #expect(node.send(.deleteJob, DeleteJobRequest(job: "end", liveExecutions: .orphan)).isSuccess)
+    if !isWaiting { node.complete(work) }
+    if step.hasSuffix("always") {
+      #expect(try node.runToEnd() == "end")
+      #expect(node.finished(id)?.state == .completed)
+    } else {
+      #expect(try node.startParts().isEmpty)
+    }
+  }
 }

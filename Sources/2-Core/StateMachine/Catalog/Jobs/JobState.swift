@@ -79,7 +79,7 @@ struct JobState: Sendable {
     /// The job was deleted with its module. Waiting executions are cancelled in steps, and running
     /// ones are allowed to finish.
     case deletedWithModule = 5
-    /// These follow `cancelling` and `deletedWithModule` once only cleanup remains of the job.
+    /// These follow a deletion that lets nothing start, once only cleanup remains of the job.
     case cleaningUp = 6
     case cleaningUpWithModule = 7
 

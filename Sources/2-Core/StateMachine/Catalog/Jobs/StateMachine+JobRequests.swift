@@ -195,6 +195,7 @@ extension StateMachine {
     try expect(expected, of: slot)
     setEnabled(
       slot, isEnabled, note: note, isPermanent: isPermanent, principal: command.principal, &output)
+    noteCleanup(ofJob: slot)
     noteStop(isPermanent: isPermanent, &output)
     return answer(output) { Rendering.job(self, slot).encoded() }
   }

@@ -133,7 +133,9 @@ extension StateMachine {
     noteCleanup(ofJob: job)
     if jobs[job: job].isRemovable {
       removeJob(job, &output)
-    } else if jobs[job: job].deletion == .cancelling, jobs[job: job].live == 0 {
+    } else if jobs[job: job].deletion == .cancelling || jobs[job: job].deletion == .cleaningUp,
+      jobs[job: job].live == 0
+    {
       jobs[job: job].deletion = .orphaning
       put(job: job, &output)
     }

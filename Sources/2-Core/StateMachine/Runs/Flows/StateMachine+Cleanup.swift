@@ -94,9 +94,16 @@ extension StateMachine {
 
   /// Makes this entry check whether only cleanup remains of a job, if that job is deleted.
   mutating func noteCleanup(ofJob job: Int32) {
-    if !flows.isEmpty, !jobs[job: job].deletion.allowsRetries {
-      flows.deletedJobs.insert(jobs[job: job].id)
+    if !flows.isEmpty, blocksCleanup(job) { flows.deletedJobs.insert(jobs[job: job].id) }
+  }
+
+  /// Returns whether a job is deleted and starts no executions.
+  @inline(__always)
+  private func blocksCleanup(_ job: Int32) -> Bool {
+    guard jobs[job: job].deletion == .orphaning else {
+      return !jobs[job: job].deletion.allowsRetries
     }
+    return version.follows(.wholeRuns) && Admission.waitReason(ofJob: job, in: jobs) == .jobDisabled
   }
 
   /// Lets deleted jobs start executions again once only cleanup remains of them. Starts are allowed
@@ -104,7 +111,7 @@ extension StateMachine {
   mutating func admitCleanupOfDeletedJobs(_ output: inout ApplyOutput) {
     guard !flows.deletedJobs.isEmpty else { return }
     for id in flows.deletedJobs.sorted() {
-      guard let job = jobs.slot(of: id), !jobs[job: job].deletion.allowsRetries else { continue }
+      guard let job = jobs.slot(of: id), blocksCleanup(job) else { continue }
       var (next, count) = (executions.first(ofJob: job), 0)
       while let slot = next, outlastsDeletion(slot) {
         (next, count) = (executions.next(after: slot), count + 1)
