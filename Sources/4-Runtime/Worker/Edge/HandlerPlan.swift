@@ -104,8 +104,10 @@ struct HandlerPlan: Sendable {
     }
     variables.merge(attemptVariables(input: inputDirectory(scratch))) { $1 }
     try chooseDirectory(of: &start, home: variables["HOME"] ?? "/")
+    var warnings: [String] = []
     if launch.workspace {
-      start.writable = try openWorkspace(for: start).map { [$0] } ?? []
+      start.writable = try openWorkspace(for: start, warnings: &warnings).map { [$0] } ?? []
+      variables["CARILLON_WORKSPACE_LOST"] = warnings.isEmpty ? nil : "1"
       let path = start.writable.first ?? "\(scratch)/\(HandlerPlan.work)"
       variables["CARILLON_WORKSPACE"] = path
       if start.directoryIsHome { (start.directory, start.directoryIsHome) = (path, false) }
@@ -132,7 +134,8 @@ struct HandlerPlan: Sendable {
     let isBlind = hidesFiles && !HostFiles.isRoot && start.sandbox == nil && launcherCall == nil
     let blindTool =
       isBlind ? HostHint.blindTool(in: launch.command, keepsBackground: launch.keepBackground) : nil
-    return (start, program.warning ?? blindTool)
+    if let warning = program.warning ?? blindTool { warnings.append(warning) }
+    return (start, warnings.isEmpty ? nil : warnings.joined(separator: "; "))
   }
 
   private func arguments(of program: HandlerProgram, _ compiled: String?, in scratch: String) throws

@@ -35,21 +35,23 @@ extension WorkerLoop {
 
 extension HandlerPlan {
   /// Returns the run's workspace, or nil if the attempt uses its own directory. Blocks on disk I/O.
-  func openWorkspace(for start: HandlerStart) throws(HandlerProgram.Refusal) -> String? {
+  func openWorkspace(for start: HandlerStart, warnings: inout [String]) throws(HandlerProgram
+    .Refusal) -> String?
+  {
     guard let shared = launch.sharedWorkspace, let workspaces else { return nil }
+    var problem =
+      "the workspace with the files of earlier steps no longer exists on worker '\(options.name)'"
     do {
       let path = try workspaces.open(
         shared.id, run: shared.run, creates: !shared.mustExist, for: start.user,
         isMounted: hidesFiles || start.sandbox != nil)
-      if path != nil || shared.isCleanup { return path }
+      if path != nil { return path }
+      if !shared.isCleanup { problem += ": start a new run of the job" }
     } catch {
-      if shared.isCleanup { return nil }
-      throw .init(description: error.description)
+      problem = error.description
     }
-    throw .init(
-      description: """
-        the workspace with the files of earlier steps no longer exists on worker '\(options.name)': \
-        start a new run of the job
-        """)
+    guard shared.isCleanup else { throw .init(description: problem) }
+    warnings.append("this cleanup step runs in an empty directory: \(problem)")
+    return nil
   }
 }
