@@ -155,4 +155,19 @@ import Units
     node.forget("h2")
     #expect(try problems().isEmpty)
   }
+
+  @Test(arguments: [false, true])
+  mutating func permanentPauseExcusesOnlyEarlierOmissions(runsAgain: Bool) {
+    node = .notifying(schedule: "0 0 * * *")
+    for round in 0..<(runsAgain ? 2 : 1) {
+      _ = node.enqueue("a")
+      for grant in node.startAll() { node.complete(grant, result: SkippedWork.result) }
+      if round == 0 {
+        node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a", permanent: true))
+      }
+      node.tick(after: .minutes(1))
+    }
+    node.idle(for: Self.day * 7)
+    #expect(notified().contains(.workSkipped) == runsAgain)
+  }
 }

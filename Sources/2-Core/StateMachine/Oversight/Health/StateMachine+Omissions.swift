@@ -10,7 +10,8 @@ extension StateMachine {
     let (skipped, leftOut) = (
       jobs[job: job].counts.statistics.skipped, flows.leftOut[jobs[job: job].id]
     )
-    guard skipped.count > 0 || !leftOut.isEmpty, isInService(job), !hasOnlyInactiveSchedules(job)
+    guard skipped.count > 0 || !leftOut.isEmpty, isInService(job),
+      !hasOnlyInactiveSchedules(job) || runsDespiteRetirement(job)
     else { return [] }
     var found: [JobProblem] = []
     let known = leftOut.filter { knows(host: $0.text) }

@@ -15,7 +15,8 @@ extension StateMachine {
     var (watch, alerts) = (noticeState.watches[id], [IncidentAlert]())
     // No run will make up for the work that a permanently stopped job has missed.
     let isRetired = isRetired(job)
-    let waived: [JobHealth.Reason] = isRetired ? [.runsSkipped, .hostLeftOut, .workSkipped] : []
+    var waived: [JobHealth.Reason] = isRetired ? [.runsSkipped] : []
+    if isRetired, !runsDespiteRetirement(job) { waived += [.hostLeftOut, .workSkipped] }
     for problem in due where !waived.contains(problem.reason) {
       var alert = alert(for: problem, among: begun, of: job, policy)
       alert.isNew = !watch.alerts.contains(problem.kind)

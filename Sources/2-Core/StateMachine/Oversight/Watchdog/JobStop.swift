@@ -42,6 +42,11 @@ extension StateMachine {
       && isRetired(job, since: jobs[job: job].counts.statistics.lastFailure.time)
   }
 
+  /// Returns whether a permanently stopped job has started a run since, for example on request.
+  func runsDespiteRetirement(_ job: Int32) -> Bool {
+    isRetired(job) && !isRetired(job, since: jobs[job: job].counts.lastStarted)
+  }
+
   /// Returns whether the job, or each of its schedules, has been stopped permanently since `start`.
   func isRetired(_ job: Int32, since start: Instant = .epoch) -> Bool {
     let indexes: [Int?] = jobs[job: job].schedules.isEmpty ? [nil] : scheduleIndexes(of: job)
