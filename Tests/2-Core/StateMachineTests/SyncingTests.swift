@@ -132,7 +132,9 @@ import Units
     let edit = UpdateJobRequest(job: Job(name: "ours", handler: "x.sh"), updateMask: ["handler"])
     let schedule = Schedule(name: "more", job: "ours", timing: .cron("0 4 * * *"))
     let attached = Job(name: "x", module: "ours", command: "id")
+    let moved = Job(name: "ours", placement: Placement(required: "host = h"))
     let requests: [(CommandKind, any WireMessage)] = [
+      (.updateJob, UpdateJobRequest(job: moved, updateMask: ["placement"])),
       (.createJob, CreateJobRequest(job: attached)),
       (.applyJobs, ApplyJobsRequest(jobs: [attached])),
       (.createJob, CreateJobRequest(job: Job(name: "x", module: id, steps: [step]))),
@@ -177,7 +179,14 @@ import Units
     node.send(.openSession, OpenSessionRequest(hello: hello), principal: "wanda")
     _ = node.enqueue(job)
     try node.settleFlows()
-    let grants = node.dispatch(node.machine.allSessions.map(\.id))
+    var grants = node.dispatch(node.machine.allSessions.map(\.id))
+    #expect(grants.isEmpty == (rule == .sharedWorker))
+    // A lease from before the secret became admin-only must not receive the value either.
+    for isAdminOnly in [false, true] {
+      let secret = Secret(name: "token", adminOnly: isAdminOnly)
+      node.send(.updateSecret, UpdateSecretRequest(secret: secret, updateMask: ["admin_only"]))
+      grants += node.dispatch(node.machine.allSessions.map(\.id))
+    }
     let grant = try #require(grants.first)
     let request = ResolveSecretsRequest(
       session: grant.session.text, execution: grant.execution.text, token: grant.token.rawValue)

@@ -57,6 +57,10 @@ class GitSync(unittest.TestCase):
         )
         attach = "clusterctl job create x --module git-sync --secret git-sync/token --command id"
         self.assertIn("admin-only secret", self.shell(attach, 77, ops))
+        self.shell("echo long-enough | clusterctl secret set late --module git-sync")
+        close = "clusterctl secret update late --admin-only 2>&1"
+        self.assertIn("replace the value", self.shell(close))
+        self.assertNotIn("replace the value", self.shell(close))
 
         (self.folder / "new.yaml").write_text(
             "name: new\ncommand: date\nsecrets: [{name: git-sync/hook}]"

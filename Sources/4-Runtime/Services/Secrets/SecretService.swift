@@ -76,13 +76,23 @@ struct SecretService {
       try context.header(kind, call, method, versionCheck: .init(refusal: nil, hash: hash))
     }
     let repeated = headers.first { call.repeats($0.idempotency) }
+    let wasOpen = node.readMachine { $0.isAdminOnly(secret: secret.name) } == false
     node.submit(Command(repeated ?? headers[0], body: request.encoded()), for: call) { answer in
-      call.finish(answer.with(AnswerWarnings(warnings(about: secret), in: \Secret.warnings)))
+      call.finish(
+        answer.with(AnswerWarnings(warnings(about: secret, wasOpen: wasOpen), in: \Secret.warnings))
+      )
     }
   }
 
-  private func warnings(about secret: Secret) -> [String] {
+  private func warnings(about secret: Secret, wasOpen: Bool) -> [String] {
     var warnings: [String] = []
+    if wasOpen, secret.adminOnly {
+      warnings.append(
+        """
+        the secret's jobs now need a worker whose role is limited to its modules. Operators could \
+        change these modules until now, so review them and then replace the value
+        """)
+    }
     if (1..<Masker.minSecretBytes).contains(secret.value.count) {
       warnings.append(
         """

@@ -21,17 +21,16 @@ extension StateMachine {
     }
   }
 
+  /// Returns nil if the secret does not exist.
+  public func isAdminOnly(secret name: String) -> Bool? { secrets[name]?.definition.adminOnly }
+
   /// Throws if operators could read the secret from this execution, or from the worker that runs it.
   func checkAdminOnly(_ secret: Secret, for execution: Int32, worker: String) throws(Refusal) {
     guard secret.adminOnly, access.isOn else { return }
-    let isDedicated = access.rights(of: worker).grants.allSatisfy {
-      !$0.role.covers(.worker)
-        || !$0.modules.isEmpty && $0.modules.allSatisfy(secret.modules.contains)
-    }
     func module(of slot: Int32) -> String {
       jobs[version: executions[slot].version].definition.module
     }
-    guard isDedicated else {
+    guard access.rights(of: worker).servesOnly(secret.modules) else {
       throw .secret(SecretRefusal(.sharedWorker, secret.name, module: module(of: execution)))
     }
     // A flow passes variables and files to its parts.
@@ -41,6 +40,28 @@ extension StateMachine {
         throw .secret(SecretRefusal(.foreignFlow, secret.name))
       }
       part = slot
+    }
+  }
+}
+
+extension SecretTable {
+  /// Returns the only modules that a worker may serve if it runs a job of `module` that uses secrets, or
+  /// nil if the module has no admin-only secret. O(secrets).
+  func modules(allowedBeside module: String) -> [String]? {
+    var allowed: [String]?
+    for index in resources.all.indices where resources.all[index].definition.adminOnly {
+      let secret = resources.all[index].definition
+      guard !secret.noJobs, secret.modules.contains(module) else { continue }
+      allowed = (allowed ?? secret.modules).filter(secret.modules.contains)
+    }
+    return allowed
+  }
+}
+
+extension AccessRights {
+  func servesOnly(_ modules: [String]) -> Bool {
+    grants.allSatisfy {
+      !$0.role.covers(.worker) || !$0.modules.isEmpty && $0.modules.allSatisfy(modules.contains)
     }
   }
 }

@@ -148,10 +148,27 @@ enum Admission {
     machine.sessions[index].canRun(kind, from: machine.queues[kind.queue].name, at: machine.version)
   }
 
+  /// Returns the modules to which an admin-only secret limits the workers of this kind of work, if any.
+  @inline(__always)
+  static func dedicatedModules(
+    for kind: @autoclosure () -> ReadyIndex.KindName, in machine: StateMachine
+  ) -> [String]? {
+    guard machine.access.isOn, machine.secrets.activeKey != nil, case let kind = kind(),
+      !kind.module.isEmpty,
+      kind.requirements?.needsSecrets == true
+    else { return nil }
+    return machine.secrets.modules(allowedBeside: kind.module)
+  }
+
   /// Whether a worker with these rights may run an execution.
   static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine) -> Bool {
     let version = machine.jobs.startingVersion(
       of: machine.executions[slot].version, machine.executions[slot].placement)
+    if let modules = dedicatedModules(for: kind(of: slot, in: machine), in: machine),
+      !rights.servesOnly(modules)
+    {
+      return false
+    }
     return rights.serves(
       queue: machine.queues[machine.executions[slot].queue].name,
       module: machine.jobs[version: version].definition.module,

@@ -331,6 +331,8 @@ private struct Dispatch {
       let kind = matches[match].kind
       let (members, groups, planned) = (free.members, free.groups, plannedBySession)
       let (isSuspect, taken) = (machine.jobs.ready[kind: kind].name.isSuspect, plannedSuspects)
+      let dedicated = Admission.dedicatedModules(
+        for: machine.jobs.ready[kind: kind].name, in: machine)
       return free.placements.next(for: kind) { index in
         let member = members[index]
         guard member.room > 0, member.room > planned[index, default: 0], let group = member.group
@@ -338,7 +340,8 @@ private struct Dispatch {
         if isSuspect, taken.contains(index) || machine.sessions.suspects.hasSuspect(on: member.id) {
           return false
         }
-        guard let rights = groups[group].profile.rights else { return true }
+        guard let rights = groups[group].profile.rights else { return dedicated == nil }
+        if let dedicated, !rights.servesOnly(dedicated) { return false }
         let name = machine.jobs.ready[kind: kind].name
         return rights.serves(
           queue: machine.queues[name.queue].name, module: name.module, handler: name.handler)

@@ -141,11 +141,15 @@ extension Rendering {
         ? "the only worker that can run this execution, '\(first.name)', is draining"
         : "the \(draining.count) workers that can run this execution are all draining"
     }
+    let kind = machine.jobs.kindName(live.version, live.queue, live.placement)
     if let first = workers.forbidden.first {
+      if Admission.dedicatedModules(for: kind, in: machine) != nil {
+        return "module '\(kind.module)' has an admin-only secret: start a worker whose role is "
+          + "limited to that module and permits this job"
+      }
       return "worker '\(first.name)' could run this execution, "
         + "but its principal '\(first.principal)' has no binding that permits it"
     }
-    let kind = machine.jobs.kindName(live.version, live.queue, live.placement)
     if let unmet = unmet(kind, in: machine) {
       let current = machine.jobs[job: live.job].current
       guard machine.jobs.kindName(current, live.queue, live.placement) != kind else { return unmet }

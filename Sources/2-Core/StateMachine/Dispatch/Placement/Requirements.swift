@@ -84,6 +84,7 @@ final class Requirements: Sendable, Hashable {
   }
 
   var isCommand: Bool { parts.features.first == .commands }
+  var needsSecrets: Bool { parts.features.contains(.secrets) }
   var needsWorkspace: Bool { parts.features.contains(.workspace) }
 
   /// Whether the job's users care which host it runs on.
