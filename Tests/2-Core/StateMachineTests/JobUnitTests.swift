@@ -187,4 +187,19 @@ import Units
     #expect(node.rollBack(to: 2, by: "narrow").reason == .permissionDenied)
     #expect(node.send(.applyJobs, file([daily("s")]), principal: "narrow").isSuccess)
   }
+
+  @Test(arguments: [["enabled"], ["enabled", "priority"], ["priority"]])
+  func updateThatNamesEnabledTakesOverTheStopOfAFile(mask: [String]) {
+    var (node, job) = (SingleNode(), Job(name: "a", priority: 2))
+    let stopped = daily("s") { $0.enabled = false }
+    job.enabled = false
+    node.send(.applyJobs, file([stopped], enabled: false))
+    #expect(node.send(.updateJob, UpdateJobRequest(job: job, updateMask: mask)).isSuccess)
+    #expect(
+      node.send(.updateSchedule, UpdateScheduleRequest(schedule: stopped, updateMask: mask))
+        .isSuccess)
+    node.send(.applyJobs, file([daily("s")]))
+    #expect((node.shownJob("a")?.enabled == false) == mask.contains("enabled"))
+    #expect(node.machine.allSchedules.map(\.isEnabled) == [!mask.contains("enabled")])
+  }
 }

@@ -106,6 +106,9 @@ extension StateMachine {
     }
     recordEnabledChange(slot, to: definition, byFile: restored != nil, principal: command.principal)
     update(slot, to: definition, principal: command.principal, &output)
+    if restored == nil, jobs[job: slot].isDisabledByFile, request.updateMask.contains("enabled") {
+      setEnabled(slot, false, principal: command.principal, &output)
+    }
     attachToModule(slot, &output)
     if let scheduleSet {
       setSchedules(scheduleSet, ofJob: slot, principal: command.principal, &output)

@@ -71,7 +71,7 @@ extension StateMachine {
       request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
     if !request.validateOnly {
       updateSchedule(at: index, to: definition, principal: command.principal, &output)
-      if schedules[index].isDisabledByFile, request.updateMask == ["enabled"] {
+      if schedules[index].isDisabledByFile, request.updateMask.contains("enabled") {
         schedules[index].isDisabledByFile = false
         putSchedule(index, &output)
       }
