@@ -232,4 +232,26 @@ import Units
     let slot = try #require(node.machine.executions.slot(of: grants[1].execution))
     #expect(try node.flowLease(node.machine.makeGrant(slot)).payload == payload)
   }
+
+  @Test mutating func waitingRunNamesThePoolThatItLeavesToAnother() throws {
+    flow("holder", ["a"], "two")
+    flow("large", ["b"], "two", units: 2)
+    node.stepJob("both", ["c"]) { $0.pools = ["one", "two"].map { PoolClaim(pool: $0, units: 1) } }
+    enqueue("holder", "large")
+    let id = node.enqueue("both")
+    try node.settleFlows()
+    #expect(node.flowTop(id).waiting?.on == ["two"])
+  }
+
+  /// Such a claim would hold back all later runs of the pool.
+  @Test mutating func claimOfAQueuedRunCannotExceedItsPool() throws {
+    flow("f", ["a"], "two")
+    let ids = ([1, 2, 3] as [UInt32]).map { units in
+      node.enqueue("f") { $0.pools = [PoolClaim(pool: "two", units: units)] }
+    }
+    #expect(ids.map { $0 != nil } == [true, true, false])
+    let shrink = UpdatePoolRequest(pool: Pool(name: "two", units: 1), updateMask: ["units"])
+    #expect(!node.send(.updatePool, shrink).isSuccess)
+    try expectEnd("a | a")
+  }
 }

@@ -26,6 +26,8 @@ struct GateTable: Sendable {
   var loans = PoolLoans()
   /// The first queued run that waits for attempts to return units of each pool. Only dispatch obeys it.
   var reservations: [GateID: (priority: UInt8, id: RecordID)] = [:]
+  /// The first queued flow that waits for each full pool. It is derived together with `reservations`.
+  var awaited: [String: (priority: UInt8, id: RecordID)] = [:]
   /// The number of live or not yet created executions that request each set of claims.
   var claimSets: [[PoolClaim]: Int] = [:]
 

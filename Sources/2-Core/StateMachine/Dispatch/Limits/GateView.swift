@@ -36,7 +36,9 @@ extension StateMachine {
   func waitingAtGate(ofRun slot: Int32) -> Waiting? {
     let wanted = limits(ofRun: slot)
     guard let gate = closedGates(ofRun: slot, wanted).first else {
-      return wanted.pools.first.map { waiting(forReserved: $0.pool) }
+      return (yieldedClaim(of: slot, wanted) ?? wanted.pools.first).map {
+        waiting(forReserved: $0.pool)
+      }
     }
     return waiting(slot, at: gate, obstacle(at: gate) ?? .full)
   }

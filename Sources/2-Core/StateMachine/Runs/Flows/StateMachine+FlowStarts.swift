@@ -118,8 +118,7 @@ extension StateMachine {
         }
       }
     }
-    gates.reservations = [:]
-    var awaited: Set<String> = []
+    (gates.reservations, gates.awaited) = ([:], [:])
     for head in heads.sorted(by: { $0 < $1 }) where mayBegin(head.id) {
       guard let slot = executions.slot(of: head.id) else { continue }
       let wanted = limits(ofRun: slot)
@@ -129,16 +128,25 @@ extension StateMachine {
       }
       if closed.isEmpty {
         // A nested flow yields to nobody, because those ahead of it may be waiting for its run.
-        guard !executions[slot].options.isChild,
-          wanted.pools.contains(where: { awaited.contains($0.pool) || isNeeded($0, before: slot) })
-        else { return (slot, false) }
+        if executions[slot].options.isChild || yieldedClaim(of: slot, wanted) == nil {
+          return (slot, false)
+        }
       } else if closed.allSatisfy({ obstacle(at: $0) == .full }) {
-        awaited.formUnion(closed.map(\.name))
+        gates.awaited.merge(closed.map { ($0.name, head) }) { first, _ in first }
         guard closed.allSatisfy({ mayReserve($0) }) else { continue }
         gates.reservations.merge(closed.map { ($0.id, head) }) { first, _ in first }
       }
     }
     return nil
+  }
+
+  /// Returns the first claim of a queued flow whose free units are left to work that is ahead of it.
+  func yieldedClaim(of slot: Int32, _ wanted: HeldLimits) -> PoolClaim? {
+    let id = executions[slot].id
+    let rank = (flows[id]?.progress.line.priority ?? 0, id)
+    return wanted.pools.first {
+      gates.awaited[$0.pool] ?? rank < rank || isNeeded($0, before: slot)
+    }
   }
 
   /// Returns whether an execution that is ahead of a flow needs the units that the flow would take. Flows
