@@ -62,4 +62,12 @@ import Units
     let oneCharacter = "e" + String(repeating: "\u{301}", count: 100_000)
     #expect(Refusal.notFound(.job, name: oneCharacter).sentence.utf8.count < 1_100)
   }
+
+  @Test func refusalNamesOneCauseAndEveryRoleThatWouldDo() {
+    let pruning = Denial("ann", AccessRights(), method: "ApplyJobs", needs: .admin, for: .job)
+    #expect(
+      pruning.sentence.contains("requires the syncer role for their owner, or the admin role"))
+    let outputs = [0, 1 << 20].map { FlowRefusal(.outputsTooLarge, "outputs", limit: $0).sentence }
+    #expect(outputs.map { $0.contains("memory") } == [true, false])
+  }
 }

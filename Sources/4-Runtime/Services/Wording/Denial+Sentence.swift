@@ -24,14 +24,17 @@ extension Denial {
     if method == "CancelExecution", rights.isRunner, kind == .settings {
       return "overriding the grace period requires the operator role"
     }
+    if method == "ApplyJobs", role == .admin, name.isEmpty {
+      return "pruning or restoring jobs requires the syncer role for their owner, or the admin role"
+    }
     let needsRole = "\(activity) requires the \(role.name) role"
     guard rights.has(role) else { return needsRole }
     if kind == .module, ["CreateJob", "UpdateJob", "ApplyJobs"].contains(method) {
-      let more = name.isEmpty ? "" : "or changing its target or configuration, "
+      let more = name.isEmpty ? "" : ", target, configuration"
       let module = name.isEmpty ? "any module" : "module '\(name.prefix(80))'"
       return """
-        changing a job's program, placement, user or secrets, or weakening its isolation or masking, \
-        \(more)requires permission to apply \(module)
+        changing how a job runs (its program, placement\(more), user, secrets, isolation or masking) \
+        requires permission to apply \(module)
         """
     }
     return switch (kind, name) {
@@ -73,8 +76,6 @@ extension Denial {
     case "RunCommand": "running a one-off command"
     case "DeleteModule": "deleting a module"
     case "ApplyJobs" where role != .admin: "applying jobs"
-    case "ApplyJobs" where name.isEmpty:
-      "restoring or pruning jobs without a syncer role for their owner"
     case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin,
       "RollbackJob" where role == .admin, "ApplyModule" where role == .admin:
       "removing or weakening the approval rule of job '\(name.prefix(80))'"

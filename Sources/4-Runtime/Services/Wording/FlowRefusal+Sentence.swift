@@ -29,11 +29,10 @@ extension FlowRefusal {
       "a condition can test the results of at most \(limit) steps: add a step that combines them"
     case .needsCommand:
       "only a step with a command can have this setting: set it on job '\(first)' instead"
+    case .outputsTooLarge where limit == 0:
+      "unfinished flows have left no memory for the step's outputs: run it again once some have ended"
     case .outputsTooLarge:
-      """
-      the run's outputs and items exceed \(limit >> 20) MiB, or the memory for flows is full: pass \
-      large values in files
-      """
+      "the run's outputs and items exceed \(limit >> 20) MiB in total: pass large values in files"
     case .tooDeep:
       """
       the flow is nested more than \(limit) levels deep at '\(first)': flatten it, or raise the \

@@ -35,6 +35,7 @@ public struct FlowRefusal: Hashable, Sendable {
     case tooManyResults = 34
     /// `names` holds the job of a step that has a setting of command steps.
     case needsCommand = 35
+    /// `limit` is 0 if the memory of all flows is full, and not that of the run.
     case outputsTooLarge = 36
     /// `names` holds a step and, if that is a cleanup step, the step that it claims to undo.
     case cannotUndo = 40

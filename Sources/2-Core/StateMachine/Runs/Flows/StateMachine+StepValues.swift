@@ -107,8 +107,9 @@ extension StateMachine {
     for value in values where !LauncherCheck.isIdentifier(value.key, allowsCapitals: true) {
       throw .badLaunch(field, rule: .variableName, text: value.key)
     }
-    guard (size + (flows[source.top]?.progress.size ?? FlowSize())).fits, flows.hasRoom(for: size)
+    guard (size + (flows[source.top]?.progress.size ?? FlowSize())).fits
     else { throw .flow(FlowRefusal(.outputsTooLarge, field, limit: FlowSize.max.bytes)) }
+    guard flows.hasRoom(for: size) else { throw .flow(FlowRefusal(.outputsTooLarge, field)) }
     let earlier = hasFailed ? flows[options.parent]?.members[index].outputs ?? [] : []
     let all = earlier.filter { old in !values.contains { $0.key == old.key } } + values
     let fits = all.count <= limit.count && all.textBytes <= limit.bytes
