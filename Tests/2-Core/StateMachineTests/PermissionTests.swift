@@ -76,7 +76,7 @@ import Units
         if team == "ours" {
           #expect(outcome.isSuccess, "\(kind): \(outcome)")
           let expected = ["bob", "10.0.0.9", kind.method?.name]
-          #expect(Set(node.audited.map { [$0.principal, $0.origin, $0.method] }) == [expected])
+          #expect(node.audited.map { [$0.principal, $0.origin, $0.method] } == [expected])
         } else {
           let isKnown = seesAll || kind == .createJob || kind == .applyJobs
           #expect(outcome.reason == (isKnown ? .permissionDenied : .notFound), "\(kind)")

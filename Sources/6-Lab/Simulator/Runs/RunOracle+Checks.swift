@@ -135,10 +135,8 @@ extension RunOracle {
       return execution.state == .completed ? oracle.missingPart(of: id, role) : nil
     }
     guard execution.endReason == "FLOW_ENDED", let parent = part.parent else { return }
-    check(parent) { _, role, _ in
-      guard case .steps(let job) = role else { return nil }
-      let isCleanup = job.steps.contains { $0.name == part.step && $0.isCleanup }
-      return isCleanup ? "has cancelled the cleanup step \(part.step)" : nil
+    check(parent) { oracle, _, definitions in
+      oracle.isCleanup(id, in: definitions) ? "has cancelled the cleanup step \(part.step)" : nil
     }
   }
 
@@ -163,13 +161,12 @@ extension RunOracle {
     for id in parts.keys.sorted() where !children(of: id).isEmpty {
       // A requeue that only retries cleanup, even inside a job step, keeps later cleanup steps.
       let isRequeued = parts[id].flatMap { runs[$0.run] }?.isRequeued == true
-      check(id) { oracle, role, _ in
+      check(id) { oracle, role, definitions in
         guard case .steps(let job) = role else { return nil }
         return job.steps.first { step in
           step.when == .always && oracle.child(step, of: id) == nil
-            && job.steps.steps(before: step).contains {
-              !(isRequeued && ($0.isCleanup || $0.runsJob))
-                && oracle.child($0, of: id).map(oracle.hasStarted) == true
+            && job.steps.steps(before: step).compactMap { oracle.child($0, of: id) }.contains {
+              oracle.hasStarted($0) { isRequeued && oracle.isCleanup($0, in: definitions) }
             }
         }.map { "has never run step \($0.name), which must always run" }
       }
@@ -184,8 +181,15 @@ extension RunOracle {
     children(of: flow).first { parts[$0]?.step == step.name }
   }
 
-  private func hasStarted(_ id: RecordID) -> Bool {
-    parts[id]?.hasStarted == true || children(of: id).contains(where: hasStarted)
+  private func hasStarted(_ id: RecordID, ignoring isIgnored: (RecordID) -> Bool) -> Bool {
+    guard let part = parts[id], !isIgnored(id) else { return false }
+    return part.hasStarted || part.children.contains { hasStarted($0, ignoring: isIgnored) }
+  }
+
+  private func isCleanup(_ id: RecordID, in definitions: Definitions) -> Bool {
+    guard let parent = parts[id]?.parent, case .steps(let job)? = role(of: parent, in: definitions)
+    else { return false }
+    return job.steps.contains { $0.name == parts[id]?.step && $0.isCleanup }
   }
 
   private func isInProgress(_ id: RecordID) -> Bool {
