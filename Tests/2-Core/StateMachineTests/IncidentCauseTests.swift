@@ -174,4 +174,14 @@ import Units
     try inbox.node.continueReloaded()
     #expect(inbox.wait(.hours(50)) == [])
   }
+
+  @Test func reminderKeepsItsTimeWhenAClockWasAhead() throws {
+    var inbox = Inbox()
+    #expect(inbox.fail() == [.failed])
+    inbox.node.tick(after: .hours(720))
+    #expect(inbox.node.machine.noticeState.outboxes.undeliveredCount == 1)
+    try inbox.node.rewind(by: .hours(700))
+    #expect(inbox.wait(.hours(3)).isEmpty)
+    #expect(inbox.wait(.hours(2)) == [.failed])
+  }
 }

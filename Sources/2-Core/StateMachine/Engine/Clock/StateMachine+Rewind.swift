@@ -73,6 +73,7 @@ extension StateMachine {
     case .throttles: throttles.correct(rewind, &output)
     case .consumers: consumers.correct(rewind, &output)
     case .notices:
+      withdrawReminders(&output)
       noticeState.silences.correct(rewind, &output)
       noticeState.incidents.correct(rewind, &output)
       noticeState.outboxes.correct(rewind, &output)

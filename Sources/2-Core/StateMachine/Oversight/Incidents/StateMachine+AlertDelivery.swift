@@ -106,6 +106,29 @@ extension StateMachine {
     }
   }
 
+  /// Takes back the unsent messages that have only reminders, which a wrong time may have made due. The
+  /// next check of their sources queues those that really are.
+  mutating func withdrawReminders(_ output: inout ApplyOutput) {
+    let waiting = noticeState.outboxes.notices.filter { $1.state == .waiting && $1.incident != nil }
+    let byThread = Dictionary(grouping: waiting) {
+      thread(of: IncidentID($1.incident?.id ?? ""), job: $1.job, for: $1.recipient).key
+    }
+    for (key, notices) in byThread.sorted(by: { $0.key < $1.key }) {
+      guard notices.allSatisfy(\.value.reminder),
+        let last = noticeState.incidents.threads[key]?.lastMessage, last > .epoch
+      else { continue }
+      for serial in notices.map(\.key).sorted() { noticeState.outboxes.withdraw(serial, &output) }
+      noticeState.incidents.update(thread: key, &output) { $0.isCollecting = false }
+      for id in noticeState.incidents.unresolvedByThread[key].sorted() {
+        guard var source = noticeState.incidents.sources[id] else { continue }
+        for (index, delivery) in source.deliveries.enumerated() where delivery.thread == key {
+          source.deliveries[index].sent = min(delivery.sent, last)
+        }
+        store(source, of: id, &output)
+      }
+    }
+  }
+
   /// A pager opens and resolves its alerts by job, so it has a thread for each job, whatever the cause.
   private func thread(of incident: IncidentID, job: String, for recipient: String)
     -> (key: UInt64, isShared: Bool)

@@ -200,6 +200,12 @@ struct OutboxTable: Sendable {
     return serials.count
   }
 
+  /// Removes a waiting notification as if it had never been queued.
+  mutating func withdraw(_ serial: UInt64, _ output: inout ApplyOutput) {
+    guard let notice = remove(serial, &output) else { return }
+    self[notice.recipient].waiting[Outbox.FoldKey(notice)] = nil
+  }
+
   /// Discards only the rejected notifications, and returns how many there were.
   mutating func discardRejected(_ recipient: String, at time: Instant, _ output: inout ApplyOutput)
     -> Int
