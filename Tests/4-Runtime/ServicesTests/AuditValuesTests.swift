@@ -1,4 +1,5 @@
 import Messages
+import Node
 import Testing
 import Units
 
@@ -79,6 +80,20 @@ import Units
     #expect(methods(with: "command", "transfer") == ["ApproveExecution", "CreateJob"])
     #expect(events.allSatisfy { !$0.json.contains("hunter2") })
     #expect(events.flatMap(\.changes).allSatisfy { !$0.field.isEmpty })
+
+    // The query returns the events as they are stored, without the masking of the API.
+    func stored(_ kind: QueryKind) async throws -> Bytes {
+      try await withCheckedThrowingContinuation { continuation in
+        cluster.nodes[0].onLoop { node in
+          node.query(Query(kind, []), for: nil) { continuation.resume(with: $0.result) }
+        }
+      }
+    }
+    cluster.nodes[0].onLoop { $0.maskStoredAudit() }
+    try await cluster.eventually("masked events") { try await stored(.unmaskedAudit).isEmpty }
+    let page = try ListAuditEventsResponse(decoding: await stored(.listAudit))
+    #expect(page.json.contains("DB_PASSWORD") && !page.json.contains("hunter2"))
+    #expect(try await cluster.audit("subject:pay") == events)
     try await cluster.stop()
   }
 }

@@ -24,6 +24,7 @@ final class NoticeCourier {
   private let heartbeat: Heartbeat
   private let selfCheck: SelfCheck
   private var nextForcedRound = Monotonic.zero
+  private var nextAuditMasking: Monotonic
   private var timer: Scheduled<Void>?
   /// The recipients for which a step is in progress.
   private var busy: Set<String> = []
@@ -35,6 +36,7 @@ final class NoticeCourier {
     self.node = node
     self.transfers = transfers
     self.selfCheck = selfCheck
+    nextAuditMasking = node.turn.now + .minutes(1)
     heartbeat = Heartbeat(node, transfers)
     node.onChange { [weak self] in self?.setTimer() }
     setTimer()
@@ -57,6 +59,10 @@ final class NoticeCourier {
   private func startRound() {
     heartbeat.startIfDue()
     selfCheck.startIfDue()
+    if node.turn.now >= nextAuditMasking {
+      nextAuditMasking = node.turn.now + .minutes(1)
+      node.maskStoredAudit()
+    }
     for (recipient, result) in unrecorded where !busy.contains(recipient) {
       busy.insert(recipient)
       record(result, for: recipient)

@@ -118,6 +118,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case disableAccess = 186
   /// `AuditCommand`, proposed by any node.
   case recordAudit = 187
+  /// `MaskAuditCommand`, proposed by the leader from machine version 11 on.
+  case maskAudit = 450
   /// Both `signIn` and `signOut` are a `SignInCommand`, proposed by `Services`.
   case signIn = 188
   case signOut = 189

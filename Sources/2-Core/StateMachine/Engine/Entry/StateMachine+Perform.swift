@@ -180,6 +180,7 @@ extension StateMachine {
     case .exchangeToken:
       try exchangeToken(command.decode(ExchangeTokenCommand.init), command, &output)
     case .renewToken: try renewToken(command.decode(RenewTokenCommand.init), command, &output)
+    case .maskAudit: try command.decode(MaskAuditCommand.init(_:)).apply(&output)
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
 
     case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,

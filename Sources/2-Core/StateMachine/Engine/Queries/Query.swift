@@ -60,6 +60,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case eventOffsets
   /// Takes a `ConfirmTimeCommand`, and returns it with the scheduled times that have run early.
   case earlyRuns
+  /// See `MaskAuditCommand.plan`.
+  case unmaskedAudit
   case getEventType, listEventTypes
   case getSecret, listSecrets
   case getConsumer, listConsumers, listDeadEvents

@@ -188,6 +188,7 @@ extension StateMachine {
     case .getIssuer: return getIssuer(try GetIssuerRequest(decoding: query.body))
     case .listIssuers: return try listIssuers(ListIssuersRequest(decoding: query.body))
     case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
+    case .unmaskedAudit: return MaskAuditCommand.plan()
     case .listAudit:
       return try AuditList.begin(ListAuditEventsRequest(decoding: query.body), auditMasking())
     case .barrier: return .answer([])

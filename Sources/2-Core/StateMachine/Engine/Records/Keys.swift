@@ -202,6 +202,8 @@ public enum Keys {
     case moduleVersion = 0xB1
     case audit = 0xC0
     case outcomes = 0xC1
+    /// Marks an audit event, by its id, that still holds an unmasked job definition.
+    case unmaskedAudit = 0xC2
     case jobDay = 0xC8
     case earlierSettings = 0xC9
     case jobRevision = 0xD0

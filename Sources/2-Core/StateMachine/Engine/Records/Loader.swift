@@ -195,7 +195,8 @@ extension StateMachine {
         return KeyRecords.load(
           RecordID(id), value, into: &machine.idempotency, machine.clock.rewinds)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
-        .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
+        .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .unmaskedAudit, .byState,
+        .byLabel,
         .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .flowArchive,
         .flowResult, .eventByType, .skip, .eventOffset, .jobRevision, .versionUse, .expiredVersion:
         return false

@@ -109,7 +109,8 @@ extension StateMachine {
     case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .byState, .byLabel,
       .removedJob, .skip, .ledgerEntry, .ledgerNote, .flowArchive, .flowResult, .event, .eventIndex,
       .correlation, .eventByType, .eventOffset, .answer, .bundleChunk, .moduleVersion, .audit,
-      .outcomes, .jobDay, .earlierSettings, .jobRevision, .versionUse, .expiredVersion:
+      .unmaskedAudit, .outcomes, .jobDay, .earlierSettings, .jobRevision, .versionUse,
+      .expiredVersion:
       return nil
     }
     return lines

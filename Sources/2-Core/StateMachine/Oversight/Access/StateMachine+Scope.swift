@@ -239,7 +239,7 @@ extension StateMachine {
       .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,
       .raiseVersion,
-      .recordAudit, .operationStep, .deliver, .countBacklog:
+      .recordAudit, .maskAudit, .operationStep, .deliver, .countBacklog:
       return .cluster()
     }
     return CommandScope(items)

@@ -13,7 +13,7 @@ struct AuditDetails: Hashable, Sendable {
   var values: Bytes = []
   /// The job's version numbers before and after the command. 0 means that the job does not exist.
   var versions: [UInt64] = []
-  /// An encoded `RevisionRecord`, or empty if it was too large.
+  /// An encoded `RevisionRecord`, or empty if it was too large or `MaskAuditCommand` has replaced it.
   var revision: Bytes = []
   /// The payload schemas of the jobs to which the revision's steps pass values.
   var schemas: [Bytes] = []

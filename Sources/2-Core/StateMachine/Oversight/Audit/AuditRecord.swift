@@ -39,7 +39,8 @@ public struct AuditRecord: Hashable, Sendable {
     self.subject = subject.prefix(bytes: AuditRecord.maxSubject)
   }
 
-  func write(to record: inout RecordWriter) {
+  func encoded() -> Bytes {
+    var record = RecordWriter()
     let format: UInt8 = details != nil ? 4 : !displayName.isEmpty ? 3 : note.isEmpty ? 1 : 2
     record.byte(format)
     record.time(time)
@@ -53,6 +54,7 @@ public struct AuditRecord: Hashable, Sendable {
     if format >= 2 { record.text(note) }
     if format >= 3 { record.text(displayName) }
     details?.value.write(to: &record)
+    return record.bytes
   }
 
   init?(from record: inout RecordReader) {
@@ -99,7 +101,7 @@ public struct AuditCommand: Hashable, Sendable {
   public func encoded() -> Bytes {
     var record = RecordWriter()
     record.number(records.count)
-    for one in records { one.write(to: &record) }
+    for one in records { record.append(one.encoded()) }
     return record.bytes
   }
 

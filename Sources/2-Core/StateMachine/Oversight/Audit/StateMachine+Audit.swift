@@ -66,10 +66,11 @@ extension StateMachine {
       }
       record.time = time
       record.count = count
-      var writer = RecordWriter()
-      record.write(to: &writer)
       let id = RecordID(index: entry.index, position: UInt16(index))
-      output.insert(Keys.key(.audit, id), writer.bytes)
+      output.insert(Keys.key(.audit, id), record.encoded())
+      if record.details?.value.revision.isEmpty == false {
+        output.insert(Keys.key(.unmaskedAudit, id), [1])
+      }
     }
   }
 }

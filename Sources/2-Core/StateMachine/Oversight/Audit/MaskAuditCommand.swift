@@ -1,0 +1,61 @@
+public import Messages
+public import Units
+
+/// Replaces the job definitions in stored audit events with their masked changes. Apply cannot mask them
+/// itself, because the replicated state must not depend on the patterns of a release.
+public struct MaskAuditCommand: Sendable {
+  private static let maxRecords = 16
+
+  /// A record is nil if it has expired.
+  private var items: [(id: RecordID, record: AuditRecord?)]
+
+  /// A query that returns the command for the oldest unmasked events, or nothing if there are none.
+  static func plan() -> QueryStep {
+    .read(
+      [.scan(Keys.all(.unmaskedAudit), reversed: false, limit: maxRecords, bytes: 1 << 20)],
+      QueryRun { marks in
+        let ids = marks[0].compactMap { Keys.id($0.key) }
+        guard !ids.isEmpty else { return .answer([]) }
+        return .read(ids.map { StoreRead.get(Keys.key(.audit, $0)) }[...], perRound: maxRecords) {
+          found in
+          let items = zip(ids, found).map { ($0, AuditRecord($1.first?.value ?? [])) }
+          return .answer(MaskAuditCommand(items: items).encoded())
+        }
+      })
+  }
+
+  /// - Parameter mask: receives each event with the rows of its `AuditMasking`.
+  public mutating func mask(with mask: (AuditEvent) -> AuditEvent) {
+    for (index, item) in items.enumerated() {
+      guard let old = item.record?.details?.value else { continue }
+      var event = AuditEvent(subject: old.job, note: item.record?.note ?? "")
+      old.fill(&event)
+      items[index].record?.details = Boxed(
+        AuditDetails(job: old.job, execution: old.execution, values: mask(event).encoded()))
+    }
+  }
+
+  /// If an event has expired in the meantime, retention removes it again.
+  func apply(_ output: inout ApplyOutput) -> CommandOutcome {
+    for (id, record) in items {
+      output.delete(Keys.key(.unmaskedAudit, id))
+      if let record { output.put(Keys.key(.audit, id), record.encoded()) }
+    }
+    return .success([])
+  }
+
+  public func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.numbers(items.map(\.id.rawValue))
+    for item in items { record.blob(item.record?.encoded() ?? []) }
+    return record.bytes
+  }
+}
+
+extension MaskAuditCommand {
+  public init?(_ bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(bytes)
+    items = record.numbers().map { (RecordID($0), AuditRecord(record.blob())) }
+    guard !record.isDamaged, record.isAtEnd, items.count <= Self.maxRecords else { return nil }
+  }
+}
